@@ -5,6 +5,7 @@
 import type { JsonObject } from '../base/json.ts';
 import { pointKinds } from '../faults/vocabulary/point.ts';
 import { sweepLevels } from '../run/points/types.ts';
+import { acceptableCodes } from '../verdict/reasons.ts';
 
 const text = (description: string): JsonObject => ({ type: 'string', minLength: 1, description });
 const duration = (description: string): JsonObject => ({
@@ -160,6 +161,11 @@ const knownFields = {
     pattern: '^\\d{4}-\\d{2}-\\d{2}$',
     description: 'last day on which the failure is accepted, as YYYY-MM-DD in UTC',
   },
+  reasons: {
+    type: 'array',
+    items: { enum: acceptableCodes },
+    description: 'reasons for unknown that this failure causes, such as [no-recovery]',
+  },
   strict: { type: 'boolean', description: 'fail the gate if the failure no longer occurs' },
   reason: {
     type: 'string',
@@ -176,11 +182,14 @@ const knownFindings: JsonObject = {
     type: 'object',
     additionalProperties: false,
     required: ['signature', 'reason', 'expires'],
-    properties: { ...knownFields, signature: text('the id of a finding, as the sweep prints it') },
+    properties: {
+      ...knownFields,
+      signature: text('the id of a finding, as the command prints it'),
+    },
   },
 };
 
-/** The known file of `ordeal sweep`, which may be empty. */
+/** The file of `--known`, which may be empty. */
 export const knownFileSchema: JsonObject = {
   type: ['object', 'null'],
   description: 'start the file with the line `known:`, and list the entries below it',

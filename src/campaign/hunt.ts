@@ -3,13 +3,14 @@
 
 import { InterruptedError } from '../base/errors.ts';
 import { Coverage } from '../coverage/coverage.ts';
-import { nameOf } from '../coverage/sightings.ts';
 import type { Registry } from '../registry/registry.ts';
 import type { RunSpec } from '../run/types.ts';
 import { Corpus } from '../search/corpus.ts';
 import { openCorpus } from '../search/corpus-folder.ts';
+import { outcomeOfSeed } from '../search/outcome.ts';
 import { failureNameOf, type SeedResult } from '../search/seed-job.ts';
 import { HUNT_SEEDS_MAX, searchSeeds } from '../search/seeds.ts';
+import { keysOf } from '../verdict/outcome.ts';
 import { endOfError } from './run-end.ts';
 import type { Hunt, Hunted, RunEnd } from './types.ts';
 
@@ -49,14 +50,11 @@ export async function hunt(
       stopAtFirst: false,
       signal,
       coverage,
-      onResult(result, sightings) {
+      onResult(result) {
         if (result.verdict === 'valid') return;
         failed++;
-        // Every signature counts, or a known failure would hide a new one in the same run.
-        const shown = [
-          nameOf('failure', failureNameOf(result)),
-          ...Object.keys(sightings).filter((name) => name.startsWith(nameOf('failure', ''))),
-        ];
+        // Every signature and gap counts, or a known failure would hide a new one in the same run.
+        const shown = [failureNameOf(result), ...keysOf(outcomeOfSeed(result))];
         const isNew = shown.some((name) => !names.has(name));
         if (result.spec !== undefined && isNew) found(result.spec, result);
         for (const name of shown) names.add(name);

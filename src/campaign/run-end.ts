@@ -6,14 +6,14 @@ import { stackOf } from '../base/stack.ts';
 import { expectedError } from '../base/system-error.ts';
 import { clip } from '../base/text.ts';
 import { sightingsOf } from '../coverage/sightings.ts';
-import { findingOf } from '../run/outcome.ts';
+import { findingOf, outcomeOfRun } from '../run/outcome.ts';
 import { violationsOf } from '../run/signature.ts';
 import type { RunResults } from '../run/types.ts';
 import { outcomeOfSweep } from '../sweep/outcome.ts';
 import { isResumable } from '../sweep/resumable.ts';
 import type { SweepResults } from '../sweep/types.ts';
 import { endingOfCodes, isGapCode } from '../verdict/journal-codes.ts';
-import { findingsOf, noBetterThan, type Outcome } from '../verdict/outcome.ts';
+import { findingsOf, type Gap, merge, noBetterThan, type Outcome } from '../verdict/outcome.ts';
 import { nondeterminismOf } from '../verdict/run-facts.ts';
 import type { RunEnd } from './types.ts';
 
@@ -31,10 +31,8 @@ export function endOfResults(results: RunResults): RunEnd {
   }));
   const text = clip(first?.summary ?? results.doubts[0]?.text ?? '', TEXT_MAX);
   const otherReasons = results.verdict === 'unknown' ? reasonsOf(results).slice(1) : [];
-  const warnings = (results.warnings ?? []).map((each) => ({
-    ...each,
-    text: clip(each.text, TEXT_MAX),
-  }));
+  const outcome = outcomeOfRun(results);
+  const [warnings, findings] = [outcome.limits.map(clipped), outcome.otherFindings.map(clipped)];
   const nondeterminism = nondeterminismOf(results);
   return {
     kind: 'judged',
@@ -43,12 +41,24 @@ export function endOfResults(results: RunResults): RunEnd {
     ...(others.length === 0 ? {} : { others }),
     text: first === null || nondeterminism === undefined ? text : `${text} (${nondeterminism})`,
     doubts: [...new Set(results.doubts.map(({ code }) => code))],
+    ...(findings.length === 0 ? {} : { findings }),
+    ...storedGaps(outcome),
     ...(otherReasons.length === 0 ? {} : { otherReasons }),
     ...(warnings.length === 0 ? {} : { warnings }),
     operations: results.operations.invoked,
     latencyMs: latencyOf(results),
     sightings: sightingsOf(results),
   };
+}
+
+function clipped<T extends { readonly text: string }>(item: T): T {
+  return { ...item, text: clip(item.text, TEXT_MAX) };
+}
+
+/** Without a violation, no entry can accept a gap, so its code is enough. */
+function storedGaps(outcome: Outcome): { readonly gaps?: readonly Gap[] } {
+  const { violations, gaps } = merge([outcome]);
+  return violations.length > 0 && gaps.length > 0 ? { gaps: gaps.map(clipped) } : {};
 }
 
 /** The first reason of each code. */
@@ -91,6 +101,7 @@ export function endOfSweep(results: SweepResults): RunEnd & { readonly kind: 'ju
     ...(findings.length === 0 ? {} : { findings }),
     text: first?.summary ?? clip(gap?.text ?? reasons[0] ?? '', TEXT_MAX),
     doubts: isResumable(results) ? ['sweep-unfinished'] : doubts,
+    ...storedGaps(outcome),
     ...(warnings.length === 0 ? {} : { warnings }),
     operations: 0,
     latencyMs: null,
@@ -101,9 +112,12 @@ export function outcomeOfEnd(end: RunEnd & { readonly kind: 'judged' }): Outcome
   const { verdict, signature, text, others = [], findings = [], doubts, warnings = [] } = end;
   const first = { signature: signature ?? 'unnamed', summary: text };
   const violations = verdict === 'invalid' ? [first, ...others].map(findingOf) : [];
-  const gaps = doubts
-    .filter(isGapCode)
-    .map((code) => ({ code, text: verdict === 'invalid' ? code : text }));
+  const signatures = violations.map((each) => each.signature);
+  const gaps =
+    end.gaps ??
+    doubts
+      .filter(isGapCode)
+      .map((code) => ({ code, signatures, text: verdict === 'invalid' ? code : text }));
   const outcome = {
     violations,
     otherFindings: findings.filter(({ kind }) => kind !== 'violation'),

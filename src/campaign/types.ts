@@ -14,7 +14,7 @@ import type { SweepLevel } from '../sweep/types.ts';
 import type { Gated } from '../verdict/gate.ts';
 import type { KnownFailure } from '../verdict/known.ts';
 import type { Limit } from '../verdict/limits.ts';
-import type { Finding } from '../verdict/outcome.ts';
+import type { Finding, Gap } from '../verdict/outcome.ts';
 
 /** Raised when the meaning of a stored campaign file (journal, blob) changes. */
 export const CAMPAIGN_FORMAT = 1;
@@ -115,12 +115,14 @@ export type RunEnd =
       readonly signature: string | null;
       /** Violations of other signatures in the same run; absent where there are none. */
       readonly others?: readonly Violation[];
-      /** Only for a sweep that has some. */
+      /** All findings of a sweep, or the unconfirmed ones of a run. Absent if there are none. */
       readonly findings?: readonly Finding[];
       /** The first anomaly's sentence, or the first reason for doubt. */
       readonly text: string;
       /** Codes of the reasons for doubt. */
       readonly doubts: readonly string[];
+      /** The gaps of an `invalid` result. Absent if there are none, and before version 0.5. */
+      readonly gaps?: readonly Gap[];
       /** Reasons for `unknown` besides `text`, one for each code. Absent if there are none. */
       readonly otherReasons?: readonly string[];
       /** Absent if there are none. */

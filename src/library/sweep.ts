@@ -10,9 +10,8 @@ import { chooseRuntime } from '../runtime/choose-runtime.ts';
 import { problemIn, withDottedPath } from '../schema/problem.ts';
 import { checkedSettings } from '../spec/settings.ts';
 import { coverageLimits } from '../sweep/coverage-limits.ts';
-import { outcomeOfSweep } from '../sweep/outcome.ts';
+import { findingsOfSweep } from '../sweep/outcome.ts';
 import { runSweep } from '../sweep/sweep.ts';
-import { findingsOf } from '../verdict/outcome.ts';
 import { resolveRequest, warn } from './run.ts';
 import type { SweepReport, SweepRequest } from './sweep-request.ts';
 
@@ -93,7 +92,7 @@ export async function sweepRequest(
   return {
     verdict: results.verdict,
     violations: results.violations.map((violation) => violation.text),
-    findings: findingsOf(outcomeOfSweep(results)),
+    findings: findingsOfSweep(results),
     reasons: results.reasons,
     limits: coverageLimits(results).map((limit) => limit.text),
     results: results as unknown as JsonObject,

@@ -30,6 +30,7 @@ import { unconfirmed } from './interruption.ts';
 import { withoutExplained } from './recovery/result.ts';
 import { checkDespiteRelayedErrors } from './relayed-errors.ts';
 import { doubtLinks } from './service-results.ts';
+import { type Violation, violationsOf } from './signature.ts';
 import { checkRecorded } from './soak/check-recorded.ts';
 import { windowEventsOf } from './soak/memory-need.ts';
 import { doubtStorage } from './storage-doubts.ts';
@@ -101,7 +102,10 @@ export async function concludeHistory(
   const budget = isCheckable(run.measured) ? allowed : null;
   const { doubts: known, ...measured } = run.measured;
   assert(budget !== null || known.length > 0, 'an unchecked run has a reason for unknown');
-  const checked = budget === null ? [] : await checkHistory(history, run, budget, check);
+  const { checked, dropped } =
+    budget === null
+      ? { checked: [], dropped: [] }
+      : await checkHistory(history, run, budget, check);
   const own = { ...run.live, [RECOVERY]: withoutExplained(run.live[RECOVERY], new Map(checked)) };
   const live = (name: LiveName): readonly NamedResult[] => ownResult(run, name, own[name]);
   const found = Object.fromEntries([
@@ -121,6 +125,7 @@ export async function concludeHistory(
     operations: countOperations(history),
     reachedRate: reachedRate(history, measured.phasesNs),
     ...measured,
+    ...(dropped.length > 0 && { unconfirmed: dropped }),
   };
 }
 
@@ -129,7 +134,7 @@ export function recordedIn(
   results: RunResults,
   work: JudgedRun['work'],
 ): Pick<JudgedRun, 'live' | 'measured'> {
-  const { verdict, checkers, operations, reachedRate, doubts, ...measured } = results;
+  const { verdict, checkers, operations, reachedRate, doubts, unconfirmed, ...measured } = results;
   return {
     live: Object.fromEntries(
       [...CAUSES, ...OTHERS].map((name) => [
@@ -165,7 +170,7 @@ async function checkHistory(
   run: JudgedRun,
   budget: CheckBudget,
   check: typeof checkRecorded,
-): Promise<readonly NamedResult[]> {
+): Promise<{ readonly checked: readonly NamedResult[]; readonly dropped: readonly Violation[] }> {
   const { spec, work, measured } = run;
   const { liveness, stopped } = measured;
   const results = await checkDespiteRelayedErrors(history, measured.faults, (events) =>
@@ -175,7 +180,7 @@ async function checkHistory(
     endedEarly(measured) &&
     name !== stopped?.checker &&
     work.checkers.some((checker) => checker.name === name && needsCompleteRun(checker, work));
-  return [
+  const checked = [
     ...Object.entries(results).map(([name, result]): NamedResult => {
       const proven = isPremature(name) ? provenPart(name, result, history, measured) : result;
       return [name, measured.cutShort?.includes(name) ? cutShortResult(proven) : proven];
@@ -186,6 +191,19 @@ async function checkHistory(
       liveness && unlessCutOff(judgeLiveness(history, liveness, work.required), measured),
     ),
   ];
+  return { checked, dropped: droppedViolations(results, Object.fromEntries(checked)) };
+}
+
+/** A check that stays `invalid` gives no reason for `unknown`, so a known entry could hide these. */
+function droppedViolations(
+  found: RunResults['checkers'],
+  proven: RunResults['checkers'],
+): readonly Violation[] {
+  const kept = violationsOf({ checkers: proven }).map(({ signature }) => signature);
+  const invalid = Object.entries(found).filter(([name]) => proven[name]?.verdict === 'invalid');
+  return violationsOf({ checkers: Object.fromEntries(invalid) }).filter(
+    ({ signature }) => !kept.includes(signature),
+  );
 }
 
 function provenPart(

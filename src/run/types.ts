@@ -351,6 +351,11 @@ export interface RunResults {
   readonly warnings?: readonly RunWarning[];
   /** The checks whose observations ended before their time was up. Absent if there are none. */
   readonly cutShort?: readonly string[];
+  /**
+   * The anomalies that a longer run might have resolved, of checks that are `invalid` for other
+   * anomalies. Absent if there are none.
+   */
+  readonly unconfirmed?: readonly { readonly signature: string; readonly summary: string }[];
   /** Set if the nodes of a user's cluster were checked one by one. */
   readonly checksEachNode?: true;
   /** When the final reads on each node began, in nanoseconds since the start of the run. */

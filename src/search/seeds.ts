@@ -4,7 +4,6 @@
 import { hostMonotonicMs } from '../base/clock.ts';
 import type { LineCounts } from '../coverage/code/line-counts.ts';
 import type { Coverage } from '../coverage/coverage.ts';
-import type { Sightings } from '../coverage/sightings.ts';
 import type { Registry } from '../registry/registry.ts';
 import type { RunSpec } from '../run/types.ts';
 import type { Corpus } from './corpus.ts';
@@ -38,7 +37,7 @@ export interface SearchOptions {
   readonly coverage?: Coverage;
   /** Turns on code coverage, and receives that of every run. */
   readonly code?: LineCounts | undefined;
-  onResult?(result: SeedResult, sightings: Sightings): void;
+  onResult?(result: SeedResult): void;
 }
 
 /**
@@ -77,7 +76,7 @@ export async function searchSeeds(options: SearchOptions): Promise<readonly Seed
       const isKept = run !== undefined && rest.verdict !== 'valid';
       const result = { ...rest, ...(isKept ? { spec: run } : {}) };
       results.set(seed, result);
-      options.onResult?.(result, sightings);
+      options.onResult?.(result);
       if (options.stopAtFirst && result.verdict !== 'valid') ended = true;
     }
   };

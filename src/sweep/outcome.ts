@@ -5,14 +5,14 @@ import { coverageLimits } from './coverage-limits.ts';
 import { isResumable } from './resumable.ts';
 import type { SweepResults } from './types.ts';
 
+type SweepFinding = Finding & { readonly kind: 'violation' | 'review' | 'untested' };
+
 export function outcomeOfSweep(results: SweepResults): Outcome {
-  const { verdict, violations, footprints, ending } = results;
+  const { verdict, ending } = results;
+  const findings = findingsOfSweep(results);
   return noBetterThan(verdict, {
-    violations: ofKind('violation', violations),
-    otherFindings: [
-      ...ofKind('review', footprints?.review),
-      ...ofKind('untested', footprints?.untested),
-    ],
+    violations: findings.filter(({ kind }) => kind === 'violation'),
+    otherFindings: findings.filter(({ kind }) => kind !== 'violation'),
     gaps: gapsOf(results),
     limits: coverageLimits(results),
     isWhole: isWhole(results),
@@ -20,7 +20,18 @@ export function outcomeOfSweep(results: SweepResults): Outcome {
   });
 }
 
-function ofKind(kind: Finding['kind'], list: readonly Omit<Finding, 'kind'>[] = []): Finding[] {
+export function findingsOfSweep({ violations, footprints }: SweepResults): readonly SweepFinding[] {
+  return [
+    ...ofKind('violation', violations),
+    ...ofKind('review', footprints?.review),
+    ...ofKind('untested', footprints?.untested),
+  ];
+}
+
+function ofKind(
+  kind: SweepFinding['kind'],
+  list: readonly Omit<Finding, 'kind'>[] = [],
+): SweepFinding[] {
   return list.map(({ signature, text, damage }) => ({
     kind,
     signature,

@@ -1,8 +1,15 @@
 // Turns an outcome into a status, for every command. docs/exit-codes.md describes the same steps.
 
-import { type GatedFinding, gateFindings, type KnownFailure, labelOf, matches } from './known.ts';
+import {
+  acceptsGap,
+  type GatedFinding,
+  gateFindings,
+  type KnownFailure,
+  labelOf,
+  matches,
+  reasonsToList,
+} from './known.ts';
 import { findingsOf, type Gap, type Outcome } from './outcome.ts';
-import { reasonOf } from './reasons.ts';
 import type { Status } from './status.ts';
 
 export interface Policy {
@@ -40,7 +47,9 @@ export function gate(outcome: Outcome, { expect, known, today }: Policy = NOTHIN
   const { isWhole, limits, ending } = outcome;
   const entries = expect === 'valid' ? known : [];
   const findings = gateFindings(findingsOf(outcome), entries, today);
-  const gaps = outcome.gaps.filter((gap) => outcome.violations.length === 0 || survives(gap));
+  const gaps = outcome.gaps.filter(
+    (gap) => !entries.some((entry) => acceptsGap(entry, gap, today)),
+  );
   const unmatched = entries.filter(
     (entry) => isWhole && !findings.some((finding) => matches(entry, finding)),
   );
@@ -61,12 +70,6 @@ export function forPartsOf(whole: Outcome, policy: Policy): readonly KnownFailur
   );
 }
 
-/** Temporary: the gaps that count beside an accepted violation. */
-function survives({ code }: Gap): boolean {
-  const { endsRun, source } = reasonOf(code);
-  return endsRun || source === 'checker' || /^(client-misspoke|sweep-|hunt-)/.test(code);
-}
-
 function newViolation({ findings }: Matched, expect: Policy['expect']): Decided | null {
   const violation = findings.find(({ kind, isAccepted }) => kind === 'violation' && !isAccepted);
   if (violation === undefined) return null;
@@ -77,14 +80,15 @@ function newViolation({ findings }: Matched, expect: Policy['expect']): Decided 
   return { status, cause: signature, text: text + besides + expiryNote(known), known };
 }
 
-function inconclusive({ findings, gaps: [gap] }: Matched): Decided | null {
-  if (gap !== undefined) {
-    const entry = firstAccepted(findings)?.known;
-    const prefix = entry
-      ? `${labelOf(entry)} is a known failure, but the result is inconclusive: `
-      : '';
-    return { status: 'unknown', cause: gap.code, text: prefix + gap.text, known: null };
-  }
+function inconclusive({ findings, gaps }: Matched): Decided | null {
+  const [gap] = gaps;
+  if (gap !== undefined)
+    return {
+      status: 'unknown',
+      cause: gap.code,
+      text: gapText(gap, { findings, gaps }),
+      known: null,
+    };
   const open = findings.find(({ kind, isAccepted }) => kind !== 'review' && !isAccepted);
   if (open === undefined) return null;
   const { signature, text, known } = open;
@@ -111,6 +115,18 @@ function passed({ findings, unmatched: [gone] }: Matched): Decided {
 
 function firstAccepted(findings: readonly GatedFinding[]): GatedFinding | undefined {
   return findings.find(({ kind, isAccepted }) => kind !== 'review' && isAccepted);
+}
+
+function gapText(gap: Gap, { findings, gaps }: Omit<Matched, 'unmatched'>): string {
+  const companions = findings.filter(({ signature }) => gap.signatures?.includes(signature));
+  const accepted = firstAccepted([...companions, ...findings]);
+  if (!accepted?.known) return gap.text;
+  const codes = reasonsToList(accepted.signature, gaps);
+  const remedy =
+    codes.length === 0
+      ? ''
+      : `; if that failure causes this, add to its entry's \`reasons\`: ${codes.join(', ')}`;
+  return `${labelOf(accepted.known)} is a known failure, but the result is inconclusive: ${gap.text}${remedy}`;
 }
 
 function goneText(entry: KnownFailure): string {

@@ -1,6 +1,7 @@
-// Known failures, and the findings that they accept.
+// Known failures, and the findings and gaps that they accept.
 
-import type { Finding } from './outcome.ts';
+import type { Finding, Gap } from './outcome.ts';
+import { reasonOf } from './reasons.ts';
 
 /** A failure that is reported, but passes the gate until its entry expires. */
 export interface KnownFailure {
@@ -13,6 +14,8 @@ export interface KnownFailure {
   readonly signature: string | null;
   /** Whether the gate fails once the failure no longer occurs. */
   readonly strict: boolean;
+  /** The codes of the gaps that this failure causes. They are accepted in the runs that have it. */
+  readonly reasons?: readonly string[];
 }
 
 export interface GatedFinding extends Finding {
@@ -31,7 +34,8 @@ export function matches(
   entry: KnownFailure,
   { kind, signature }: Pick<Finding, 'kind' | 'signature'>,
 ): boolean {
-  return entry.signature === null ? kind === 'violation' : entry.signature === signature;
+  if (entry.signature !== null) return entry.signature === signature;
+  return kind === 'violation' || kind === 'unconfirmed';
 }
 
 export function gateFindings(
@@ -41,7 +45,32 @@ export function gateFindings(
 ): readonly GatedFinding[] {
   return findings.map((finding) => {
     const matching = entries.filter((entry) => matches(entry, finding));
-    const current = matching.find(({ expires }) => today <= expires);
+    const current = matching.find((entry) => isCurrent(entry, today));
     return { ...finding, known: current ?? matching[0] ?? null, isAccepted: current !== undefined };
   });
+}
+
+export function acceptsGap(
+  entry: KnownFailure,
+  { code, signatures = [] }: Gap,
+  today: string,
+): boolean {
+  return (
+    isCurrent(entry, today) &&
+    reasonOf(code).isAcceptable &&
+    entry.reasons?.includes(code) === true &&
+    signatures.some((signature) => matches(entry, { kind: 'violation', signature }))
+  );
+}
+
+/** The codes that an entry for this violation would have to list to accept these gaps. */
+export function reasonsToList(signature: string, gaps: readonly Gap[]): readonly string[] {
+  const codes = gaps.flatMap(({ code, signatures }) =>
+    signatures?.includes(signature) ? code : [],
+  );
+  return [...new Set(codes)].filter((code) => reasonOf(code).isAcceptable);
+}
+
+function isCurrent({ expires }: KnownFailure, today: string): boolean {
+  return today <= expires;
 }

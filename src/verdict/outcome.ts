@@ -7,8 +7,11 @@ import type { Limit } from './limits.ts';
 
 /** A result that a known entry can accept by its signature. */
 export interface Finding {
-  /** Unless it is accepted, a violation gives `invalid`, and an untested write gives `unknown`. */
-  readonly kind: 'violation' | 'review' | 'untested';
+  /**
+   * Unless it is accepted, a violation gives `invalid`. An untested write or an unconfirmed
+   * violation gives `unknown`. A finding for review decides nothing.
+   */
+  readonly kind: 'violation' | 'review' | 'untested' | 'unconfirmed';
   readonly signature: string;
   readonly text: string;
   readonly damage?: Damage;
@@ -22,6 +25,8 @@ export interface Gap {
   readonly causes?: readonly DoubtCause[];
   /** Which run of a series had it. */
   readonly run?: string;
+  /** The violations of the same run. Only their known entries can accept it. */
+  readonly signatures?: readonly string[];
 }
 
 /** From the least complete to the most. */
@@ -74,12 +79,17 @@ export function findingsOf({ violations, otherFindings }: Outcome): readonly Fin
   return [...violations, ...otherFindings];
 }
 
+/** Outcomes with the same keys get the same status from any known entries. */
+export function keysOf(outcome: Outcome): readonly string[] {
+  return [...findingsOf(outcome).map(findingKey), ...outcome.gaps.map(gapKey)];
+}
+
 function findingKey({ kind, signature }: Finding): string {
   return `${kind} ${signature}`;
 }
 
-function gapKey({ code }: Gap): string {
-  return code;
+function gapKey({ code, signatures = [] }: Gap): string {
+  return JSON.stringify([code, ...signatures.toSorted()]);
 }
 
 export function limitKey({ code, subject = '' }: Limit): string {

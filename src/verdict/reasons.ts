@@ -3,10 +3,15 @@
 
 import type { Doubt } from '../run/types.ts';
 
-/** The reasons of sweeps and hunts, which no single run reports. */
-type SeriesCode = 'sweep-unfinished' | 'sweep-inconclusive' | 'sweep-untested' | 'hunt-unfinished';
+/** The reasons that only an outcome has. No run stores them. */
+type OutcomeCode =
+  | 'run-unfinished'
+  | 'sweep-unfinished'
+  | 'sweep-inconclusive'
+  | 'sweep-untested'
+  | 'hunt-unfinished';
 
-export type ReasonCode = Doubt['code'] | SeriesCode;
+export type ReasonCode = Doubt['code'] | OutcomeCode;
 
 /**
  * - `untested`: less was tested than planned.
@@ -25,10 +30,12 @@ export interface Reason {
   readonly isDerived: boolean;
   /** The part of Ordeal that failed. A failed runtime may have caused the nodes' exits and errors. */
   readonly source?: 'checker' | 'runtime';
+  /** A known entry can list it in `reasons`, because a bug of the system can cause it. */
+  readonly isAcceptable: boolean;
 }
 
 function reason(kind: ReasonKind, traits: Partial<Omit<Reason, 'kind'>> = {}): Reason {
-  return { kind, endsRun: false, isDerived: false, ...traits };
+  return { kind, endsRun: false, isDerived: false, isAcceptable: kind !== 'harness', ...traits };
 }
 
 export const reasons: Readonly<Record<ReasonCode, Reason>> = {
@@ -39,13 +46,14 @@ export const reasons: Readonly<Record<ReasonCode, Reason>> = {
   'no-message-cut': reason('untested'),
   'no-used-link-hit': reason('untested'),
   'no-stored-data-hit': reason('untested'),
-  'tunnel-stalled': reason('untested'),
-  'sweep-untested': reason('untested'),
-  'sweep-unfinished': reason('untested'),
-  'hunt-unfinished': reason('untested'),
+  'tunnel-stalled': reason('untested', { isAcceptable: false }),
+  'run-unfinished': reason('untested', { isAcceptable: false }),
+  'sweep-untested': reason('untested', { isAcceptable: false }),
+  'sweep-unfinished': reason('untested', { isAcceptable: false }),
+  'hunt-unfinished': reason('untested', { isAcceptable: false }),
 
   'checker-undecided': reason('undecided', { isDerived: true, source: 'checker' }),
-  'sweep-inconclusive': reason('undecided'),
+  'sweep-inconclusive': reason('undecided', { isAcceptable: false }),
 
   'no-recovery': reason('system'),
   'no-failover': reason('system'),
@@ -60,13 +68,13 @@ export const reasons: Readonly<Record<ReasonCode, Reason>> = {
 
   'rehearsal-failed': reason('setup'),
   'action-untested': reason('setup'),
-  'no-checker': reason('setup', { isDerived: true }),
+  'no-checker': reason('setup', { isDerived: true, isAcceptable: false }),
   'client-answered-late': reason('setup'),
   'client-misspoke': reason('setup'),
   'client-went-on': reason('setup'),
   'assertions-dropped': reason('setup'),
   'data-outside-volumes': reason('setup'),
-  'not-simulated': reason('setup', { source: 'runtime' }),
+  'not-simulated': reason('setup', { source: 'runtime', isAcceptable: false }),
   nondeterminism: reason('setup'),
 
   'checker-crashed': reason('harness', { isDerived: true, source: 'checker' }),
@@ -76,6 +84,10 @@ export const reasons: Readonly<Record<ReasonCode, Reason>> = {
   'record-lost': reason('harness', { endsRun: true }),
   interrupted: reason('harness'),
 };
+
+export const acceptableCodes: readonly string[] = Object.entries(reasons).flatMap(
+  ([code, { isAcceptable }]) => (isAcceptable ? code : []),
+);
 
 /** A stored file may have a code of a later version. No retry or known entry removes such a reason. */
 export function reasonOf(code: string): Reason {

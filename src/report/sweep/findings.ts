@@ -34,8 +34,8 @@ export function headlineOf({ results, gate }: ReportedSweep): Headline {
 }
 
 /** Why the sweep is incomplete, even if all of its findings are accepted. */
-export function gapTexts({ results }: ReportedSweep): readonly string[] {
-  return outcomeOfSweep(results).gaps.map(({ text }) => text);
+export function gapTexts({ results, gate }: ReportedSweep): readonly string[] {
+  return (gate ?? outcomeOfSweep(results)).gaps.map(({ text }) => text);
 }
 
 /** Whether a `core` fault of the action is left to try, or none of its faults was reached. */

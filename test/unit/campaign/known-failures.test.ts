@@ -54,7 +54,7 @@ describe('a known failure', () => {
     const undecided = judged('invalid', { doubts: ['checker-undecided'] });
     expect(statusOf([nonlinearizable], undecided).status).toBe('unknown');
     const weak = judged('invalid', { doubts: ['fault-without-evidence'] });
-    expect(statusOf([nonlinearizable], weak).status).toBe('known');
+    expect(statusOf([nonlinearizable], weak).status).toBe('unknown');
   });
 
   it.each(['engine-lost', 'disk-full', 'record-lost', 'node-stuck', 'client-misspoke'])(
