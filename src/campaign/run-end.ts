@@ -43,6 +43,7 @@ export function endOfResults(results: RunResults): RunEnd {
     doubts: [...new Set(results.doubts.map(({ code }) => code))],
     ...(findings.length === 0 ? {} : { findings }),
     ...storedGaps(outcome),
+    ...(!outcome.isWhole && { isPartial: true }),
     ...(otherReasons.length === 0 ? {} : { otherReasons }),
     ...(warnings.length === 0 ? {} : { warnings }),
     operations: results.operations.invoked,
@@ -102,6 +103,7 @@ export function endOfSweep(results: SweepResults): RunEnd & { readonly kind: 'ju
     text: first?.summary ?? clip(gap?.text ?? reasons[0] ?? '', TEXT_MAX),
     doubts: isResumable(results) ? ['sweep-unfinished'] : doubts,
     ...storedGaps(outcome),
+    ...(!outcome.isWhole && { isPartial: true }),
     ...(warnings.length === 0 ? {} : { warnings }),
     operations: 0,
     latencyMs: null,
@@ -123,7 +125,8 @@ export function outcomeOfEnd(end: RunEnd & { readonly kind: 'judged' }): Outcome
     otherFindings: findings.filter(({ kind }) => kind !== 'violation'),
     gaps,
     limits: warnings,
-    isWhole: true,
+    // Before version 0.5, only the warning recorded that a level was left out.
+    isWhole: !end.isPartial && !warnings.some(({ code }) => code === 'level-not-covered'),
     ending: endingOfCodes(doubts),
   };
   return noBetterThan(verdict, outcome, text);

@@ -123,6 +123,8 @@ export type RunEnd =
       readonly doubts: readonly string[];
       /** The gaps of an `invalid` result. Absent if there are none, and before version 0.5. */
       readonly gaps?: readonly Gap[];
+      /** Set if a level, a filter or an early end left something out. */
+      readonly isPartial?: true;
       /** Reasons for `unknown` besides `text`, one for each code. Absent if there are none. */
       readonly otherReasons?: readonly string[];
       /** Absent if there are none. */

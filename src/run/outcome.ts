@@ -31,7 +31,7 @@ export function outcomeOfRun(results: RunResults): Outcome {
     })),
     gaps: results.stopped ? [...gaps, STOPPED] : gaps,
     limits: results.warnings ?? [],
-    isWhole: true,
+    isWhole: ending === 'complete',
     ending,
   });
 }

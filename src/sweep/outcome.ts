@@ -1,7 +1,7 @@
 // The results of a sweep, as an outcome for the gate.
 
 import { type Finding, type Gap, noBetterThan, type Outcome } from '../verdict/outcome.ts';
-import { coverageLimits } from './coverage-limits.ts';
+import { coverageLimits, unfinishedLevels } from './coverage-limits.ts';
 import { isResumable } from './resumable.ts';
 import type { SweepResults } from './types.ts';
 
@@ -52,5 +52,6 @@ function gapsOf(results: SweepResults): readonly Gap[] {
 
 function isWhole(results: SweepResults): boolean {
   const { only = [], shard, points } = results.selection;
-  return only.length === 0 && !shard && !points && results.ending === 'complete';
+  const isFiltered = only.length > 0 || shard !== undefined || points !== undefined;
+  return !isFiltered && results.ending === 'complete' && unfinishedLevels(results).length === 0;
 }
