@@ -1,70 +1,8 @@
-// A sweep of events whose runs have scripted results.
+// The verdict and the statuses of a sweep of events, given scripted results of its runs.
 
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { scenarios } from '../../../nemeses/scenario/catalog.ts';
 import { Costs } from '../../../src/sweep/costs.ts';
-import { sweep } from './scripted-sweep.ts';
-
-const NAMES = ['leader-isolated', 'leader-killed', 'bridge'];
-const sighting = (event, count = 1) => ({
-  event,
-  count,
-  role: 'follower',
-  afterMs: 100 * count,
-  hasLeader: true,
-});
-const LOST = {
-  verdict: 'invalid',
-  checkers: {
-    set: { verdict: 'invalid', anomalies: [{ kind: 'lost-element', summary: '', ops: [] }] },
-  },
-};
-const doubt = (code) => ({ verdict: 'unknown', doubts: [{ code, text: code }] });
-
-/** `result` gets the params of a run's scenarios, and `record` those of one. */
-async function sweepEvents({
-  result = () => null,
-  record = () => null,
-  selection = {},
-  ...settings
-} = {}) {
-  const performed = [];
-  const execute = async ({ planned: { spec } }, observer) => {
-    for (const { id } of spec.plan ?? []) observer.faultInjected({ id: `${id}.1` });
-    const plan = (spec.plan ?? []).map(({ params }) => params);
-    performed.push(...plan);
-    const records = plan.map((params) => ({
-      ...{ outcome: 'performed', from: 0, until: 0, hasLeader: true, failoverMs: 700 },
-      ...(params.trigger && { there: 'n2', isPromoted: true }),
-      events: [
-        sighting('logs voting', 5),
-        sighting('logs installing snapshot'),
-        sighting(`logs once ${params.turn}`),
-      ],
-      ...record(params),
-    }));
-    const results = { verdict: 'valid', checkers: {}, doubts: [], faults: [], durationsMs: {} };
-    return { results: { ...results, ...(spec.plan && { scenarios: records }), ...result(plan) } };
-  };
-  const results = await sweep({
-    ...{ executeEvents: execute, kinds: [], chosen: { system: {}, request: {} } },
-    selection: { levels: ['core'], ...selection },
-    planned: { spec: { system: 'store', runtime: 'sim', seed: 1, nodes: 3 } },
-    events: {
-      scenarios: scenarios.filter(({ name }) => NAMES.includes(name)),
-      faults: ['isolate', 'kill', 'pause', 'power'],
-      rate: 40,
-    },
-    ...settings,
-  });
-  return { ...results, performed, triggers: performed.flatMap(({ trigger }) => trigger ?? []) };
-}
-
-/** Gives this result to the first run with several scenarios. */
-function once(result) {
-  const results = [result];
-  return (plan) => plan.length > 1 && results.pop();
-}
+import { doubt, LOST, NAMES, once, sighting, sweepEvents } from './scripted-events.ts';
 
 describe('a sweep of events', () => {
   it('tries the events that recur, the rarest first, at the measured pace', async () => {

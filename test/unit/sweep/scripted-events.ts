@@ -1,0 +1,65 @@
+// A sweep of events whose runs have scripted results.
+
+import { scenarios } from '../../../nemeses/scenario/catalog.ts';
+import { sweep } from './scripted-sweep.ts';
+
+export const NAMES = ['leader-isolated', 'leader-killed', 'bridge'];
+export const sighting = (event, count = 1) => ({
+  event,
+  count,
+  role: 'follower',
+  afterMs: 100 * count,
+  hasLeader: true,
+});
+export const LOST = {
+  verdict: 'invalid',
+  checkers: {
+    set: { verdict: 'invalid', anomalies: [{ kind: 'lost-element', summary: '', ops: [] }] },
+  },
+};
+export const doubt = (code) => ({ verdict: 'unknown', doubts: [{ code, text: code }] });
+
+/** `result` gets the params of a run's scenarios, and `record` those of one. */
+export async function sweepEvents({
+  result = () => null,
+  record = () => null,
+  selection = {},
+  ...settings
+} = {}) {
+  const performed = [];
+  const execute = async ({ planned: { spec } }, observer) => {
+    for (const { id } of spec.plan ?? []) observer.faultInjected({ id: `${id}.1` });
+    const plan = (spec.plan ?? []).map(({ params }) => params);
+    performed.push(...plan);
+    const records = plan.map((params) => ({
+      ...{ outcome: 'performed', from: 0, until: 0, hasLeader: true, failoverMs: 700 },
+      ...(params.trigger && { there: 'n2', isPromoted: true }),
+      events: [
+        sighting('logs voting', 5),
+        sighting('logs installing snapshot'),
+        sighting(`logs once ${params.turn}`),
+      ],
+      ...record(params),
+    }));
+    const results = { verdict: 'valid', checkers: {}, doubts: [], faults: [], durationsMs: {} };
+    return { results: { ...results, ...(spec.plan && { scenarios: records }), ...result(plan) } };
+  };
+  const results = await sweep({
+    ...{ executeEvents: execute, kinds: [], chosen: { system: {}, request: {} } },
+    selection: { levels: ['core'], ...selection },
+    planned: { spec: { system: 'store', runtime: 'sim', seed: 1, nodes: 3 } },
+    events: {
+      scenarios: scenarios.filter(({ name }) => NAMES.includes(name)),
+      faults: ['isolate', 'kill', 'pause', 'power'],
+      rate: 40,
+    },
+    ...settings,
+  });
+  return { ...results, performed, triggers: performed.flatMap(({ trigger }) => trigger ?? []) };
+}
+
+/** Gives this result to the first run with several scenarios. */
+export function once(result) {
+  const results = [result];
+  return (plan) => plan.length > 1 && results.pop();
+}
