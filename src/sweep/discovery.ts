@@ -8,6 +8,7 @@ import type { StepKind } from '../faults/vocabulary/point.ts';
 import type { NodeId } from '../node/types.ts';
 import type { Explored } from '../run/points/types.ts';
 import type { RunObserver } from '../run/types.ts';
+import { sweepGap } from '../verdict/assess/gaps.ts';
 import { discoverCluster } from './events/discover-cluster.ts';
 import type { SweepState } from './state.ts';
 import type { FinishedRun } from './sweep-runs.ts';
@@ -52,8 +53,10 @@ async function searchSnapshot(
   if (run === null || (typeof run !== 'string' && run.results.verdict === 'valid')) return run;
   await state.runs.removeSnapshot();
   if (typeof run !== 'string' && run.results.verdict === 'invalid') {
-    state.reasons.add(
-      `the checks failed without faults after a start on existing volumes (${run.name}); --level startup uses empty volumes only`,
+    state.gaps.add(
+      sweepGap(
+        `the checks failed without faults after a start on existing volumes (${run.name}); --level startup uses empty volumes only`,
+      ),
     );
   } else
     state.notes.add(

@@ -12,6 +12,7 @@ import {
 } from '../run/points/types.ts';
 import { violationsOf } from '../run/signature.ts';
 import type { Doubt, RunObserver, RunResults, RunSpec } from '../run/types.ts';
+import { gapOfRun, sweepGap } from '../verdict/assess/gaps.ts';
 import type { Confirmer } from './confirmer.ts';
 import type { Lane } from './lanes.ts';
 import type { Trial } from './ledger.ts';
@@ -228,7 +229,7 @@ export class GroupSweep {
   /** A smaller run is not possible. A sweep that has ended leaves the fault to its resumption. */
   #giveUpSuspect({ name }: FinishedRun, [key]: readonly string[]): void {
     if (key === undefined || !this.#mayRun || this.#state.ledger.statusOf(key)) return;
-    this.#state.noteInconclusive(key, `${SUSPECT_MISSED} (${name})`);
+    this.#state.noteInconclusive(key, [sweepGap(`${SUSPECT_MISSED} (${name})`)]);
   }
 
   async #uncleared(keys: readonly string[]): Promise<readonly string[]> {
@@ -241,7 +242,7 @@ export class GroupSweep {
     const state = this.#state;
     if (results.doubts.some(wasCutShort)) return;
     if (results.phasesNs.main === undefined) {
-      state.reasons.add(`${results.doubts[0]?.text} (${name})`);
+      state.gaps.add(...whyInconclusive({ name, results }));
       this.#fruitless = FRUITLESS_MAX;
       return;
     }
@@ -250,7 +251,7 @@ export class GroupSweep {
     const unreached = [...missed, ...this.#withdrawnAgain({ name, results })];
     for (const key of unreached.filter((each) => !state.ledger.statusOf(each))) {
       if (state.ledger.suspects.has(key))
-        state.noteInconclusive(key, `${SUSPECT_MISSED} (${name})`);
+        state.noteInconclusive(key, [sweepGap(`${SUSPECT_MISSED} (${name})`)]);
       else state.ledger.settle(key, 'not-reached');
       this.#fruitless = 0;
     }
@@ -289,7 +290,7 @@ export class GroupSweep {
       if (isOfSize && !causes.includes('untraced'))
         this.#state.notes.add(`${name} was inconclusive, so it does not count: ${text}`);
       else {
-        this.#state.reasons.add(`${text} (${name})`);
+        this.#state.gaps.add(gapOfRun(name, { code, text, causes }));
         this.#state.checkers.noteUnexplained({ name, results });
       }
     }

@@ -2,6 +2,6 @@
 
 import type { SweepResults } from './types.ts';
 
-export function isResumable({ ending, counts }: SweepResults): boolean {
+export function isResumable({ ending, counts }: Pick<SweepResults, 'ending' | 'counts'>): boolean {
   return counts.pending > 0 || ending === 'time-limit' || ending === 'interrupted';
 }

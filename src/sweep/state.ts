@@ -9,18 +9,21 @@ import { keyOf } from '../run/points/selection.ts';
 import type { Exploration, Explored, Learned } from '../run/points/types.ts';
 import { writeRunFile } from '../run/stored-run.ts';
 import type { RunSpec, RunWarning } from '../run/types.ts';
+import { gapOfRun, sweepGap } from '../verdict/assess/gaps.ts';
 import { CheckerVerdicts } from './checker-verdicts.ts';
 import { Costs } from './costs.ts';
 import type { ClusterFacts } from './events/cluster-facts.ts';
 import { symptomOf } from './events/symptoms.ts';
 import { FootprintFindings } from './footprint-findings.ts';
+import { Gaps, reasonsOf } from './gaps.ts';
 import { Ledger, type Trial } from './ledger.ts';
 import { LevelPlan } from './level-plan.ts';
 import type { PlannedSweep } from './plan-sweep.ts';
+import { isResumable } from './resumable.ts';
 import { OVERTIME_MS } from './run-limit.ts';
 import { SWEEP_FILE } from './stored-sweep.ts';
 import { type FinishedRun, SweepRuns } from './sweep-runs.ts';
-import type { SweepObserver, SweepResults, SweepViolation } from './types.ts';
+import type { SweepGap, SweepObserver, SweepResults, SweepViolation } from './types.ts';
 import { checkOf, Violations } from './violations.ts';
 
 /** The time limit applies only between simulated runs, so they are kept short. */
@@ -34,8 +37,7 @@ export class SweepState {
   readonly checkers: CheckerVerdicts;
   readonly runs: SweepRuns;
   readonly violations: Violations;
-  /** Inconclusive runs that no single fault explains. */
-  readonly reasons: Set<string>;
+  readonly gaps: Gaps;
   readonly notes: Set<string>;
   readonly jobs: number;
   /** Aborted by the user, by `bail` and by an error. */
@@ -45,14 +47,13 @@ export class SweepState {
   /** The same for a sweep of events. */
   cluster: ClusterFacts | undefined;
   /** Why that search did not succeed. */
-  obstacles: readonly string[] = [];
+  obstacles: readonly SweepGap[] = [];
   failure: { readonly error: unknown } | null = null;
   readonly sweep: PlannedSweep;
   readonly #footprints: FootprintFindings | undefined;
   readonly #observer: SweepObserver;
   readonly #end = new AbortController();
   readonly #startedMs = hostMonotonicMs();
-  readonly #inconclusive = new Map<string, string>();
   /** The suspects that have been announced, with their sentences. */
   readonly #suspects = new Map<string, string>();
   readonly #crashed = new Set<string>();
@@ -80,7 +81,7 @@ export class SweepState {
     setMaxListeners(0, this.signal);
     this.learned = stored?.resume?.learned as Learned | undefined;
     this.cluster = stored?.resume?.cluster as ClusterFacts | undefined;
-    this.reasons = new Set(stored?.resume?.reasons);
+    this.gaps = new Gaps(stored);
     this.notes = new Set([...notes, ...(stored?.notes ?? [])]);
     this.ledger = new Ledger(selection, stored?.points, stored?.resume?.suspects);
     this.ledger.configure({
@@ -140,11 +141,12 @@ export class SweepState {
 
   /** Whether the run without faults passed. Otherwise no later failure could be blamed on a fault. */
   acceptControl(run: FinishedRun | null): boolean {
-    const { verdict, doubts = [] } = run?.results ?? {};
+    if (run === null) return false;
+    const { verdict, doubts } = run.results;
     this.obstacles =
       verdict === 'invalid'
-        ? ['the checks fail without faults, so none was tried']
-        : doubts.map(({ text }) => text);
+        ? [sweepGap('the checks fail without faults, so none was tried')]
+        : doubts.map((doubt) => ({ ...gapOfRun(run.name, doubt), text: doubt.text }));
     return verdict === 'valid';
   }
 
@@ -282,11 +284,12 @@ export class SweepState {
     this.report(activity);
   }
 
-  noteInconclusive(key: string, why: string): void {
+  noteInconclusive(key: string, why: readonly SweepGap[]): void {
     this.ledger.settle(key, 'inconclusive');
-    const text = `inconclusive if ${this.ledger.labels.faults(...this.ledger.chainOf(key))}: ${why}`;
-    this.#inconclusive.set(key, text);
-    this.#observer.warning?.(text);
+    const condition = this.ledger.labels.faults(...this.ledger.chainOf(key));
+    const gaps = why.map((gap) => ({ ...gap, text: `inconclusive if ${condition}: ${gap.text}` }));
+    this.gaps.setOfFault(key, gaps);
+    for (const text of reasonsOf(gaps)) this.#observer.warning?.(text);
   }
 
   report(activity: string): void {
@@ -338,19 +341,20 @@ export class SweepState {
     const { ledger, runs, learned } = this;
     const violations = this.violations.all;
     const footprints = this.#footprints?.results;
-    const untested = footprints?.untested.map(({ text }) => text) ?? [];
-    const reasons = [
-      ...this.#gaps(ending),
-      ...this.#inconclusive.values(),
-      ...this.reasons,
-      ...untested,
+    const gaps = [
+      ...this.#endingGaps(ending),
+      ...this.gaps.all,
+      ...(footprints?.untested ?? []).map(
+        ({ text }): SweepGap => ({ code: 'sweep-untested', text }),
+      ),
     ];
+    const reasons = reasonsOf(gaps);
     const unmatched = (ending === 'complete' ? ledger.unmatchedInShard : []).map(
       (flag) => `this shard saw no point that matches ${flag}; check its spelling`,
     );
     return {
       verdict: violations.length > 0 ? 'invalid' : reasons.length > 0 ? 'unknown' : 'valid',
-      ...{ system, runtime, seed, selection, ending, reasons, violations },
+      ...{ system, runtime, seed, selection, ending, reasons, gaps, violations },
       notes: [...new Set([...this.notes, ...unmatched])],
       ...(footprints && { footprints }),
       levels: this.levels.results,
@@ -367,7 +371,8 @@ export class SweepState {
         learned,
         ...(this.sweep.events && { hasEvents: true, cluster: this.cluster }),
         usesSnapshot: runs.hasSnapshot,
-        reasons: [...this.reasons],
+        reasons: reasonsOf(this.gaps.lasting),
+        gaps: this.gaps.lasting,
         undecided: this.checkers.undecided,
         suspects: [...ledger.suspects],
       },
@@ -385,9 +390,17 @@ export class SweepState {
     return trial.effect === 'scenario' && !this.#isBegun(trial) ? [trial, trial] : [trial];
   }
 
-  #gaps(ending: SweepResults['ending']): readonly string[] {
+  #endingGaps(ending: SweepResults['ending']): readonly SweepGap[] {
+    const { counts } = this.ledger;
+    const code = isResumable({ ending, counts }) ? 'sweep-unfinished' : 'sweep-inconclusive';
+    const gaps = this.#shortfalls(ending).map((text): SweepGap => ({ code, text }));
+    if (this.obstacles.length === 0) return gaps;
+    // A known entry may accept an obstacle's code, but the faults have still not been tried.
+    return [...this.obstacles, ...gaps.map((gap): SweepGap => ({ ...gap, isExtra: true }))];
+  }
+
+  #shortfalls(ending: SweepResults['ending']): readonly string[] {
     const { passed, violated, inconclusive, pending, skipped } = this.ledger.counts;
-    if (this.obstacles.length > 0) return this.obstacles;
     if (ending !== 'complete') {
       const text = `the sweep ${ENDINGS[ending]}`;
       const lacksEvents = this.ledger.trials.some(

@@ -96,6 +96,11 @@ const violation = object(
   },
 );
 
+const gap = object(
+  { code: text, text },
+  { causes: list(text), run, signatures: list(text), isExtra: flag },
+);
+
 const learned = object(
   {
     background: list(text),
@@ -194,6 +199,7 @@ export const sweepSchema: JsonObject = {
           estimatedMs: time,
         }),
       ),
+      gaps: list(gap),
       footprints,
       opaqueLinks: list(text),
       suspects: list(text),
@@ -207,6 +213,7 @@ export const sweepSchema: JsonObject = {
             hasEvents: flag,
             cluster,
             usesSnapshot: flag,
+            gaps: list(gap),
             undecided: record(list(text)),
             suspects: list(text),
           },

@@ -4,6 +4,7 @@
 import { readdirSync, rmdirSync } from 'node:fs';
 import { messageOf } from '../base/errors.ts';
 import { faultGroups } from '../run/points/types.ts';
+import { sweepGap } from '../verdict/assess/gaps.ts';
 import { Confirmer } from './confirmer.ts';
 import { discover, discoverRest } from './discovery.ts';
 import { EventSweep } from './events/event-sweep.ts';
@@ -28,7 +29,7 @@ export async function runSweep(
     if (request.directory === undefined && readdirSync(directory).length === 0)
       rmdirSync(directory);
     if (state.violations.all.length === 0) throw error;
-    state.obstacles = [messageOf(error)];
+    state.obstacles = [sweepGap(messageOf(error))];
   }
   return { results: state.save(true), directory };
 }

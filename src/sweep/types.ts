@@ -11,7 +11,9 @@ import type {
 } from '../faults/vocabulary/point.ts';
 import type { CallSite } from '../run/origin.ts';
 import type { SweepLevel } from '../run/points/types.ts';
+import type { DoubtCause } from '../run/types.ts';
 import type { RuntimeName } from '../runtime/types.ts';
+import type { ReasonCode } from '../verdict/reasons.ts';
 import type { Software } from './software/check.ts';
 
 export type { Damage, SweepLevel, UntestedWrite };
@@ -133,6 +135,20 @@ export interface LevelResult {
   readonly estimatedMs: number;
 }
 
+/** A reason why a sweep is not `valid`, even if all of its violations are accepted. */
+export interface SweepGap {
+  /** The code of a run's reason, or else one of the `sweep-` codes. */
+  readonly code: ReasonCode;
+  readonly text: string;
+  readonly causes?: readonly DoubtCause[];
+  /** The run that reported it, relative to the sweep's directory. */
+  readonly run?: string;
+  /** The violations that it occurred with. */
+  readonly signatures?: readonly string[];
+  /** Set if `reasons` leaves it out, because it accompanies another gap or a violation. */
+  readonly isExtra?: true;
+}
+
 export interface SweepResults {
   readonly verdict: Verdict;
   readonly system: string;
@@ -148,6 +164,8 @@ export interface SweepResults {
   readonly ending: 'complete' | 'time-limit' | 'bail' | 'interrupted' | 'abandoned';
   /** Why the sweep is not `valid`, apart from violations. */
   readonly reasons: readonly string[];
+  /** The `reasons` with their codes, and the extra gaps. Absent in sweeps before version 0.5. */
+  readonly gaps?: readonly SweepGap[];
   /** Limits of its coverage, such as merged names or encrypted links. */
   readonly notes: readonly string[];
   /** The worst verdict of each checker. */
@@ -169,6 +187,7 @@ export interface SweepResults {
     readonly cluster?: object | undefined;
     readonly usesSnapshot?: boolean;
     readonly reasons: readonly string[];
+    readonly gaps?: readonly SweepGap[];
     readonly undecided?: Readonly<Record<string, readonly string[]>>;
     readonly suspects?: readonly string[];
   };

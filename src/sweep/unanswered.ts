@@ -1,7 +1,9 @@
 // Explains an inconclusive run, in particular one whose checks could no longer be observed.
 
 import type { Doubt, RunResults } from '../run/types.ts';
+import { gapOfRun, listingFirst, sweepGap } from '../verdict/assess/gaps.ts';
 import { type FinishedRun, wasOverloaded } from './sweep-runs.ts';
+import type { SweepGap } from './types.ts';
 
 const REMEDY =
   "find the error in that run's service logs; if damaged data causes it, add a noRows check that queries the database for that data";
@@ -23,11 +25,16 @@ export function unansweredIn(results: RunResults): readonly Unanswered[] {
   return results.doubts.every(follows) && !wasOverloaded(results) ? found : [];
 }
 
-export function whyInconclusive({ name, results }: FinishedRun, advice = REMEDY): string {
+export function whyInconclusive(
+  { name, results }: FinishedRun,
+  advice = REMEDY,
+): readonly SweepGap[] {
   const texts = unansweredIn(results).map(
     ({ check, response }) =>
       `the check \`${check}\` could no longer be answered; last response: ${response}`,
   );
-  if (texts.length === 0) return `${results.doubts[0]?.text} (${name})`;
-  return `${texts.join('; ')} (${name}); ${advice}`;
+  const [first = sweepGap(`the run ended before its last step (${name})`), ...others] =
+    results.doubts.map((doubt) => gapOfRun(name, doubt));
+  const text = texts.length === 0 ? first.text : `${texts.join('; ')} (${name}); ${advice}`;
+  return listingFirst([{ ...first, text }, ...others]);
 }

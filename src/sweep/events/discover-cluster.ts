@@ -1,6 +1,7 @@
 // The first runs of a sweep of events: one without faults, and one that measures a failover.
 
 import { formatElapsed } from '../../base/duration.ts';
+import { gapOfRun, sweepGap } from '../../verdict/assess/gaps.ts';
 import type { SweepState } from '../state.ts';
 import { runScenarios } from './event-runs.ts';
 import { noteOutages } from './outages.ts';
@@ -19,7 +20,7 @@ export async function discoverCluster(
 ): Promise<void> {
   const first = scenarios.find(({ isRehearsal }) => isRehearsal) ?? scenarios[0];
   if (first === undefined) {
-    state.obstacles = ['no scenario applies to this system and its nemeses'];
+    state.obstacles = [sweepGap('no scenario applies to this system and its nemeses')];
     return;
   }
   const neededMs = Math.ceil(CONTROL.operations / (rate ?? CONTROL.operations)) * 1_000;
@@ -31,7 +32,7 @@ export async function discoverCluster(
   if (rehearsal === null) return;
   const { scenarios: [record] = [], doubts, durationsMs } = rehearsal.results;
   const obstacles = doubts.filter(({ code }) => record === undefined || code === 'no-failover');
-  state.obstacles = obstacles.map(({ text }) => `${text} (${rehearsal.name})`);
+  state.obstacles = obstacles.map((doubt) => gapOfRun(rehearsal.name, doubt));
   if (record === undefined || obstacles.length > 0) return;
   noteOutages(state, rehearsal);
   const { hasLeader, failoverMs } = record;

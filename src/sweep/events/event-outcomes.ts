@@ -4,6 +4,7 @@
 import { type ScenarioRecord, splitEvent } from '../../faults/vocabulary/scenario.ts';
 import { keyOf } from '../../run/points/selection.ts';
 import type { RunResults } from '../../run/types.ts';
+import { sweepGap } from '../../verdict/assess/gaps.ts';
 import type { SweepState } from '../state.ts';
 import { type FinishedRun, wasOverloaded } from '../sweep-runs.ts';
 import { whyInconclusive } from '../unanswered.ts';
@@ -134,7 +135,8 @@ export class EventOutcomes {
     const isMoment = splitEvent(task.point.event ?? '')[0] === 'moment';
     if (++this.#progressOf(task).misses < (isMoment ? MOMENT_MISSES_MAX : FAILURES_MAX)) return;
     const state = this.#state;
-    if (state.ledger.suspects.has(keyOf(task))) state.noteInconclusive(keyOf(task), SUSPECT_MISSED);
+    if (state.ledger.suspects.has(keyOf(task)))
+      state.noteInconclusive(keyOf(task), [sweepGap(SUSPECT_MISSED)]);
     else state.ledger.settle(keyOf(task), 'not-reached');
   }
 
@@ -143,7 +145,7 @@ export class EventOutcomes {
     const state = this.#state;
     const { point } = task;
     if (state.sweep.chosen.request.nemesis !== undefined) {
-      state.noteInconclusive(keyOf(task), reason);
+      state.noteInconclusive(keyOf(task), [sweepGap(reason)]);
       return;
     }
     const isOfPower =
@@ -155,11 +157,11 @@ export class EventOutcomes {
     state.ledger.settle(keyOf(task), 'skipped');
   }
 
-  #doubt(task: EventTask, run: FinishedRun, why: string = whyInconclusive(run)): void {
+  #doubt(task: EventTask, run: FinishedRun, why?: string): void {
     const progress = this.#progressOf(task);
     progress.isSuspect = true;
     if (++progress.doubts < FAILURES_MAX) noteOutages(this.#state, run);
-    else this.#state.noteInconclusive(keyOf(task), why);
+    else this.#state.noteInconclusive(keyOf(task), why ? [sweepGap(why)] : whyInconclusive(run));
   }
 
   #suspectAll(run: FinishedRun, tasks: readonly EventTask[]): void {

@@ -1,6 +1,7 @@
 // Adds the events to a sweep once its scenarios are done, and notes what the scenarios did not reach.
 
 import { type Sighting, splitEvent, suggestsSnapshot } from '../../faults/vocabulary/scenario.ts';
+import { sweepGap } from '../../verdict/assess/gaps.ts';
 import type { SweepState } from '../state.ts';
 import { learnEvents } from './learn-events.ts';
 import { namesOnlyScenarios } from './scenario-points.ts';
@@ -32,14 +33,16 @@ export function learnFromScenarios(state: SweepState): void {
 }
 
 /** Every runtime sees the log, so such a moment in a config is misspelt, or needs other settings. */
-function noteUnseenMoments(seen: readonly Sighting[], { sweep, notes, reasons }: SweepState): void {
+function noteUnseenMoments(seen: readonly Sighting[], { sweep, notes, gaps }: SweepState): void {
   const { system, request } = sweep.chosen;
   const isWhole = request.nemesis === undefined && sweep.selection.only === undefined;
   for (const { name, event } of system.moments ?? []) {
     if (seen.some((each) => each.event === `moment ${name}`)) continue;
     const text = `no scenario showed the moment ${name} (${event}), so it had no fault`;
     if (isWhole && system.source !== undefined && splitEvent(event)[0] === 'logs')
-      reasons.add(`${text}; correct its text, make the system reach it sooner, or remove it`);
+      gaps.add(
+        sweepGap(`${text}; correct its text, make the system reach it sooner, or remove it`),
+      );
     else notes.add(text);
   }
 }

@@ -1,6 +1,7 @@
 // Separates the inconclusive runs that another attempt can replace from those that showed a problem.
 
 import type { Doubt } from '../../run/types.ts';
+import { gapOfRun, listingFirst } from '../../verdict/assess/gaps.ts';
 import type { SweepState } from '../state.ts';
 import { type FinishedRun, wasOverloaded } from '../sweep-runs.ts';
 
@@ -24,10 +25,10 @@ export function hasOnlyTestedLess({ results }: FinishedRun): boolean {
 export function noteOutages(state: SweepState, run: FinishedRun): void {
   const { name, results } = run;
   if (results.verdict !== 'unknown' || wasOverloaded(results)) return;
-  const outage = results.doubts.find(
+  const outages = results.doubts.filter(
     ({ code }) => code !== 'checker-undecided' && !UNTESTED.includes(code),
   );
-  if (outage === undefined) return;
-  state.reasons.add(`${outage.text} (${name})`);
+  if (outages.length === 0) return;
+  state.gaps.add(...listingFirst(outages.map((each) => gapOfRun(name, each))));
   state.checkers.noteUnexplained(run);
 }

@@ -1,0 +1,35 @@
+// Collects the gaps that a sweep's runs leave, and restores them for `--resume`.
+
+import { sweepGap } from '../verdict/assess/gaps.ts';
+import type { SweepGap, SweepResults } from './types.ts';
+
+export class Gaps {
+  readonly #lasting = new Map<string, SweepGap>();
+  /** By inconclusive fault. A resumed sweep tries these faults again. */
+  readonly #ofFaults = new Map<string, readonly SweepGap[]>();
+
+  constructor(stored: SweepResults | null) {
+    this.add(...(stored?.resume?.gaps ?? stored?.resume?.reasons.map(sweepGap) ?? []));
+  }
+
+  /** No later run removes these gaps. */
+  add(...gaps: readonly SweepGap[]): void {
+    for (const gap of gaps) this.#lasting.set(`${gap.code} ${gap.text}`, gap);
+  }
+
+  setOfFault(key: string, gaps: readonly SweepGap[]): void {
+    this.#ofFaults.set(key, gaps);
+  }
+
+  get lasting(): readonly SweepGap[] {
+    return [...this.#lasting.values()];
+  }
+
+  get all(): readonly SweepGap[] {
+    return [...this.#ofFaults.values(), this.lasting].flat();
+  }
+}
+
+export function reasonsOf(gaps: readonly SweepGap[]): readonly string[] {
+  return gaps.flatMap(({ text, isExtra }) => (isExtra ? [] : text));
+}

@@ -1,0 +1,42 @@
+// The typed gaps of a sweep, given scripted results of its runs.
+
+import { describe, expect, it } from 'vitest';
+import { once, sweepEvents } from './scripted-events.ts';
+import { sweep } from './scripted-sweep.ts';
+
+const OUTAGE = {
+  verdict: 'unknown',
+  doubts: [
+    { code: 'no-recovery', text: 'down' },
+    { code: 'final-reads-failed', text: 'no reads' },
+  ],
+};
+const codesOf = ({ gaps }) => gaps.map(({ code }) => code);
+
+describe('the gaps of a sweep', () => {
+  it.each([
+    ['calls', () => sweep({ outcome: (ids) => ids.includes('c') && OUTAGE })],
+    ['events', () => sweepEvents({ result: once(OUTAGE) })],
+  ])('of %s have every code of an inconclusive run', async (_, run) => {
+    const { gaps, reasons } = await run();
+    expect(gaps).toMatchObject([
+      { code: 'no-recovery', text: reasons[0], run: 'run-3' },
+      { code: 'final-reads-failed', isExtra: true },
+    ]);
+    expect(reasons).toHaveLength(1);
+  });
+
+  it('say that the sweep did not finish, apart from the reasons of a failed control', async () => {
+    const results = await sweep({ outcome: () => OUTAGE });
+    expect(codesOf(results)).toEqual(['no-recovery', 'final-reads-failed', 'sweep-unfinished']);
+  });
+
+  it('are kept on resuming, also from a release that stored only their texts', async () => {
+    const stored = await sweepEvents({ result: once(OUTAGE) });
+    expect((await sweepEvents({ stored })).gaps).toEqual(stored.gaps);
+    const older = { ...stored, gaps: undefined, resume: { ...stored.resume, gaps: undefined } };
+    expect((await sweepEvents({ stored: older })).gaps).toEqual([
+      { code: 'sweep-inconclusive', text: 'down (run-3)' },
+    ]);
+  });
+});
