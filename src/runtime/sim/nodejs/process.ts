@@ -98,6 +98,7 @@ class LockstepProcess implements NodeProcess {
       settings: { tcp: this.#devices.tcp.settings, files: this.#devices.files.settings },
       hasInput: options.hasInput === true,
       hasMessages: options.onMessage !== undefined,
+      isClient: options.isClient === true,
       recordsCalls: options.onCall !== undefined,
     };
     this.#thread = new ProgramThread(boot, options);

@@ -29,6 +29,8 @@ export interface Boot {
   readonly hasMessages: boolean;
   /** Adds the user's stack to the commands of the devices. */
   readonly recordsCalls?: boolean;
+  /** The program is Ordeal's client process. */
+  readonly isClient?: boolean;
   /** Runs the self-test's probe instead of the command. */
   readonly isSelfTest?: boolean;
   readonly inspectorPort: number | null;

@@ -5,6 +5,7 @@ import type { Boot, Link } from '../protocol.ts';
 import { installAddOns } from './add-ons.ts';
 import { countBlocks } from './block-coverage.ts';
 import { installBlockingWaits } from './blocking-waits.ts';
+import { installBundleLoading } from './bundle-loading.ts';
 import { BusyTime } from './busy-time.ts';
 import { installCallSites } from './call-sites.ts';
 import { Channel } from './channel.ts';
@@ -54,6 +55,7 @@ parentPort.once('message', ([boot, link]: [Boot, Link]) => {
     installDeterminism(kernel);
     installTcp(kernel);
     installFiles(kernel);
+    if (boot.isClient) installBundleLoading(boot.command.file);
     // This starts the ES module loader, which captures the replaced bindings.
     installAddOns(kernel, parts);
     loop.real.drive(runProgram(main, parts));
