@@ -163,8 +163,7 @@ function ofRetry(
   if (isSame) return null;
   if (hasSucceeded(retries.at(-1))) {
     // Other requests came between, so the changes of this retry are not known.
-    if (retries.at(-1)?.facts === undefined)
-      return isNothing ? 'undecided' : { ...changes, name: 'partly-stored' };
+    if (retries.at(-1)?.facts === undefined) return 'undecided';
     const isLost = isNothing && isAcknowledged(last, model.response);
     return { ...changes, name: isLost ? 'not-stored' : 'retry-differs' };
   }

@@ -136,6 +136,7 @@ const CASES = [
   ['race', 'a lost twin', [first(WHOLE, 201, 201)], { twice: DOUBLE, second: 201 }],
   ['unknown', 'an outage', TORN, { end: { isServing: false } }],
   ['unknown', 'too few samples', TORN, { samples: SAMPLES - 1 }],
+  ['unknown', 'an unread retry of a torn write', [...TORN, retry(null, 201)]],
   ['unknown', 'an unread retry', [first([], 500), retry([], 500), retry(null, 201)]],
   [
     'retry-refused',
@@ -166,6 +167,7 @@ describe('the footprint checker', () => {
 
   it.each([
     ['unconfirmed', TORN],
+    ['unconfirmed', [...TORN, retry(null, 201)]],
     ['unconfirmed', [first([], 500), retry([], 500), retry(null, 201)]],
     [undefined, [first(WHOLE, 201), failed(reads(0))]],
   ])('leaves a tentative trial unknown, with the cause %s', (expected, readings) => {
