@@ -118,3 +118,12 @@ nightlyTest('does not count the late work of an earlier request', LONG, async ()
   expect(violations).toEqual([]);
   expect(idsOf(footprints.review)).toEqual(['apparent-success:lingering']);
 });
+
+nightlyTest('finds an outage of an action whose `ok` lists status 500', LONG, async () => {
+  // The write of fragile.
+  const { violations, footprints } = await sweep('tolerant --level core --only f0927f4a41:error');
+  expect(violations).toMatchObject([
+    { signature: 'recovery/not-recovered', summary: expect.stringContaining('no deferred') },
+  ]);
+  expect(idsOf(footprints.untested)).toEqual(['untested:unimplemented']);
+});

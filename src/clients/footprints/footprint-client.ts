@@ -11,7 +11,7 @@ import {
 import type { JsonObject } from '../../base/json.ts';
 import type { ClientLinks } from '../../config/definition.ts';
 import type { ReadAction } from '../../config/rules/read-actions.ts';
-import { type Call, fail, type Outcome, ok } from '../../system/outcome.ts';
+import { type Call, fail, info, type Outcome, ok } from '../../system/outcome.ts';
 import type { ChangeReader, ChangeSource, ChangeWatch } from '../changes/types.ts';
 import { Cookies } from '../http/cookies.ts';
 import { outcomeOf } from '../rules/perform-action.ts';
@@ -42,6 +42,8 @@ export class FootprintClient {
   readonly #facts = new FactMaker();
   readonly #accepted = new AcceptedWork();
   readonly #prepared = new Map<string, Prepared>();
+  /** The actions that have succeeded without a server error. */
+  readonly #served = new Set<string>();
   #user: User | null = null;
   #watched: { readonly id: string; readonly watch: ChangeWatch } | null = null;
 
@@ -144,11 +146,14 @@ export class FootprintClient {
     const flow = this.#flow(prepared, links, call);
     const result = await flow.run(steps.slice(-1));
     prepared.responses.push(this.#facts.ofResult(result, id));
-    if (result.reply?.http?.status === 202)
-      await this.#accepted.follow(load.name, prepared, call.signal);
-    if (result.kind === 'ok')
-      this.#state.beginRound(load.name, values['id'], { ...prepared.scope, ...flow.captures });
-    return outcomeOf(steps, result);
+    const { status = 0 } = result.reply?.http ?? {};
+    if (status === 202) await this.#accepted.follow(load.name, prepared, call.signal);
+    if (result.kind !== 'ok') return outcomeOf(steps, result);
+    // A step's `ok` may list a server error, but an action that worked before has then not recovered.
+    if (status < 500) this.#served.add(load.name);
+    else if (this.#served.has(load.name)) return info(result.code, result.text);
+    this.#state.beginRound(load.name, values['id'], { ...prepared.scope, ...flow.captures });
+    return ok();
   }
 
   async #watch(

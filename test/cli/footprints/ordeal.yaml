@@ -46,3 +46,9 @@ systems:
       pausing: { post: "/pausing/{id}" }
       deferred: { post: "/deferred/{id}" }
       fragile: { post: "/fragile/{id}" }
+  tolerant:
+    compose: ./compose.yaml
+    actions:
+      deferred: { post: "/deferred/{id}", ok: [201, 500] }
+      fragile: { post: "/fragile/{id}" }
+      unimplemented: { post: /unimplemented, ok: [500] }
