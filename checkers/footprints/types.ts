@@ -21,6 +21,17 @@ export interface UntestedWrite {
   readonly text: string;
 }
 
+/**
+ * A write that got no fault, and is not part of any footprint: it seems to be a job's, bookkeeping
+ * or a one-off. It limits the verdict, but does not prevent `valid`.
+ */
+export interface SkippedWrite {
+  /** `UPDATE sessions`. */
+  readonly name: string;
+  /** One sentence with the write and the reason. */
+  readonly text: string;
+}
+
 /** The damage of one trial. It is also the `details` of an anomaly. */
 export type Finding = {
   /** `retry-refused:rename`: the class, and the action or tables. */

@@ -11,7 +11,7 @@ import { runDefaults } from '../run/defaults.ts';
 import { createRunDirectory, writeWholeFile } from '../run/stored-run.ts';
 import { type Chosen, chooseParts } from '../spec/choose-parts.ts';
 import type { TestRequest } from '../spec/request.ts';
-import type { UntestedWrite } from '../sweep/types.ts';
+import type { SkippedWrite, UntestedWrite } from '../sweep/types.ts';
 import { draftRoutes } from './actions/index.ts';
 import { RECORDED_CONFIG } from './file-names.ts';
 import { type ProvenRoutes, proveRoutes } from './prove-routes.ts';
@@ -29,9 +29,10 @@ export interface RecordedSweep {
   /** Contains `RECORDED_CONFIG`. */
   readonly directory: string;
   readonly untested: readonly UntestedWrite[];
+  readonly skipped: readonly SkippedWrite[];
 }
 
-interface FoundActions extends ProvenRoutes {
+interface FoundActions extends ProvenRoutes, Pick<RecordedSweep, 'skipped'> {
   readonly variables: readonly string[];
 }
 
@@ -46,7 +47,7 @@ export function chooseStack(base: BaseSystem, request: TestRequest): Chosen {
 /** Leaves the recorded secrets in `process.env`, where the config finds them. */
 export async function recordSweep(request: RecordingRequest): Promise<RecordedSweep> {
   const { base, chosen, seed, progress, warn } = request;
-  const { actions, untested, variables } = await findActions(request);
+  const { actions, untested, skipped, variables } = await findActions(request);
   request.signal.throwIfAborted();
   const proven = Object.keys(actions).length;
   for (const { text } of untested) warn(text);
@@ -66,7 +67,7 @@ export async function recordSweep(request: RecordingRequest): Promise<RecordedSw
   const needed = variables.filter((name) => text.includes(`\${${name}}`));
   if (needed.length > 0)
     warn(`recorded secrets are not stored; to resume or replay, set ${sentenceList(needed)}`);
-  return { directory, untested };
+  return { directory, untested, skipped };
 }
 
 /** Starts again whenever a database, or one of its clients, turns out to require TLS. */
@@ -87,7 +88,7 @@ async function findActions(
 }
 
 async function recordAndProve(
-  { base, command, progress, warn }: RecordingRequest,
+  { base, command, progress }: RecordingRequest,
   stack: WatchedStack,
 ): Promise<FoundActions> {
   const target = { ...(await stack.address()), wire: stack.wire };
@@ -97,8 +98,14 @@ async function recordAndProve(
   await stack.discard();
   const { routes, secrets, bookkeeping } = draftRoutes(exchanges, stack.opaqueDatabases);
   Object.assign(process.env, secrets);
-  for (const name of bookkeeping)
-    warn(`\`${name}\` during reads looks like bookkeeping, so it does not make them write routes`);
+  const skipped = bookkeeping.map((name) => ({
+    name,
+    text: `\`${name}\` during reads looks like bookkeeping, so it got no fault there`,
+  }));
   progress(`replaying ${count(routes.length, 'route')} from ${count(exchanges.length, 'request')}`);
-  return { ...(await proveRoutes(routes, stack, progress)), variables: Object.keys(secrets) };
+  return {
+    ...(await proveRoutes(routes, stack, progress)),
+    skipped,
+    variables: Object.keys(secrets),
+  };
 }

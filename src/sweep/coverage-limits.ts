@@ -1,10 +1,11 @@
 // The limits that qualify a sweep's verdict, worded for reports, campaigns and the library.
 
 import { count, formatNumber } from '../base/text.ts';
+import { type FootprintLimit, footprintLimits } from './footprint-limits.ts';
 import type { LevelResult, SweepResults } from './types.ts';
 
 export interface CoverageLimit {
-  readonly code: 'level-not-covered' | 'opaque-link';
+  readonly code: 'level-not-covered' | 'opaque-link' | FootprintLimit['code'];
   readonly text: string;
 }
 
@@ -21,7 +22,7 @@ export function coverageLimits(results: SweepResults): readonly CoverageLimit[] 
       text: `${link} is opaque (encrypted, or an unknown protocol), so its calls are named only by position`,
     }),
   );
-  return [...levels, ...links];
+  return [...levels, ...links, ...footprintLimits(results.footprints)];
 }
 
 export function unfinishedLevels({ levels = [] }: SweepResults): readonly LevelResult[] {

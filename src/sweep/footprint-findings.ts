@@ -7,7 +7,7 @@ import type { ExploredFootprints } from '../run/points/types.ts';
 import type { Ledger } from './ledger.ts';
 import type { PlannedSweep } from './plan-sweep.ts';
 import type { FinishedRun } from './sweep-runs.ts';
-import type { FootprintResults, ReviewFinding, UntestedWrite } from './types.ts';
+import type { FootprintResults, ReviewFinding, SkippedWrite, UntestedWrite } from './types.ts';
 
 type Sighting = ExploredFootprints['findings'][number] & { readonly run: string };
 
@@ -16,11 +16,13 @@ export class FootprintFindings {
   readonly #stored: readonly ReviewFinding[];
   readonly #untested: Map<string, UntestedWrite>;
   readonly #sightings: Sighting[] = [];
+  /** By text. */
+  readonly #skipped = new Map<string, SkippedWrite>();
   #swept: readonly string[];
 
   constructor(
     ledger: Ledger,
-    { stored, untested = [] }: Pick<PlannedSweep, 'stored' | 'untested'>,
+    { stored, untested = [], skipped = [] }: Pick<PlannedSweep, 'stored' | 'untested' | 'skipped'>,
   ) {
     const earlier = stored?.footprints;
     this.#ledger = ledger;
@@ -29,16 +31,19 @@ export class FootprintFindings {
     this.#untested = new Map(
       [...(earlier?.untested ?? []), ...untested].map((each) => [each.signature, each]),
     );
+    for (const each of [...(earlier?.skipped ?? []), ...skipped])
+      this.#skipped.set(each.text, each);
   }
 
   observe({ name, results: { explored } }: FinishedRun): void {
-    const { swept = [], untested = [], findings = [] } = explored?.footprints ?? {};
+    const { swept = [], untested = [], skipped = [], findings = [] } = explored?.footprints ?? {};
     this.#sightings.push(...findings.map((each) => ({ ...each, run: name })));
     // A search that was cut short lists its last action as untested, and is repeated anyway.
     if (!explored?.isComplete) return;
     const signatureOf = (action: string): string => `${FOOTPRINTS}/untested:${action}`;
     for (const action of swept) this.#untested.delete(signatureOf(action));
     for (const each of untested) this.#untested.set(each.signature, each);
+    for (const each of skipped) this.#skipped.set(each.text, each);
     this.#swept = [...new Set([...this.#swept, ...swept])].filter(
       (action) => !this.#untested.has(signatureOf(action)),
     );
@@ -72,6 +77,7 @@ export class FootprintFindings {
       swept: this.#swept,
       untested: [...this.#untested.values()],
       review: [...review.values()],
+      ...(this.#skipped.size > 0 && { skipped: [...this.#skipped.values()] }),
     };
   }
 }

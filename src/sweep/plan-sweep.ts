@@ -22,7 +22,7 @@ import { chooseKinds, type SweptKinds, withStepLevels } from './choose-kinds.ts'
 import { requiredLevels } from './required-levels.ts';
 import { checkSoftware, type Software } from './software/check.ts';
 import { readSweep } from './stored-sweep.ts';
-import type { SweepResults, SweepSettings, UntestedWrite } from './types.ts';
+import type { SkippedWrite, SweepResults, SweepSettings, UntestedWrite } from './types.ts';
 
 export interface SweepRequest {
   readonly chosen: Chosen;
@@ -35,11 +35,13 @@ export interface SweepRequest {
   readonly directory?: string | undefined;
   /** The recorded write routes for which there is no action. */
   readonly untested?: readonly UntestedWrite[] | undefined;
+  /** The writes of recorded reads that count as bookkeeping. */
+  readonly skipped?: readonly SkippedWrite[] | undefined;
 }
 
 export interface PlannedSweep
   extends SweptKinds,
-    Pick<SweepRequest, 'chosen' | 'runtime' | 'signal' | 'untested'> {
+    Pick<SweepRequest, 'chosen' | 'runtime' | 'signal' | 'untested' | 'skipped'> {
   readonly execute: typeof executeRun;
   /** Absent if this system cannot start from a snapshot. */
   readonly prepare?: typeof prepareSnapshot | undefined;
@@ -121,6 +123,7 @@ export async function planSweep(request: SweepRequest): Promise<PlannedSweep> {
     execute: executeRun,
     hasFootprints: usesFootprints(system, chosen.workload),
     untested: request.untested,
+    skipped: request.skipped,
     software: checked.software,
     directory: resolve(directory),
     selection: {

@@ -56,21 +56,24 @@ const damage = object({
   actual: list(text),
 });
 
-const footprints = object({
-  swept: list(text),
-  untested: list(object({ signature: text, request: text, text })),
-  review: list(
-    object({
-      signature: text,
-      text,
-      summary: text,
-      faults: list(fault),
-      similar: list(fault),
-      run,
-      damage,
-    }),
-  ),
-});
+const footprints = object(
+  {
+    swept: list(text),
+    untested: list(object({ signature: text, request: text, text })),
+    review: list(
+      object({
+        signature: text,
+        text,
+        summary: text,
+        faults: list(fault),
+        similar: list(fault),
+        run,
+        damage,
+      }),
+    ),
+  },
+  { skipped: list(object({ name: text, text })) },
+);
 
 const violation = object(
   {

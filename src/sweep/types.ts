@@ -1,7 +1,7 @@
 // The settings, progress and results of a sweep. The results are stored as `sweep.json`.
 
 import type { Verdict } from '../../checkers/checker.ts';
-import type { Damage, UntestedWrite } from '../../checkers/footprints/types.ts';
+import type { Damage, SkippedWrite, UntestedWrite } from '../../checkers/footprints/types.ts';
 import type {
   Point,
   PointEffect,
@@ -16,7 +16,7 @@ import type { RuntimeName } from '../runtime/types.ts';
 import type { ReasonCode } from '../verdict/reasons.ts';
 import type { Software } from './software/check.ts';
 
-export type { Damage, SweepLevel, UntestedWrite };
+export type { Damage, SkippedWrite, SweepLevel, UntestedWrite };
 
 /** The settings of `ordeal sweep` that `ordeal run` does not have, or has with another meaning. */
 export interface SweepSettings {
@@ -111,6 +111,8 @@ export interface FootprintResults {
   /** The `text` of each is also one of the sweep's `reasons`. */
   readonly untested: readonly UntestedWrite[];
   readonly review: readonly ReviewFinding[];
+  /** Absent if there are none. */
+  readonly skipped?: readonly SkippedWrite[];
 }
 
 /** One of the ordinary runs that a sweep consists of. */

@@ -26,6 +26,11 @@ export const limitLabels: Readonly<Record<LimitCode, Label | null>> = {
   'no-failover': { general: 'failover' },
   'action-untested': { general: 'some actions', of: (name) => `action ${name}` },
   'rule-untested': { general: 'part of a check', of: (name) => `part of check ${name}` },
+  'duplicate-unchecked': {
+    general: 'harm of duplicate changes',
+    of: (name) => `harm of duplicate changes in ${name}`,
+  },
+  'write-skipped': { general: 'some writes', of: (name) => `some calls of ${name}` },
   'node-untested': { general: 'individual nodes', of: (name) => `node ${name}` },
   'node-behind': { general: 'catch-up of a node', of: (name) => `catch-up of ${name}` },
   'level-not-covered': { general: 'some levels', of: (name) => `level ${name}` },

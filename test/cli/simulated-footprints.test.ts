@@ -59,6 +59,7 @@ it('sees work after a 202, a second table, and a write that does not recur', LON
   const { verdict, footprints } = await sweep('indirect --level core');
   expect([verdict, footprints.swept]).toEqual(['unknown', ['accepted', 'joined', 'queued']]);
   expect(idsOf(footprints.untested)).toEqual(['untested:once']);
+  expect(footprints.skipped.map(({ name }) => name)).toContain('INSERT INTO audit');
   expect(idsOf(footprints.review)).toEqual(['apparent-success:accepted', 'partly-doubled:notes']);
 });
 

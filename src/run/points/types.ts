@@ -1,6 +1,6 @@
 // The input and the results of a run that explores points for a sweep.
 
-import type { Finding, UntestedWrite } from '../../../checkers/footprints/types.ts';
+import type { Finding, SkippedWrite, UntestedWrite } from '../../../checkers/footprints/types.ts';
 import type {
   Point,
   PointEffect,
@@ -139,9 +139,10 @@ export interface Suspicion {
 }
 
 export interface ExploredFootprints {
-  /** Both are empty except in the search for points. */
+  /** These three are empty except in the search for points. */
   readonly swept: readonly string[];
   readonly untested: readonly UntestedWrite[];
+  readonly skipped?: readonly SkippedWrite[];
   readonly findings: readonly (Finding & { readonly fault: string })[];
 }
 

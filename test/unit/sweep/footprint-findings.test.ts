@@ -2,14 +2,16 @@
 
 import { expect, it } from 'vitest';
 import { findingSummaries } from '../../../src/report/sweep/findings.ts';
+import { coverageLimits } from '../../../src/sweep/coverage-limits.ts';
 import { FootprintFindings } from '../../../src/sweep/footprint-findings.ts';
 import { Ledger } from '../../../src/sweep/ledger.ts';
+import { limitsClause } from '../../../src/verdict/limits.ts';
 
 const write = (action) => ({ signature: `footprints/untested:${action}` });
 const finding = (id, kind, fails) => ({ kind, fails, claim: 'it differs', fault: `${id}:error` });
 
 /** Each point is named after the status of its fault. */
-function resultsOf(footprints, { earlier, untested, isComplete = true } = {}) {
+function resultsOf(footprints, { earlier, untested, skipped, isComplete = true } = {}) {
   const points = ['passed', 'violated', 'pending'].map((id) => ({
     point: {
       kind: 'calls',
@@ -23,6 +25,7 @@ function resultsOf(footprints, { earlier, untested, isComplete = true } = {}) {
   const findings = new FootprintFindings(new Ledger({}, points), {
     stored: { footprints: earlier },
     untested,
+    skipped,
   });
   findings.observe({ name: 'run', results: { explored: { footprints, isComplete } } });
   return findings.results;
@@ -67,4 +70,23 @@ it('counts a write as swept only after its core faults', () => {
   }));
   const results = { points, footprints: { swept, untested: [] } };
   expect(findingSummaries({ results })).toEqual(['2 of 4 writes swept']);
+});
+
+it('names a partial duplicate as a limit, because it may be a second charge', () => {
+  const findings = ['partly-doubled:charges', 'race:a'].map((kind) =>
+    finding('passed', kind, false),
+  );
+  const limits = coverageLimits({ footprints: resultsOf({ findings }) });
+  expect(limitsClause(limits)).toBe('not tested: harm of duplicate changes in charges');
+});
+
+it('names the skipped writes of the recording and the search once, also after a resume', () => {
+  const [session, mail] = ['UPDATE sessions', 'POST /mail'].map((name) => ({ name, text: name }));
+  const earlier = resultsOf({ skipped: [mail] }, { skipped: [session] });
+  const footprints = resultsOf({ skipped: [mail] }, { earlier });
+  expect(footprints.untested).toEqual([]);
+  expect(coverageLimits({ footprints })).toMatchObject([
+    { code: 'write-skipped', subject: 'UPDATE sessions' },
+    { code: 'write-skipped', subject: 'POST /mail' },
+  ]);
 });

@@ -66,11 +66,11 @@ export class FootprintExplorer implements Explorer {
   }
 
   get results(): ExploredFootprints {
-    const { swept = [], untested = [] } = this.#search ?? {};
+    const { swept = [], untested = [], skipped = [] } = this.#search ?? {};
     const findings = this.#assessment.findings.flatMap(({ trial, finding }) =>
       this.#keysOf(trial).map((fault) => ({ ...finding, fault })),
     );
-    return { swept, untested, findings };
+    return { swept, untested, skipped, findings };
   }
 
   get suspicions(): readonly Suspicion[] {

@@ -2,7 +2,7 @@
 
 import { type Model, NO_CHANGE, SAMPLES } from '../../../../checkers/footprints/episodes.ts';
 import { FOOTPRINTS } from '../../../../checkers/footprints/reading.ts';
-import type { UntestedWrite } from '../../../../checkers/footprints/types.ts';
+import type { SkippedWrite, UntestedWrite } from '../../../../checkers/footprints/types.ts';
 import { groupBy } from '../../../../checkers/group-by.ts';
 import { clip } from '../../../base/text.ts';
 import type { PointTable } from '../point-table.ts';
@@ -21,6 +21,7 @@ interface Failure {
 export class FootprintSearch {
   readonly swept: string[] = [];
   readonly untested: UntestedWrite[] = [];
+  readonly skipped: SkippedWrite[] = [];
   /** The points of the current variant's requests. */
   sightings: SeenPoint[] = [];
   readonly #session: PointSession;
@@ -79,10 +80,9 @@ export class FootprintSearch {
   #noteGaps(variant: Variant, { failedReads }: Model): void {
     const { action } = variant;
     for (const { name } of this.#sampler.writesOf(variant) ?? []) {
-      if (!includes(this.sightings, { name }))
-        this.#session.notes.add(
-          `\`${name}\` during ${action} seems to belong to a background job, so it got no fault`,
-        );
+      if (includes(this.sightings, { name })) continue;
+      const text = `\`${name}\` during ${action} seems to belong to a background job, so it got no fault`;
+      this.skipped.push({ name, text });
     }
     for (const read of failedReads)
       this.#session.notes.add(
@@ -130,10 +130,10 @@ export class FootprintSearch {
     const usual = groups.filter(({ length }) => length > 1).flat();
     for (const seen of usual) this.#table.see(seen);
     for (const { point } of this.sightings.filter((each) => this.#isNewWrite(each))) {
-      if (point.kind === 'calls')
-        this.#session.notes.add(
-          `${point.action} made \`${point.call.name}\` only once on its path, so that call got no fault`,
-        );
+      if (point.kind !== 'calls') continue;
+      const { name } = point.call;
+      const text = `${point.action} made \`${name}\` only once on its path, so that call got no fault`;
+      this.skipped.push({ name, text });
     }
     return usual.some(({ isMinor }) => !isMinor);
   }
