@@ -7,9 +7,10 @@ import type { Registry } from '../registry/registry.ts';
 import type { RunSpec } from '../run/types.ts';
 import { Corpus } from '../search/corpus.ts';
 import { openCorpus } from '../search/corpus-folder.ts';
-import { outcomeOfSeed } from '../search/outcome.ts';
+import { outcomeOfSearch, outcomeOfSeed } from '../search/outcome.ts';
 import { failureNameOf, type SeedResult } from '../search/seed-job.ts';
 import { HUNT_SEEDS_MAX, searchSeeds } from '../search/seeds.ts';
+import type { Limit } from '../verdict/limits.ts';
 import { keysOf } from '../verdict/outcome.ts';
 import { endOfError } from './run-end.ts';
 import type { Hunt, Hunted, RunEnd } from './types.ts';
@@ -40,7 +41,7 @@ export async function hunt(
   let failed = 0;
   try {
     const folder = corpus === null ? null : openCorpus(corpus, first, version, registry);
-    await searchSeeds({
+    const results = await searchSeeds({
       ...first,
       registry,
       seeds: Array.from({ length: HUNT_SEEDS_MAX }, (_, place) => firstSeedOf(spec) + place),
@@ -62,15 +63,22 @@ export async function hunt(
     });
     if (signal.aborted) throw new InterruptedError({ message: 'the hunt was interrupted' });
     const { runs } = coverage;
-    return endOfHunt({ runs, failed, coverage: coverage.toJSON(), corpus: folder?.counts ?? null });
+    const hunted = { runs, failed, coverage: coverage.toJSON(), corpus: folder?.counts ?? null };
+    return endOfHunt(hunted, outcomeOfSearch(results, 'complete').limits);
   } catch (error) {
     if (error instanceof InterruptedError) throw error;
     return endOfError(error);
   }
 }
 
-/** What it has found is told apart from it: by itself it is valid. */
-function endOfHunt(hunt: Hunted): RunEnd {
+/** The runs that it has found are separate attempts, so the hunt itself is `valid`. */
+function endOfHunt(hunt: Hunted, warnings: readonly Limit[]): RunEnd {
   const nothing = { signature: null, text: '', doubts: [], operations: 0, latencyMs: null };
-  return { kind: 'judged', verdict: 'valid', ...nothing, hunt };
+  return {
+    kind: 'judged',
+    verdict: 'valid',
+    ...nothing,
+    hunt,
+    ...(warnings.length > 0 && { warnings }),
+  };
 }

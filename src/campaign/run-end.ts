@@ -89,11 +89,7 @@ export function endOfSweep(results: SweepResults): RunEnd & { readonly kind: 'ju
   } = outcome;
   const doubt = gap === undefined ? 'sweep-untested' : 'sweep-inconclusive';
   const doubts = reasons.length === 0 ? [] : [doubt];
-  // Reporters show one text for each code.
-  const warnings = [...new Set(limits.map(({ code }) => code))].map((code) => ({
-    code,
-    text: limits.flatMap((each) => (each.code === code ? each.text : [])).join('; '),
-  }));
+  const warnings = limits.map(clipped);
   return {
     kind: 'judged',
     verdict,

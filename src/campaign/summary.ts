@@ -6,8 +6,9 @@ import type { RunSpec } from '../run/types.ts';
 import type { FolderCounts } from '../search/corpus-folder.ts';
 import { type GatedFinding, gateFindings } from '../verdict/known.ts';
 import type { Limit } from '../verdict/limits.ts';
+import { merge, PASSED } from '../verdict/outcome.ts';
 import { gateOf, type Status, statuses } from '../verdict/status.ts';
-import { gateCell, type Judged } from './cell-gate.ts';
+import { gateCell, isEndOfHunt, type Judged } from './cell-gate.ts';
 import { DRAWN, SWEEP } from './drafts.ts';
 import type { Attempt, CampaignPlan, CellResult, PlannedCell, RunEnd } from './types.ts';
 
@@ -81,6 +82,8 @@ export interface CampaignSummary {
   /** Failures first, the largest group first. */
   readonly groups: readonly SummaryGroup[];
   readonly cells: readonly SummaryCell[];
+  /** The first of the cells' warnings for each code and subject. */
+  readonly limits: readonly Limit[];
   /** Null where no hunt came to its end. */
   readonly hunted: SummaryHunts | null;
   /** What was reached of each system. */
@@ -128,6 +131,7 @@ export function summarize(parts: SummaryParts): CampaignSummary {
     >,
     groups: groupCells(gated),
     cells,
+    limits: merge(cells.map(({ warnings = [] }) => ({ ...PASSED, limits: warnings }))).limits,
     hunted: huntedIn(parts.results),
     coverage: overviewsOf(coverageOf(parts)),
     wallMs: Math.round(wallMs),
@@ -224,8 +228,7 @@ function summaryCell(cell: PlannedCell, result: CellResult, parts: SummaryParts)
     ...(end?.kind === 'judged' && end.otherReasons && { otherReasons: end.otherReasons }),
     ...(end?.kind === 'judged' &&
       end.findings && { findings: gateFindings(end.findings, cell.known, parts.today) }),
-    // A resumed sweep may have completed the levels that an earlier attempt left.
-    ...warningsOf(cell.sweep === undefined ? attempts : attempts.slice(-1)),
+    ...warningsOf(describing(cell, attempts)),
     failed: gated.failed,
     attempts: gated.attempts,
     durationMs: attempts.reduce((sum, { durationMs }) => sum + durationMs, 0),
@@ -237,6 +240,15 @@ function summaryCell(cell: PlannedCell, result: CellResult, parts: SummaryParts)
     way.signature === null ? [] : { ...told(way), signature: way.signature },
   );
   return { cell: summary, failures };
+}
+
+/** A resumed sweep includes its earlier parts, and a hunt's end includes the runs that it found. */
+function describing(
+  { sweep, hunt }: PlannedCell,
+  attempts: readonly Attempt[],
+): readonly Attempt[] {
+  if (sweep !== undefined) return attempts.slice(-1);
+  return hunt !== undefined && attempts.some(isEndOfHunt) ? attempts.filter(isEndOfHunt) : attempts;
 }
 
 function warningsOf(attempts: readonly Attempt[]): Pick<SummaryCell, 'warnings'> {

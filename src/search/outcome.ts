@@ -1,6 +1,8 @@
 // The results of a seed search or a hunt, as an outcome for the gate.
 
-import { merge, type Outcome, PASSED } from '../verdict/outcome.ts';
+import { count, formatNumber } from '../base/text.ts';
+import type { Limit } from '../verdict/limits.ts';
+import { limitKey, merge, type Outcome, PASSED } from '../verdict/outcome.ts';
 import type { SeedResult } from './seed-job.ts';
 
 export const UNFINISHED_SEARCH: Outcome = {
@@ -16,7 +18,20 @@ export function outcomeOfSearch(
 ): Outcome {
   const isFinished = ending === 'complete' && results.length > 0;
   const merged = merge([...results.map(outcomeOfSeed), isFinished ? PASSED : UNFINISHED_SEARCH]);
-  return { ...merged, ending };
+  return { ...merged, limits: withCounts(merged.limits, results), ending };
+}
+
+/** Each text describes one seed, so it gets the number of seeds with the same limit. */
+function withCounts(limits: readonly Limit[], results: readonly SeedResult[]): readonly Limit[] {
+  return limits.map((limit) => {
+    const key = limitKey(limit);
+    const having = results.filter(({ outcome }) =>
+      outcome?.limits.some((each) => limitKey(each) === key),
+    );
+    const share = `${formatNumber(having.length)} of ${count(results.length, 'seed')}`;
+    const text = `${limit.text} (seed ${having[0]?.seed}; ${share})`;
+    return { ...limit, text, ...(having.length < results.length && { isOccasional: true }) };
+  });
 }
 
 export function outcomeOfSeed({ seed, outcome = PASSED }: SeedResult): Outcome {

@@ -12,6 +12,8 @@ export interface Limit {
   readonly text: string;
   /** The name of the action, node or nemesis that was not tested. */
   readonly subject?: string | undefined;
+  /** Set if other runs of the same search did not have it, so the verdict line leaves it out. */
+  readonly isOccasional?: true;
 }
 
 interface Label {
@@ -69,7 +71,7 @@ const SUBJECTS_MAX = 3;
 /** For example "not tested: failover, action activate". Null if no warning has a label. */
 export function limitsClause(limits: readonly Limit[]): string | null {
   const words = Object.entries(limitLabels).flatMap(([code, label]) => {
-    const matching = limits.filter((limit) => limit.code === code);
+    const matching = limits.filter((limit) => limit.code === code && !limit.isOccasional);
     return label === null ? [] : wordsFor(label, matching);
   });
   return words.length === 0 ? null : `not tested: ${[...new Set(words)].join(', ')}`;

@@ -92,8 +92,8 @@ function gapKey({ code, signatures = [] }: Gap): string {
   return JSON.stringify([code, ...signatures.toSorted()]);
 }
 
-export function limitKey({ code, subject = '' }: Limit): string {
-  return `${code} ${subject}`;
+export function limitKey({ code, subject, isOccasional }: Limit): string {
+  return JSON.stringify([code, subject, isOccasional]);
 }
 
 /** A stored verdict holds even if its violation or reason is missing from the file. */

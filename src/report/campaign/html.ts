@@ -6,6 +6,7 @@ import { formatElapsed } from '../../base/duration.ts';
 import { medianOf } from '../../base/median.ts';
 import { count, formatNumber } from '../../base/text.ts';
 import type { CampaignSummary, SummaryCell } from '../../campaign/summary.ts';
+import { limitsSuffix } from '../gate.ts';
 import { trend } from '../html/drawings/trend.ts';
 import { type Markup, markup, nothing } from '../html/markup.ts';
 import { documentText } from '../html/page.ts';
@@ -41,7 +42,7 @@ export function htmlCampaign(summary: CampaignSummary, linkOf: LinkOf, style: st
   const group = (each: ShownGroup) => groupSection(each, byId, linkOf);
   const body = markup`
 <header><p class="brand">Ordeal campaign</p>
-<h1><span class="verdict ${verdict.style}">${verdict.word}</span> ${name}</h1>
+<h1><span class="verdict ${verdict.style}">${verdict.word}</span> ${name}${limitsSuffix(verdict.word, summary.limits)}</h1>
 <p class="lead">${countTexts(summary).join(', ')}</p>
 <p class="facts">${facts.map((fact) => markup`<span>${fact}</span> `)}</p></header>
 <main>

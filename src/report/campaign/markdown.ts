@@ -3,6 +3,7 @@
 import { formatDuration } from '../../base/duration.ts';
 import { clip, count, sanitize } from '../../base/text.ts';
 import type { CampaignSummary, SummaryCell } from '../../campaign/summary.ts';
+import { limitsSuffix } from '../gate.ts';
 import { type ShownGroup, shownGroups } from './warnings.ts';
 import { countTexts, verdictOf } from './words.ts';
 
@@ -14,8 +15,9 @@ export function markdownCampaign(summary: CampaignSummary): string {
   const { name, cells, planHash, shard, wallMs } = summary;
   const groups = shownGroups(summary);
   const part = shard === null ? '' : `, shard ${shard}`;
+  const { word } = verdictOf(summary);
   const lines = [
-    `## ${escapeMarkdown(verdictOf(summary).word)}: campaign ${escapeMarkdown(name)}`,
+    `## ${word}: campaign ${escapeMarkdown(name + limitsSuffix(word, summary.limits))}`,
     '',
     `${count(cells.length, 'cell')}: ${countTexts(summary).join(', ')} ` +
       `(plan \`${planHash.slice(0, 12)}\`${part}, ${formatDuration(Math.round(wallMs / 1_000) * 1_000)}, ` +

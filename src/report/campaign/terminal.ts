@@ -4,6 +4,7 @@ import { formatDuration } from '../../base/duration.ts';
 import { count, formatNumber } from '../../base/text.ts';
 import type { CampaignSummary, SummaryCell } from '../../campaign/summary.ts';
 import { corpusText } from '../corpus.ts';
+import { limitsSuffix } from '../gate.ts';
 import { type Line, type Style, span } from '../line.ts';
 import { type ShownGroup, shownGroups } from './warnings.ts';
 import { countTexts, verdictOf } from './words.ts';
@@ -20,6 +21,7 @@ export function terminalCampaign(summary: CampaignSummary, shown: string): Line[
     [
       span(verdict.style, verdict.word),
       `  campaign ${name}: ${count(cells.length, 'cell')}`,
+      span('unknown', limitsSuffix(verdict.word, summary.limits)),
       span('dim', ` (plan ${planHash.slice(0, 12)}${part}, ${formatDuration(seconds(wallMs))})`),
     ],
     [`  ${countTexts(summary).join(', ')}`],

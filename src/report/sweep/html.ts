@@ -7,6 +7,7 @@ import { PointLabels } from '../../sweep/point-labels.ts';
 import { isResumable } from '../../sweep/resumable.ts';
 import type { SweepViolation } from '../../sweep/types.ts';
 import { siteText } from '../call-sites.ts';
+import { limitsSuffix } from '../gate.ts';
 import { codeSpans } from '../html/code-spans.ts';
 import { sequenceDiagram } from '../html/drawings/sequence.ts';
 import { type Content, type Markup, markup, nothing } from '../html/markup.ts';
@@ -51,7 +52,7 @@ export function sweepPage(sweep: LinkedSweep, assets: PageAssets): string {
   const labels = new PointLabels(results.points);
   const body = markup`
 <header class="top"><p class="brand">Ordeal sweep</p>
-<h1><span class="verdict ${style}"><span aria-hidden="true">${standingSigns[style]}</span> ${word}</span> ${text}${restrictionText(results)}</h1>
+<h1><span class="verdict ${style}"><span aria-hidden="true">${standingSigns[style]}</span> ${word}</span> ${text}${restrictionText(results)}${limitsSuffix(word, coverageLimits(results))}</h1>
 <p class="facts">${factTexts(results).map((fact) => markup`<span>${fact}</span> `)}</p></header>
 <main>
 ${summarySection(sweep)}

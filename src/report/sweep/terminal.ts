@@ -6,6 +6,7 @@ import { coverageLimits, levelSize } from '../../sweep/coverage-limits.ts';
 import { PointLabels } from '../../sweep/point-labels.ts';
 import type { SweepResults, SweepViolation, SweptPoint } from '../../sweep/types.ts';
 import { siteText } from '../call-sites.ts';
+import { limitsSuffix } from '../gate.ts';
 import { indent, type Line, span } from '../line.ts';
 import { checkersLine } from '../terminal.ts';
 import {
@@ -117,7 +118,10 @@ function headLines(sweep: ReportedSweep, isVerbose: boolean): Line[] {
     [
       span(headline.style, headline.word),
       `  ${headline.text}`,
-      span('unknown', restrictionText(results)),
+      span(
+        'unknown',
+        restrictionText(results) + limitsSuffix(headline.word, coverageLimits(results)),
+      ),
       span('dim', ` (${factTexts(results).join(', ')})`),
     ],
     ...details.filter((line) => line.length > 0).map((line) => indent(line, 2)),
