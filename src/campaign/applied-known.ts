@@ -6,17 +6,20 @@ import { epochMsOf, timestampOf } from '../base/clock.ts';
 import { writeWholeFile } from '../run/stored-run.ts';
 import { outcomeOfSweep } from '../sweep/outcome.ts';
 import type { SweepResults } from '../sweep/types.ts';
-import { gate, type Policy } from '../verdict/gate.ts';
+import { forPartsOf, gate, type Policy } from '../verdict/gate.ts';
 import type { Outcome } from '../verdict/outcome.ts';
+import { merge } from '../verdict/outcome.ts';
+import { outcomeOfCell } from './cell-gate.ts';
 import { appliedKnownSchema } from './file-schema.ts';
 import type { FileKnown } from './file-types.ts';
 import { knownFailureOf } from './known-entries.ts';
 import { readChecked } from './read-file.ts';
-import type { AppliedGate } from './types.ts';
+import type { AppliedGate, CellResult, PlannedCell } from './types.ts';
 
 /** A known file, and the UTC day on which it was applied. */
 export interface AppliedKnown {
-  readonly file: string;
+  /** As it is shown. Null if the command reads none. */
+  readonly file: string | null;
   readonly known: readonly FileKnown[];
   readonly today: string;
 }
@@ -35,11 +38,29 @@ export function applyKnown(outcome: Outcome, applied: AppliedKnown): AppliedGate
   return { ...gate(outcome, policyOf(applied)), file, entries: known.length, suggestedExpiry };
 }
 
+/**
+ * Adds the file's entries to every cell. They are not part of the plan, so editing them does not
+ * prevent `--resume`. A strict failure is gone only if all cells have `results`, and none shows it.
+ */
+export function withKnown(
+  cells: readonly PlannedCell[],
+  applied: AppliedKnown,
+  results: readonly CellResult[] = [],
+): readonly PlannedCell[] {
+  if (applied.known.length === 0) return cells;
+  const attempts = new Map(results.map((each) => [each.id, each.ran ? each.attempts : []]));
+  const outcomes = cells
+    .filter(({ expect }) => expect === 'valid')
+    .map((cell) => outcomeOfCell(cell, attempts.get(cell.id) ?? []));
+  const known = forPartsOf(merge(outcomes), policyOf(applied));
+  return cells.map((cell) => ({ ...cell, known: [...cell.known, ...known] }));
+}
+
 /** Keeps the entries with the sweep, so that `ordeal report` shows the same result later. */
-export function storeApplied(directory: string, applied: AppliedKnown): void {
+export function storeApplied(directory: string, { file, known, today }: AppliedKnown): void {
   const path = join(directory, APPLIED_FILE);
-  if (applied.known.length === 0) rmSync(path, { force: true });
-  else writeWholeFile(path, `${JSON.stringify(applied, null, 2)}\n`);
+  if (known.length === 0) rmSync(path, { force: true });
+  else writeWholeFile(path, `${JSON.stringify({ file, known, today }, null, 2)}\n`);
 }
 
 /** Undefined if the sweep had no known file. */

@@ -56,6 +56,16 @@ export function gateCell(cell: PlannedCell, result: CellResult, today: string): 
   return { id, ...worst, ...counts, ways: judged };
 }
 
+/** All attempts together. A cell that did not run to its end is not whole. */
+export function outcomeOfCell({ hunt }: PlannedCell, attempts: readonly Attempt[]): Outcome {
+  const partial = { ...PASSED, isWhole: false };
+  const hasEnded = hunt === undefined ? attempts.length > 0 : attempts.some(isEndOfHunt);
+  const outcomes = withoutContinued(attempts).map(({ end }) =>
+    end.kind === 'judged' ? outcomeOfEnd(end) : partial,
+  );
+  return merge([...outcomes, hasEnded ? PASSED : partial]);
+}
+
 /** Whether a hunt need not go on: it came to its end, or the harness failed. */
 export function isEndOfHunt({ end }: Attempt): boolean {
   return end.kind !== 'judged' || end.hunt !== undefined;
@@ -80,9 +90,8 @@ function withoutContinued(attempts: readonly Attempt[]): readonly Attempt[] {
 
 /** Each run that a hunt has found gets a status. Without any, the hunt's own end gets one. */
 function judgeHunt(cell: PlannedCell, attempts: readonly Attempt[], policy: Policy): Judged[] {
-  const outcomes = attempts.flatMap(({ end }) => (end.kind === 'judged' ? outcomeOfEnd(end) : []));
   const ending = attempts.some(isEndOfHunt) ? PASSED : UNFINISHED_SEARCH;
-  const known = forPartsOf(merge([...outcomes, ending]), policy);
+  const known = forPartsOf(outcomeOfCell(cell, attempts), policy);
   const found = attempts.filter(({ end }) => end.kind !== 'judged' || end.hunt === undefined);
   return (found.length > 0 ? found : attempts).map((attempt) =>
     judge(cell, attempt, (outcome) => gate(merge([outcome, ending]), { ...policy, known })),

@@ -28,8 +28,8 @@ export interface SummaryCell {
   readonly text: string;
   /** Reasons for `unknown` besides `text`. Absent if there are none. */
   readonly otherReasons?: readonly string[];
-  /** Only for a sweep that has some. */
-  readonly findings?: readonly GatedFinding[];
+  /** A finding without its own evidence has that of the cell. */
+  readonly findings?: readonly (GatedFinding & Partial<Evidence>)[];
   /** The distinct warnings of all attempts. Absent if there are none. */
   readonly warnings?: readonly Limit[];
   /** Attempts that did not come to what was expected, of all. */
@@ -48,6 +48,8 @@ export interface SummaryCell {
   /** The other version of Ordeal whose result `--resume` kept; null if this version ran the cell. */
   readonly keptFrom: string | null;
 }
+
+export type Evidence = Pick<SummaryCell, 'directory' | 'repeat'>;
 
 /** Cells that fail in the same way; a hunt may fail in several. */
 export interface SummaryGroup extends Failure {
@@ -72,6 +74,8 @@ export interface SummaryHunts {
 }
 
 export interface CampaignSummary {
+  /** Set for the result of one of these commands, which has one cell and no plan. */
+  readonly command?: 'run' | 'sweep' | 'hunt';
   readonly name: string;
   readonly version: string;
   readonly planHash: string;
@@ -118,17 +122,13 @@ export function summarize(parts: SummaryParts): CampaignSummary {
     return summaryCell(cell, result, parts);
   });
   const cells = gated.map(({ cell }) => cell);
-  const count = (status: Status): number => cells.filter((cell) => cell.status === status).length;
   return {
     name: plan.name,
     version: plan.version,
     planHash: plan.hash,
     shard,
     exitCode: parts.exitCodeOf(cells.map(({ gate }) => gate)),
-    counts: Object.fromEntries(statuses.map((status) => [status, count(status)])) as Record<
-      Status,
-      number
-    >,
+    counts: countStatuses(cells),
     groups: groupCells(gated),
     cells,
     limits: merge(cells.map(({ warnings = [] }) => ({ ...PASSED, limits: warnings }))).limits,
@@ -137,6 +137,14 @@ export function summarize(parts: SummaryParts): CampaignSummary {
     wallMs: Math.round(wallMs),
     startedAt,
   };
+}
+
+export function countStatuses(cells: readonly SummaryCell[]): CampaignSummary['counts'] {
+  const counts = statuses.map((status) => [
+    status,
+    cells.filter((cell) => cell.status === status).length,
+  ]);
+  return Object.fromEntries(counts);
 }
 
 /** Of all attempts, by system. */

@@ -21,8 +21,8 @@ export const CAMPAIGN_FORMAT = 1;
 
 /** The result of a run, a search or a sweep after its known file is applied. */
 export interface AppliedGate extends Gated {
-  /** The known file, which may not exist yet, and the number of its entries. */
-  readonly file: string;
+  /** The known file, and the number of its entries. A sweep's default file may not exist yet. */
+  readonly file: string | null;
   readonly entries: number;
   readonly suggestedExpiry: string;
 }

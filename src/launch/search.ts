@@ -19,7 +19,7 @@ import { merge } from '../verdict/outcome.ts';
 import { worstFirst } from '../verdict/status.ts';
 
 export interface SearchRun
-  extends Pick<SearchOptions, 'signal' | 'budgetMs' | 'coverage' | 'code' | 'onResult'> {
+  extends Pick<SearchOptions, 'signal' | 'budgetMs' | 'coverage' | 'code' | 'onResult' | 'policy'> {
   /** Where a hunt saves its corpus. */
   readonly folder?: CorpusFolder | null;
 }

@@ -1,9 +1,118 @@
 // The wording of the gate's result, which runs, searches, sweeps and campaigns share.
 
+import type { Verdict } from '../../checkers/checker.ts';
+import type { AppliedGate } from '../campaign/types.ts';
+import { reasonsHint, reasonsToList } from '../verdict/known.ts';
 import { type Limit, limitsClause } from '../verdict/limits.ts';
+import { merge, PASSED } from '../verdict/outcome.ts';
+import { gateOf, type Status } from '../verdict/status.ts';
+import { acceptanceText } from './findings.ts';
+import { type Line, span } from './line.ts';
 
 /** Follows the text of a verdict line. A violation stands whatever else was not tested. */
 export function limitsSuffix(status: string, limits: readonly Limit[]): string {
   const clause = status === 'invalid' ? null : limitsClause(limits);
   return clause === null ? '' : `; ${clause}`;
+}
+
+export interface Headline {
+  readonly word: string;
+  readonly style: Verdict;
+  readonly text: string;
+}
+
+/** Null for a status that is an ordinary verdict. */
+export function knownHeadline(status: Status, system: string): Headline | null {
+  if (status === 'known')
+    return { word: 'accepted', style: 'valid', text: `no new violation found in ${system}` };
+  if (status === 'fixed')
+    return { word: 'fixed', style: 'invalid', text: `a strict known failure of ${system} is gone` };
+  return null;
+}
+
+/** Adds the effect of `--known` to the report of a run or search, which has this `verdict` without it. */
+export function withKnownLines(
+  report: readonly Line[],
+  gate: AppliedGate,
+  system: string,
+  verdict: Verdict,
+): readonly Line[] {
+  if (gate.file === null) return report;
+  const { status, limits, findings, gaps } = gate;
+  const { word, style, text } = knownHeadline(status, system) ?? {
+    word: status,
+    style: gateOf(status),
+    text: `no new violation found in ${system}, but the result is inconclusive`,
+  };
+  const headline: Line = [
+    span(style, word),
+    `  ${text}`,
+    span('unknown', limitsSuffix(status, limits)),
+  ];
+  const open =
+    status === 'unknown' && verdict === 'invalid' ? merge([{ ...PASSED, gaps }]).gaps : [];
+  const details = [
+    ...findings.map(
+      (each) => `${each.signature}: ${acceptanceText(each) ?? `not listed: ${each.text}`}`,
+    ),
+    ...open.map(({ code, text, run }) => `${code}: not accepted: ${text}${run ? ` (${run})` : ''}`),
+    ...reasonHints(gate),
+    ...unmatchedTexts(gate),
+  ].map((detail) => [`  ${detail}`]);
+  const blocks: readonly (readonly Line[])[] = [
+    status === verdict ? [] : [headline],
+    report,
+    details.length === 0 ? [] : [[span('heading', `Known failures (${gate.file})`)], ...details],
+    suggestionLines(gate),
+  ];
+  return blocks.flatMap((lines) => (lines.length === 0 ? [] : [[], ...lines])).slice(1);
+}
+
+/** For each accepted violation whose runs have gaps that its entry does not list. */
+export function reasonHints(gate: AppliedGate | undefined): readonly string[] {
+  const hints = gate?.findings.flatMap(
+    ({ signature, isAccepted }) => (isAccepted && reasonsHint(signature, gate.gaps)) || [],
+  );
+  return [...new Set(hints)];
+}
+
+export function unmatchedTexts({ unmatched, file }: AppliedGate): readonly string[] {
+  return unmatched.map(
+    ({ signature, strict }) =>
+      `listed in ${file}${strict ? ' as strict' : ''}, but not found: ${signature}`,
+  );
+}
+
+/** The YAML that accepts the failing findings, or else the first for review. Null without any. */
+export function suggestedEntries(
+  gate: AppliedGate | undefined,
+): { readonly title: string; readonly lines: readonly string[] } | null {
+  const open = gate?.findings.filter(({ known }) => known === null) ?? [];
+  if (!gate?.file || open.length === 0) return null;
+  const failing = open.filter(({ kind }) => kind !== 'review');
+  const shown = failing.length > 0 ? failing : open.slice(0, 1);
+  const entries = [...new Set(shown.map(({ signature }) => signature))].flatMap((id) => {
+    const reasons = reasonsToList(id, gate.gaps);
+    return [
+      `  - signature: ${/^\w[\w./:-]*\w$/.test(id) ? id : JSON.stringify(id)}`,
+      '    reason: Not investigated yet',
+      `    expires: ${gate.suggestedExpiry}`,
+      // Only the user can know whether this failure is their cause.
+      ...(reasons.length === 0 ? [] : [`    # reasons: [${reasons.join(', ')}]`]),
+    ];
+  });
+  return {
+    title: `To accept a finding, add its entry to ${gate.file}, with your reason`,
+    lines: gate.entries === 0 ? ['known:', ...entries] : entries,
+  };
+}
+
+/** The style of a command keeps the YAML from being wrapped. */
+export function suggestionLines(gate: AppliedGate | undefined): Line[] {
+  const suggested = suggestedEntries(gate);
+  if (suggested === null) return [];
+  return [
+    [span('heading', suggested.title)],
+    ...suggested.lines.map((text) => [span('command', text)]),
+  ];
 }

@@ -1,6 +1,7 @@
 // The results of a seed search or a hunt, as an outcome for the gate.
 
 import { count, formatNumber } from '../base/text.ts';
+import { type Gated, gate, type Policy } from '../verdict/gate.ts';
 import type { Limit } from '../verdict/limits.ts';
 import { limitKey, merge, type Outcome, PASSED } from '../verdict/outcome.ts';
 import type { SeedResult } from './seed-job.ts';
@@ -37,4 +38,9 @@ function withCounts(limits: readonly Limit[], results: readonly SeedResult[]): r
 export function outcomeOfSeed({ seed, outcome = PASSED }: SeedResult): Outcome {
   if (outcome.gaps.length === 0) return outcome;
   return { ...outcome, gaps: outcome.gaps.map((gap) => ({ ...gap, run: `seed ${seed}` })) };
+}
+
+/** One seed cannot show that a strict known failure is gone. */
+export function gateSeed(result: SeedResult, policy?: Policy): Gated {
+  return gate({ ...outcomeOfSeed(result), isWhole: false }, policy);
 }

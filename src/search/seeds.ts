@@ -6,8 +6,11 @@ import type { LineCounts } from '../coverage/code/line-counts.ts';
 import type { Coverage } from '../coverage/coverage.ts';
 import type { Registry } from '../registry/registry.ts';
 import type { RunSpec } from '../run/types.ts';
+import type { Policy } from '../verdict/gate.ts';
+import { gateOf } from '../verdict/status.ts';
 import type { Corpus } from './corpus.ts';
 import type { DrawnSetting } from './load.ts';
+import { gateSeed } from './outcome.ts';
 import type { SeedResult } from './seed-job.ts';
 import { SeedPool } from './seed-pool.ts';
 import type { Roughness } from './swarm.ts';
@@ -30,8 +33,10 @@ export interface SearchOptions {
   readonly returnsSpec?: boolean;
   /** Starts no more seeds but the first once so much time has gone by; absent: it tries all. */
   readonly budgetMs?: number;
-  /** Starts no more seeds after one that is not valid. */
+  /** Starts no more seeds after one that does not pass. */
   readonly stopAtFirst: boolean;
+  /** Decides which seeds pass. Default: only valid ones. */
+  readonly policy?: Policy;
   readonly signal: AbortSignal;
   /** Takes in what every run reached. */
   readonly coverage?: Coverage;
@@ -77,7 +82,8 @@ export async function searchSeeds(options: SearchOptions): Promise<readonly Seed
       const result = { ...rest, ...(isKept ? { spec: run } : {}) };
       results.set(seed, result);
       options.onResult?.(result);
-      if (options.stopAtFirst && result.verdict !== 'valid') ended = true;
+      if (options.stopAtFirst && gateOf(gateSeed(result, options.policy).status) !== 'valid')
+        ended = true;
     }
   };
   try {

@@ -7,7 +7,7 @@ import {
   type KnownFailure,
   labelOf,
   matches,
-  reasonsToList,
+  reasonsHint,
 } from './known.ts';
 import { findingsOf, type Gap, type Outcome } from './outcome.ts';
 import type { Status } from './status.ts';
@@ -64,9 +64,9 @@ export function gate(outcome: Outcome, { expect, known, today }: Policy = NOTHIN
 
 /** The entries for each part of `whole`. A strict failure is gone only if no part has it. */
 export function forPartsOf(whole: Outcome, policy: Policy): readonly KnownFailure[] {
-  const { unmatched } = gate(whole, policy);
+  const { status, unmatched } = gate(whole, policy);
   return policy.known.map((entry) =>
-    unmatched.includes(entry) ? entry : { ...entry, strict: false },
+    status === 'fixed' && unmatched.includes(entry) ? entry : { ...entry, strict: false },
   );
 }
 
@@ -121,11 +121,8 @@ function gapText(gap: Gap, { findings, gaps }: Omit<Matched, 'unmatched'>): stri
   const companions = findings.filter(({ signature }) => gap.signatures?.includes(signature));
   const accepted = firstAccepted([...companions, ...findings]);
   if (!accepted?.known) return gap.text;
-  const codes = reasonsToList(accepted.signature, gaps);
-  const remedy =
-    codes.length === 0
-      ? ''
-      : `; if that failure causes this, add to its entry's \`reasons\`: ${codes.join(', ')}`;
+  const hint = reasonsHint(accepted.signature, gaps);
+  const remedy = hint === null ? '' : `; ${hint}`;
   return `${labelOf(accepted.known)} is a known failure, but the result is inconclusive: ${gap.text}${remedy}`;
 }
 

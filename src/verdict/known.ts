@@ -71,6 +71,14 @@ export function reasonsToList(signature: string, gaps: readonly Gap[]): readonly
   return [...new Set(codes)].filter((code) => reasonOf(code).isAcceptable);
 }
 
+/** Null if no entry for this violation can accept any of the gaps. */
+export function reasonsHint(signature: string, gaps: readonly Gap[]): string | null {
+  const codes = reasonsToList(signature, gaps).join(', ');
+  return codes === ''
+    ? null
+    : `if ${signature} is the cause, add to its entry: reasons: [${codes}]`;
+}
+
 function isCurrent({ expires }: KnownFailure, today: string): boolean {
   return today <= expires;
 }

@@ -3,6 +3,7 @@
 import { hostMonotonicMs, hostTimestamp } from '../../base/clock.ts';
 import { UsageError } from '../../base/errors.ts';
 import { count } from '../../base/text.ts';
+import { withKnown } from '../../campaign/applied-known.ts';
 import { isUnfinishedSweep } from '../../campaign/cell-gate.ts';
 import { type PlannedCampaign, planCampaign, systemsIn } from '../../campaign/plan.ts';
 import { carriedRuns, frameRuns } from '../../campaign/run-frames.ts';
@@ -15,11 +16,12 @@ import { type Line, span } from '../../report/line.ts';
 import { createCellMaker } from '../campaign/cells.ts';
 import { openFolder } from '../campaign/open-folder.ts';
 import type { CampaignOptions } from '../campaign/options.ts';
-import { reportCampaign, reportError, today } from '../campaign/report.ts';
+import { reportCampaign, reportError } from '../campaign/report.ts';
 import { planContext } from '../campaign/spec.ts';
 import { startCampaignView } from '../campaign/view.ts';
 import type { CommandContext } from '../command.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
+import { prepareGate, type Reporting } from '../gate/prepare.ts';
 import type { Output } from '../output.ts';
 import { shownPath } from '../shown-path.ts';
 import { interruptible } from '../signals.ts';
@@ -49,8 +51,13 @@ export async function run(
       hint: 'use no more shards than there are cells',
     });
   }
+  const reporting = prepareGate(options, [path, registry.config?.path]);
   if (options.dryRun) return printPlan(output, planned, cells, options);
-  return perform({ output, version }, registry, planned, cells, { ...options, file: path });
+  return perform({ output, version }, registry, planned, cells, {
+    ...options,
+    file: path,
+    reporting,
+  });
 }
 
 function printPlan(
@@ -83,7 +90,7 @@ async function perform(
   registry: Registry,
   { plan, budget, defaulted }: PlannedCampaign,
   cells: readonly PlannedCell[],
-  { file, ...options }: CampaignOptions & { readonly file: string },
+  { file, ...options }: CampaignOptions & { readonly file: string; readonly reporting: Reporting },
 ): Promise<ExitCode> {
   const note = (text: string): void => output.progress([span('dim', 'note  '), ` ${text}`]);
   const { corpus, clusterJobs } = options;
@@ -106,17 +113,19 @@ async function perform(
     codes.push(reportError(output, error));
   };
   const jobs = { sim: options.jobs, cluster: options.clusterJobs ?? 1 };
-  const view = startCampaignView(output, { cells, jobs, today: today() });
+  const { today } = options.reporting;
+  const gated = withKnown(cells, options.reporting);
+  const view = startCampaignView(output, { cells: gated, jobs, today });
   try {
     await interruptible(output, async (signal) => {
       results = await runCells({
-        cells,
+        cells: gated,
         before: folder.before,
         budget: withTime(budget, options.timeBudget),
         jobs,
         retries: options.retries,
         bail: options.bail,
-        today: today(),
+        today,
         store: folder,
         perform: maker.perform,
         observer: view.observer,
@@ -136,7 +145,7 @@ async function perform(
   }
   // Before the blob, because a rotated log loses its beginning.
   if (options.submitted !== null) {
-    for (const line of frameRuns(options.out, carriedRuns(cells, results, today())))
+    for (const line of frameRuns(options.out, carriedRuns(cells, results, today)))
       output.text(line);
   }
   const shard = options.shard === null ? null : shardText(options.shard);

@@ -13,6 +13,7 @@ import { planHunt } from '../../spec/plan-hunt.ts';
 import type { System } from '../../system/system.ts';
 import type { CommandContext } from '../command.ts';
 import type { ExitCode } from '../exit-codes.ts';
+import { prepareGate } from '../gate/prepare.ts';
 import type { HuntOptions } from '../options/hunt.ts';
 import { requestOf } from '../run/request.ts';
 import { search } from '../run/search.ts';
@@ -20,9 +21,10 @@ import { search } from '../run/search.ts';
 export async function run(
   { output, version }: CommandContext,
   [systemName = '']: readonly string[],
-  { time: budgetMs, corpus, ...given }: HuntOptions,
+  { time: budgetMs, corpus, known, reporter, ...given }: HuntOptions,
 ): Promise<ExitCode> {
   const registry = await registryFor([systemName], given.config);
+  const reporting = prepareGate({ known, reporter }, [registry.config?.path]);
   const { chosen, first } = planHunt(requestOf(systemName, given), registry, randomSeed());
   const { system } = chosen;
   const notes = [
@@ -37,7 +39,7 @@ export async function run(
   for (const text of notes) note(text);
   await prepareSimulation([nodeKindOf(system, first.spec)], note);
   const folder = corpus === null ? null : openCorpus(corpus, first, version, registry);
-  return search(output, chosen, first, given, { budgetMs, folder });
+  return search(output, chosen, first, { ...given, reporting }, { budgetMs, folder });
 }
 
 /** What a system does not tell, and what the search then cannot do. */

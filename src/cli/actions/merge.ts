@@ -8,17 +8,19 @@ import type { reportOptions } from '../campaign/options.ts';
 import { reportCampaign } from '../campaign/report.ts';
 import type { CommandContext, OptionValues } from '../command.ts';
 import type { ExitCode } from '../exit-codes.ts';
+import { prepareGate } from '../gate/prepare.ts';
 
 export async function run(
   { output, version }: CommandContext,
   paths: readonly string[],
   options: OptionValues<typeof reportOptions>,
 ): Promise<ExitCode> {
+  const reporting = prepareGate(options);
   const merged = mergeBlobs(
     paths.flatMap((path) => readBlobs(path).map((blob) => ({ path, blob }))),
   );
   const { plan } = merged;
   const results = await keepFoundRuns(merged, { out: options.out, version });
   const outcome = { ...merged, results, cells: plan.cells, shard: null, codes: [] };
-  return reportCampaign(output, outcome, { ...options, folder: resolve('.') }).exitCode;
+  return reportCampaign(output, outcome, { ...options, reporting, folder: resolve('.') }).exitCode;
 }

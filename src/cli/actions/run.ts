@@ -1,5 +1,6 @@
 // What `ordeal run SYSTEM` does: one test, from start to verdict.
 
+import { hostMonotonicMs } from '../../base/clock.ts';
 import { UsageError } from '../../base/errors.ts';
 import { isYaml } from '../../config/find-config.ts';
 import { attemptSeeds } from '../../launch/attempts.ts';
@@ -7,7 +8,6 @@ import { reserveRun } from '../../launch/preparing.ts';
 import { nodeKindOf } from '../../registry/node-kind.ts';
 import { registryOfSystem } from '../../registry/open.ts';
 import { span } from '../../report/line.ts';
-import { readShownEvents } from '../../report/stored/shown-events.ts';
 import { invalidOutcomeOf } from '../../run/interruption.ts';
 import type { RunOutcome } from '../../run/types.ts';
 import { chooseRuntime } from '../../runtime/choose-runtime.ts';
@@ -17,12 +17,14 @@ import type { CommandContext } from '../command.ts';
 import { continueInside } from '../continue-inside.ts';
 import type { ExitCode } from '../exit-codes.ts';
 import { holdAgainst } from '../finding.ts';
+import type { GateOptions } from '../gate/options.ts';
+import { prepareGate, type Reporting } from '../gate/prepare.ts';
 import type { Output } from '../output.ts';
 import { announcements } from '../run/announcements.ts';
 import { dryRun } from '../run/dry-run.ts';
 import type { RunOptions } from '../run/options.ts';
 import { performCoveredRun, performRun } from '../run/perform.ts';
-import { printRun } from '../run/report.ts';
+import { reportRun } from '../run/report.ts';
 import { requestOf } from '../run/request.ts';
 import { search } from '../run/search.ts';
 import { listUnhealedAtExit } from '../run/unhealed.ts';
@@ -31,25 +33,33 @@ import { interruptible } from '../signals.ts';
 export async function run(
   { output }: CommandContext,
   [named]: readonly string[],
-  { dryRun: isDry, ...options }: RunOptions & { readonly dryRun: boolean },
+  {
+    dryRun: isDry,
+    known,
+    reporter,
+    ...options
+  }: RunOptions & GateOptions & { readonly dryRun: boolean },
 ): Promise<ExitCode> {
   const runtime = options.codeCoverage && options.runtime === 'auto' ? 'sim' : options.runtime;
   const { systemName, registry } = await registryOfSystem(named, options.config);
   const config = isYaml(systemName) ? systemName : options.config;
   const chosen = chooseParts(requestOf(systemName, { ...options, config, runtime }), registry);
+  const reporting = prepareGate({ known, reporter }, [registry.config?.path, options.plan]);
   if (isDry) return dryRun(output, chosen, options.json);
-  return (await runChosen(output, chosen, options)).exitCode;
+  return (await runChosen(output, chosen, { ...options, reporting })).exitCode;
 }
 
 /** Runs a request and prints the result. `outcome` is null after a search over many seeds. */
 export async function runChosen(
   output: Output,
   chosen: Chosen,
-  options: Pick<RunOptions, 'json' | 'verbose' | 'codeCoverage'>,
+  options: Pick<RunOptions, 'json' | 'verbose' | 'codeCoverage'> & {
+    readonly reporting?: Reporting;
+  },
   onMessage?: RecordMessage,
 ): Promise<{ readonly exitCode: ExitCode; readonly outcome: RunOutcome | null }> {
   const { request, system, finding } = chosen;
-  const { json, verbose } = options;
+  const { json, verbose, reporting = prepareGate({}) } = options;
   if (options.codeCoverage && request.runtime !== 'sim') {
     throw new UsageError({
       message: `--code-coverage: expected --runtime sim, got ${request.runtime}`,
@@ -68,12 +78,20 @@ export async function runChosen(
   const prepared = await reserveRun(chosen, runtime);
   for (const text of [...announcements(chosen, choice), ...prepared.planned.notes]) note(text);
   if (request.seeds !== undefined) {
-    return { exitCode: await search(output, chosen, prepared.planned, options), outcome: null };
+    return {
+      exitCode: await search(output, chosen, prepared.planned, { ...options, reporting }),
+      outcome: null,
+    };
   }
+  const began = hostMonotonicMs();
+  const runs: RunOutcome[] = [];
   const outcome = await interruptible(output, (signal) =>
     attemptSeeds(chosen, prepared, {
       execute: (planned, directory) =>
-        perform(output, { chosen, planned, runtime, directory, signal, onMessage }),
+        perform(output, { chosen, planned, runtime, directory, signal, onMessage }).then((run) => {
+          runs.push(run);
+          return run;
+        }),
       onRetry: ({ spec, results: { verdict } }, next, total) =>
         output.progress([
           span('dim', 'note  '),
@@ -84,7 +102,8 @@ export async function runChosen(
     }),
   ).catch(invalidOutcomeOf);
   if (finding !== null) note(`${finding.name}: ${holdAgainst(finding, outcome.results).text}`);
-  const history = () => readShownEvents(outcome.directory, outcome.results);
-  const config = request.config ?? null;
-  return { exitCode: printRun(output, outcome, history, { json, verbose, config }), outcome };
+  const settings = { json, verbose, config: request.config ?? null, reporting };
+  const others = runs.filter((run) => run !== outcome);
+  const durationMs = Math.round(hostMonotonicMs() - began);
+  return { exitCode: reportRun(output, { outcome, others, durationMs }, settings), outcome };
 }

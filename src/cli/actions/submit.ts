@@ -10,9 +10,10 @@ import { createSubmissionFolder } from '../../campaign/campaign-folder.ts';
 import { Submission } from '../../campaign/submission.ts';
 import { span } from '../../report/line.ts';
 import { keepFoundRuns } from '../campaign/found-runs.ts';
-import { reportCampaign, reportError, today } from '../campaign/report.ts';
+import { reportCampaign, reportError } from '../campaign/report.ts';
 import { type CommandContext, flagName } from '../command.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
+import { prepareGate, type Reporting, today } from '../gate/prepare.ts';
 import { showWork } from '../long-work.ts';
 import { kubernetesOptions } from '../options/kubernetes.ts';
 import { type SubmitOptions, submitTargets, swarmOptions } from '../options/submit.ts';
@@ -46,18 +47,25 @@ export async function run(
       hint: 'omit it',
     });
   }
+  const reporting = prepareGate(options, [path, options.config]);
   const { plan, project } = await planJob(target, path, version, options);
   const note = (text: string): void => output.progress([span('dim', 'note  '), ` ${text}`]);
   const shards = Math.min(options.shards, plan.cells.length);
   const request = { plan, project, path, options: { ...options, shards }, output, note };
   const scheduler = await prepare(request);
   if (shards < options.shards) note(`using ${count(shards, 'shard')}, one for each cell`);
-  return submit(scheduler, request, createSubmissionFolder(options.out, `${plan.name}-${target}`));
+  return submit(
+    scheduler,
+    request,
+    reporting,
+    createSubmissionFolder(options.out, `${plan.name}-${target}`),
+  );
 }
 
 async function submit(
   scheduler: Scheduler,
   request: SubmitRequest,
+  reporting: Reporting,
   folder: string,
 ): Promise<ExitCode> {
   const { plan, options, output } = request;
@@ -87,7 +95,12 @@ async function submit(
   });
   const wallMs = clock.now() / 1e6;
   const outcome = { plan, cells: plan.cells, results, shard: null, startedAt, wallMs, codes };
-  const { exitCode } = reportCampaign(output, outcome, { ...options, folder, runReports: true });
+  const { exitCode } = reportCampaign(output, outcome, {
+    ...options,
+    reporting,
+    folder,
+    runReports: true,
+  });
   output.progress([span('dim', 'files  '), shownPath(folder)]);
   return exitCode;
 }

@@ -51,7 +51,7 @@ function recordedConfigIn(directory: string): string | null {
 async function sweep(
   output: Output,
   named: string | undefined,
-  { known, junit, urlVariable: _, ...given }: SweepOptions,
+  { known, junit, reporter, urlVariable: _, ...given }: SweepOptions,
   recorded?: RecordedSweep,
 ): Promise<ExitCode> {
   const { level, points, timeLimit, bail, only, shard, resume, jobs, ...options } = given;
@@ -78,7 +78,7 @@ async function sweep(
   const { systemName, registry } = await registryOfSystem(named ?? resumed?.results.system, file);
   const config = isYaml(systemName) ? systemName : file;
   const reporting = prepareReporting(
-    { known, junit },
+    { known, junit, reporter },
     registry.config?.path,
     projectFolder(registry),
   );

@@ -3,10 +3,10 @@
 import { parseShard, shardOfTask } from '../../campaign/shard.ts';
 import type { Shard } from '../../campaign/types.ts';
 import { flagRow, type OptionValues, type Parsed, valueRow } from '../command.ts';
+import { campaignGateOptions } from '../gate/options.ts';
 import { anyText, duration, oneOf, wholeNumber } from '../option-values.ts';
 import { configRow, outRow } from '../options/common.ts';
 import { corpusRow } from '../options/hunt.ts';
-import { parseReporters, type ReporterChoice, reporterNames } from './reporters.ts';
 
 const WHAT = 'Execution';
 const OUTPUT = 'Output';
@@ -29,17 +29,9 @@ function shard(text: string): Parsed<Shard> {
   };
 }
 
-/** Where runs lie, and who is told. */
+/** Shared with `merge` and `submit`. */
 export const reportOptions = {
-  reporter: valueRow<readonly ReporterChoice[]>({
-    group: OUTPUT,
-    placeholder: 'a,b=file',
-    summary: `reporters: ${reporterNames.join(', ')}; name=file writes to a file`,
-    parse: parseReporters,
-    initial: [{ name: 'terminal', path: null }],
-    shown: 'terminal',
-    choices: () => reporterNames,
-  }),
+  ...campaignGateOptions,
   out: { ...outRow, group: OUTPUT },
   json: flagRow('print the result as JSON', OUTPUT),
 };

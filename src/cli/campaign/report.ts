@@ -2,12 +2,13 @@
 
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { hostTimestamp } from '../../base/clock.ts';
 import { messageOf, OrdealError } from '../../base/errors.ts';
+import { withKnown } from '../../campaign/applied-known.ts';
 import { makeBlob } from '../../campaign/blob.ts';
 import { SWEEP } from '../../campaign/drafts.ts';
 import { type CampaignSummary, summarize } from '../../campaign/summary.ts';
 import type { CampaignPlan, CellResult, PlannedCell } from '../../campaign/types.ts';
+import { terminalCampaign } from '../../report/campaign/terminal.ts';
 import { span } from '../../report/line.ts';
 import {
   huntCommand,
@@ -17,17 +18,12 @@ import {
 } from '../../report/repeat-command.ts';
 import { RunFile } from '../../run/stored-run.ts';
 import { isSweep } from '../../sweep/find-sweep.ts';
-import {
-  type ExitCode,
-  exitCodeOfError,
-  exitCodeOfStatus,
-  exitCodes,
-  worstExitCode,
-} from '../exit-codes.ts';
+import { type ExitCode, exitCodeOfError, exitCodeOfStatus, worstExitCode } from '../exit-codes.ts';
+import type { Reporting } from '../gate/prepare.ts';
+import { type Reported, report } from '../gate/reporters.ts';
 import type { Output } from '../output.ts';
 import { shownPath } from '../shown-path.ts';
 import { writeStoredReport } from '../stored-report.ts';
-import { type ReporterChoice, report } from './reporters.ts';
 
 export interface CampaignOutcome {
   readonly plan: CampaignPlan;
@@ -42,7 +38,7 @@ export interface CampaignOutcome {
 }
 
 export interface ReportPlaces {
-  readonly reporter: readonly ReporterChoice[];
+  readonly reporting: Reporting;
   readonly config?: string | null;
   readonly out: string;
   readonly json: boolean;
@@ -50,11 +46,6 @@ export interface ReportPlaces {
   readonly folder: string;
   /** Whether failing runs get their reports even without the `html` reporter. */
   readonly runReports?: boolean;
-}
-
-/** The UTC day that decides which known failures have expired. */
-export function today(): string {
-  return hostTimestamp().slice(0, 10);
 }
 
 /** Prints an error that does not prevent the campaign's report, and returns its exit code. */
@@ -65,28 +56,20 @@ export function reportError(output: Output, error: unknown): ExitCode {
   return exitCodeOfError(error);
 }
 
-/** What a campaign leaves with. */
-export interface CampaignEnd {
-  readonly exitCode: ExitCode;
-  /** Whether every reporter did what it was asked for. */
-  readonly isReported: boolean;
-}
-
-/** Tells all reporters; a report that cannot be made counts as a failure of the harness. */
 export function reportCampaign(
   output: Output,
   outcome: CampaignOutcome,
-  { reporter, out, json, folder, config = null, runReports = false }: ReportPlaces,
-): CampaignEnd {
+  { reporting, out, json, folder, config = null, runReports = false }: ReportPlaces,
+): Reported {
   const { plan, cells, results, shard, startedAt, wallMs, codes } = outcome;
   const exitCodeOf = (gates: readonly Parameters<typeof exitCodeOfStatus>[0][]): ExitCode =>
     worstExitCode([...gates.map(exitCodeOfStatus), ...codes]);
   const summary = summarize({
     plan,
-    cells,
+    cells: withKnown(cells, reporting, shard === null ? results : []),
     results,
     shard,
-    today: today(),
+    today: reporting.today,
     startedAt,
     wallMs,
     repeatOf: ({ spec, hunt, sweep }, directory) => {
@@ -98,27 +81,14 @@ export function reportCampaign(
     },
     exitCodeOf,
   });
-  if (runReports || reporter.some(({ name }) => name === 'html')) {
+  if (runReports || reporting.reporters.some(({ name }) => name === 'html')) {
     writeRunReports(output, summary, out);
   }
-  const choices = json ? reporter.filter(({ name, path }) => !toStdout(name, path)) : reporter;
-  const { files, failures } = report(choices, {
-    output,
-    summary,
-    folder,
-    out,
+  return report(reporting.reporters, json, {
+    ...{ output, summary, folder, out, document: summary },
+    terminal: () => terminalCampaign(summary, shownPath(resolve(out))),
     blob: () => makeBlob({ plan, shard, startedAt, wallMs, results }),
-    hasReport: (directory) => existsSync(join(resolve(out), directory, RunFile.report)),
-    env: process.env,
   });
-  const exitCode = worstExitCode([
-    summary.exitCode as ExitCode,
-    ...failures.map(() => exitCodes.harness),
-  ]);
-  if (json) output.json({ ...summary, exitCode });
-  for (const file of files) output.progress([span('dim', 'wrote  '), file]);
-  for (const { message } of failures) output.progress([span('invalid', 'error:'), ` ${message}`]);
-  return { exitCode, isReported: failures.length === 0 };
 }
 
 /**
@@ -152,8 +122,4 @@ function writeRunReports(output: Output, { cells, groups }: CampaignSummary, out
       ]);
     }
   }
-}
-
-function toStdout(name: ReporterChoice['name'], path: string | null): boolean {
-  return path === '-' || (path === null && (name === 'terminal' || name === 'github'));
 }

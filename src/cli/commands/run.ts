@@ -1,6 +1,7 @@
 // `ordeal run SYSTEM`: one test, from start to verdict.
 
 import { defineCommand, flagRow } from '../command.ts';
+import { gateOptions } from '../gate/options.ts';
 import { systemNames } from '../registry.ts';
 import { helpGroups, withCommonFirst } from '../run/help-groups.ts';
 import { runOptions } from '../run/options.ts';
@@ -21,7 +22,7 @@ export const runCommand = defineCommand({
       choices: systemNames,
     },
   ],
-  options: withCommonFirst({ ...runOptions, dryRun }, [
+  options: withCommonFirst({ ...runOptions, ...gateOptions, dryRun }, [
     'timeLimit',
     'nemesis',
     'seed',

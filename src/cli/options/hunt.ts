@@ -2,6 +2,7 @@
 
 import { formatDuration } from '../../base/duration.ts';
 import { type OptionValues, valueRow } from '../command.ts';
+import { gateOptions } from '../gate/options.ts';
 import { anyText, duration } from '../option-values.ts';
 import { runOptions } from '../run/options.ts';
 
@@ -41,11 +42,12 @@ export const huntOptions = {
   nemesis: { ...nemesis, shown: 'sampled from the faults that the system tolerates' },
   seed,
   jobs: { ...jobs, summary: 'worker threads' },
-  bail: { ...bail, summary: 'stop at the first run that is not valid' },
+  bail: { ...bail, summary: 'stop at the first run that does not pass' },
   liveness,
   invariants,
   codeCoverage: runOptions.codeCoverage,
   config,
+  ...gateOptions,
   out,
   json,
 };

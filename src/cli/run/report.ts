@@ -4,8 +4,11 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { InputError } from '../../base/errors.ts';
 import { expectedError } from '../../base/system-error.ts';
+import { applyKnown } from '../../campaign/applied-known.ts';
 import type { History } from '../../history/types.ts';
-import { span } from '../../report/line.ts';
+import { withKnownLines } from '../../report/gate.ts';
+import { type Line, span } from '../../report/line.ts';
+import { readShownEvents } from '../../report/stored/shown-events.ts';
 import { storedRepeat } from '../../report/stored/stored-repeat.ts';
 import { writeReport } from '../../report/stored/write-report.ts';
 import { terminalReport } from '../../report/terminal.ts';
@@ -13,7 +16,9 @@ import { outcomeOfRun } from '../../run/outcome.ts';
 import { RunFile } from '../../run/stored-run.ts';
 import type { RunOutcome, RunResults } from '../../run/types.ts';
 import { gate } from '../../verdict/gate.ts';
+import { merge } from '../../verdict/outcome.ts';
 import { type ExitCode, exitCodeOfStatus } from '../exit-codes.ts';
+import { type CommandReport, type ReportSettings, reportCommand } from '../gate/report-command.ts';
 import type { Output } from '../output.ts';
 import { bugsOfRun } from '../registry.ts';
 import { shownPath } from '../shown-path.ts';
@@ -69,18 +74,57 @@ export function printRun(
   { json: asJson, verbose, config }: PrintOptions,
 ): ExitCode {
   const document = runDocument(outcome, config);
-  const { verdict, exitCode, directory, repeat, spec, results } = document;
-  if (asJson) {
-    output.json(document);
-    return exitCode;
-  }
+  if (asJson) output.json(document);
+  else output.result(runLines(output, document, readHistory, verbose));
+  return document.exitCode;
+}
+
+interface FinishedCommand {
+  readonly outcome: RunOutcome;
+  /** The other seeds that were tried for a planted bug or a finding. */
+  readonly others: readonly RunOutcome[];
+  readonly durationMs: number;
+}
+
+/** Like `printRun`, for a run that has just ended, with its known file and reporters. */
+export function reportRun(
+  output: Output,
+  { outcome, others, durationMs }: FinishedCommand,
+  settings: PrintOptions & ReportSettings,
+): ExitCode {
+  const document = runDocument(outcome, settings.config);
+  const { verdict, spec, results, directory, repeat } = document;
+  const own = outcomeOfRun(results);
+  const all = merge([own, ...others.map((run) => outcomeOfRun(run.results))]);
+  const gated = applyKnown({ ...all, limits: own.limits }, settings.reporting);
+  const history = (): History => readShownEvents(outcome.directory, results);
+  const result: CommandReport = {
+    ...{ command: 'run', test: spec, gated, durationMs, document, folder: outcome.directory },
+    operations: results.operations.invoked,
+    evidenceOf: () => ({ directory, repeat }),
+    terminal: () =>
+      withKnownLines(
+        runLines(output, document, history, settings.verbose),
+        gated,
+        spec.system,
+        verdict,
+      ),
+  };
+  return reportCommand(output, result, settings);
+}
+
+function runLines(
+  output: Output,
+  { verdict, directory, repeat, spec, results }: ReturnType<typeof runDocument>,
+  readHistory: () => History,
+  verbose: boolean,
+): Line[] {
   const bugs = bugsOfRun(spec);
   const history = verdict === 'invalid' ? historyOrNone(output, readHistory) : [];
-  const hasPage = existsSync(join(outcome.directory, RunFile.report));
+  const hasPage = existsSync(join(directory, RunFile.report));
   const page = hasPage ? join(directory, RunFile.report) : null;
   const reported = { spec, results, directory, page, history, bugs, repeat };
-  output.result(terminalReport(reported, verbose));
-  return exitCode;
+  return terminalReport(reported, verbose);
 }
 
 /** The verdict is there already: a history that cannot be read any more only makes it shorter. */

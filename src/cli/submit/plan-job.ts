@@ -7,8 +7,8 @@ import { planCampaign, systemsIn } from '../../campaign/plan.ts';
 import type { CampaignPlan } from '../../campaign/types.ts';
 import { registryFor } from '../../registry/open.ts';
 import { bundled } from '../../registry/registry.ts';
-import type { ReporterChoice } from '../campaign/reporters.ts';
 import { planContext } from '../campaign/spec.ts';
+import type { ReporterChoice } from '../gate/options.ts';
 import { describeProject, planningRegistry } from './project.ts';
 
 export interface JobOptions extends PodSettings {

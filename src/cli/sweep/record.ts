@@ -37,7 +37,7 @@ export interface Recording extends RecordedSweep {
 export async function record(
   output: Output,
   { named, words }: SweepOperands,
-  { urlVariable, timeLimit, known, junit, ...options }: RecordOptions,
+  { urlVariable, timeLimit, known, junit, reporter, ...options }: RecordOptions,
 ): Promise<Recording> {
   const { config = null, runtime: wanted = 'auto' } = options;
   const limitMs = timeLimit ?? TIME_LIMIT_MS;
@@ -50,7 +50,7 @@ export async function record(
   const { systemName, registry } = await registryOfSystem(named, config);
   const base = readBaseSystem({ system: systemNamed(systemName, registry), registry });
   // A mistake in these options must not cost a recording.
-  prepareReporting({ known, junit }, registry.config?.path, base.folder);
+  prepareReporting({ known, junit, reporter }, registry.config?.path, base.folder);
   const chosen = chooseStack(base, requestOf(systemName, { ...options, nemesis: [] }));
   const progress = (text: string): void => output.progress([span('dim', 'record'), ` ${text}`]);
   const warn = (text: string): void => output.progress([span('unknown', 'note  '), ` ${text}`]);

@@ -1,7 +1,7 @@
 // Writes the report of a sweep, and prints its result.
 
-import { hostWallMs, timestampOf } from '../../base/clock.ts';
 import { applyKnown, storeApplied } from '../../campaign/applied-known.ts';
+import { SWEEP } from '../../campaign/drafts.ts';
 import { commandLine } from '../../report/repeat-command.ts';
 import {
   repeatCommands,
@@ -16,18 +16,17 @@ import { settingArguments } from '../../spec/settings.ts';
 import { outcomeOfSweep } from '../../sweep/outcome.ts';
 import { isResumable } from '../../sweep/resumable.ts';
 import type { SweepOutcome, SweepSettings } from '../../sweep/types.ts';
-import { reportError, today } from '../campaign/report.ts';
-import { writeWhole } from '../campaign/reporters.ts';
-import { type ExitCode, exitCodeOf, exitCodes, worstExitCode } from '../exit-codes.ts';
+import type { ExitCode } from '../exit-codes.ts';
+import { type CommandReport, reportCommand } from '../gate/report-command.ts';
 import type { Output } from '../output.ts';
 import { tryReport } from '../run/report.ts';
 import { shownPath } from '../shown-path.ts';
-import { prepareReporting, type Reporting } from './reporting.ts';
+import { prepareReporting, type SweepReporting } from './reporting.ts';
 
 interface PrintOptions extends Pick<SweepSettings, 'jobs'> {
   readonly json: boolean;
   readonly verbose: boolean;
-  readonly reporting?: Reporting;
+  readonly reporting?: SweepReporting;
 }
 
 export function printSweep(
@@ -37,13 +36,12 @@ export function printSweep(
   { json, verbose, jobs, reporting = prepareReporting({}) }: PrintOptions,
 ): ExitCode {
   const { results } = outcome;
-  const { verdict } = results;
+  const { verdict, durationMs, violations, system, runtime, seed } = results;
   const directory = shownPath(outcome.directory);
-  const { file, known, junit, flags } = reporting;
-  const applied = { file, known, today: today() };
-  const gate = applyKnown(outcomeOfSweep(results), applied);
+  const { flags } = reporting;
+  const gate = applyKnown(outcomeOfSweep(results), reporting);
   const path = tryReport(output, () => {
-    storeApplied(outcome.directory, applied);
+    storeApplied(outcome.directory, reporting);
     return writeSweepReport(outcome, directory, gate);
   });
   const repeats = repeatCommands(outcome, directory);
@@ -54,33 +52,23 @@ export function printSweep(
   const resume = hasWork ? command : null;
   const levelFlags = missingLevelFlags(results);
   const extend = levelFlags.length === 0 ? null : [command, ...levelFlags].join(' ');
-  const exitCode = worstExitCode([
-    exitCodeOf(gate),
-    junit === undefined
-      ? exitCodes.valid
-      : writeJunit(output, junit, { results, directory, repeats, gate }),
-  ]);
   const page = path === null ? null : shownPath(path);
-  if (json) output.json({ verdict, exitCode, directory, repeats, resume, extend, gate, results });
-  else
-    output.result(
-      terminalSweep({ results, directory, page, repeats, plans, resume, extend, gate }, verbose),
-    );
-  return exitCode;
-}
-
-/** A failure to write does not prevent the printed result. */
-function writeJunit(
-  output: Output,
-  path: string,
-  sweep: Parameters<typeof junitSweep>[0],
-): ExitCode {
-  try {
-    writeWhole(path, junitSweep(sweep, timestampOf(hostWallMs() - sweep.results.durationMs)));
-    return exitCodes.valid;
-  } catch (error) {
-    return reportError(output, error);
-  }
+  const sweep = { results, directory, page, repeats, plans, resume, extend, gate };
+  const result: CommandReport = {
+    command: 'sweep',
+    test: { system, runtime, seed, workload: SWEEP, nemesis: [SWEEP], bugs: request.bugs ?? [] },
+    gated: gate,
+    durationMs,
+    evidenceOf: (cause) => ({
+      directory,
+      repeat: repeats[violations.findIndex(({ signature }) => signature === cause)] ?? command,
+    }),
+    folder: outcome.directory,
+    document: { verdict, directory, repeats, resume, extend, results },
+    terminal: () => terminalSweep(sweep, verbose),
+    junit: (startedAt) => junitSweep(sweep, startedAt),
+  };
+  return reportCommand(output, result, { json, reporting });
 }
 
 function resumeCommand(

@@ -18,7 +18,8 @@ export function githubAnnotations(summary: CampaignSummary): string[] {
     const kind = kindOf(group);
     if (left[kind] === 0) return [];
     left[kind]--;
-    const title = `${group.status}: ${group.signature} (${count(group.cells.length, 'cell')})`;
+    const size = summary.command ? '' : ` (${count(group.cells.length, 'cell')})`;
+    const title = `${group.status}: ${group.signature}${size}`;
     const text = [clip(group.text, 500), ...group.cells.slice(0, 5), `reproduce: ${group.repeat}`];
     return [`::${kind} title=${property(title)}::${text.map(message).join('%0A')}`];
   });

@@ -5,14 +5,14 @@ import type { CampaignSummary, SummaryCell } from '../../campaign/summary.ts';
 import { findingCases } from '../findings.ts';
 import { type JunitCase, type JunitOutcome, junitDocument } from '../junit.ts';
 
-/** One suite for each system and workload, and one case for each cell and each finding of a sweep. */
+/** One suite for each system and workload, and one case for each cell and each finding. */
 export function junitCampaign(summary: CampaignSummary): string {
   const suites = new Map<string, JunitCase[]>();
   for (const cell of summary.cells) {
     const name = `${cell.system}.${cell.workload}`;
     const cases = suites.get(name) ?? [];
     suites.set(name, cases);
-    cases.push(cellCase(cell), ...sweepCases(cell));
+    cases.push(cellCase(cell), ...casesOfFindings(cell));
   }
   return junitDocument(summary.name, suites, summary.startedAt);
 }
@@ -24,8 +24,10 @@ function cellCase(cell: SummaryCell): JunitCase {
   return { name: id, durationMs, outcome: outcomeOf(cell), output };
 }
 
-function sweepCases(cell: SummaryCell): readonly JunitCase[] {
-  return findingCases(cell.findings ?? [], () => evidenceLines(cell)).map((each) => ({
+function casesOfFindings(cell: SummaryCell): readonly JunitCase[] {
+  return findingCases(cell.findings ?? [], (index) =>
+    evidenceLines({ ...cell, ...cell.findings?.[index] }),
+  ).map((each) => ({
     ...each,
     name: `${cell.id} ${each.name}`,
     ...(cell.status === 'found' && {

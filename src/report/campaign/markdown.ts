@@ -12,33 +12,35 @@ const GROUPS_MAX = 50;
 const CELLS_SHOWN = 10;
 
 export function markdownCampaign(summary: CampaignSummary): string {
-  const { name, cells, planHash, shard, wallMs } = summary;
+  const { command, name, cells, planHash, shard, wallMs } = summary;
   const groups = shownGroups(summary);
   const part = shard === null ? '' : `, shard ${shard}`;
   const { word } = verdictOf(summary);
+  const facts = `${formatDuration(Math.round(wallMs / 1_000) * 1_000)}, exit code ${summary.exitCode}`;
   const lines = [
-    `## ${word}: campaign ${escapeMarkdown(name + limitsSuffix(word, summary.limits))}`,
+    `## ${word}: ${command ?? 'campaign'} ${escapeMarkdown(name + limitsSuffix(word, summary.limits))}`,
     '',
-    `${count(cells.length, 'cell')}: ${countTexts(summary).join(', ')} ` +
-      `(plan \`${planHash.slice(0, 12)}\`${part}, ${formatDuration(Math.round(wallMs / 1_000) * 1_000)}, ` +
-      `exit code ${summary.exitCode})`,
+    command
+      ? facts
+      : `${count(cells.length, 'cell')}: ${countTexts(summary).join(', ')} (plan \`${planHash.slice(0, 12)}\`${part}, ${facts})`,
     '',
-    ...groups.slice(0, GROUPS_MAX).flatMap(groupLines),
+    ...groups.slice(0, GROUPS_MAX).flatMap((group) => groupLines(group, command === undefined)),
   ];
   if (groups.length > GROUPS_MAX) {
     lines.push(`… and ${count(groups.length - GROUPS_MAX, 'more group')}`, '');
   }
-  return `${[...lines, ...tableLines(cells)].join('\n')}\n`;
+  return `${[...lines, ...(command ? [] : tableLines(cells))].join('\n')}\n`;
 }
 
-function groupLines(group: ShownGroup): string[] {
-  const more = group.cells.length - CELLS_SHOWN;
+function groupLines(group: ShownGroup, hasCells: boolean): string[] {
+  const cells = hasCells ? group.cells : [];
+  const more = cells.length - CELLS_SHOWN;
   return [
-    `### ${escapeMarkdown(group.status)}: ${escapeMarkdown(group.signature)} (${count(group.cells.length, 'cell')})`,
+    `### ${escapeMarkdown(group.status)}: ${escapeMarkdown(group.signature)}${hasCells ? ` (${count(cells.length, 'cell')})` : ''}`,
     '',
     ...(group.text === '' ? [] : [escapeMarkdown(group.text), '']),
     ...(group.issue === null ? [] : [`Known issue: <${group.issue}>`, '']),
-    ...group.cells.slice(0, CELLS_SHOWN).map((id) => `* \`${code(id)}\``),
+    ...cells.slice(0, CELLS_SHOWN).map((id) => `* \`${code(id)}\``),
     ...(more > 0 ? [`* and ${more} more`] : []),
     '',
     ...['```', group.repeat, '```', ''],

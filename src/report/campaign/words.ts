@@ -36,7 +36,7 @@ export function countTexts({ counts, cells }: CampaignSummary): readonly string[
 /**
  * The verdict over all cells, by the gate's own order: invalid, harness failure, unknown, valid.
  */
-export function verdictOf({ cells }: CampaignSummary): {
+export function verdictOf({ command, cells }: CampaignSummary): {
   readonly word: string;
   readonly style: 'valid' | 'invalid' | 'unknown';
 } {
@@ -44,5 +44,5 @@ export function verdictOf({ cells }: CampaignSummary): {
   if (has('invalid')) return { word: 'invalid', style: 'invalid' };
   if (has('harness')) return { word: 'failed', style: 'invalid' };
   if (has('unknown') || cells.length === 0) return { word: 'unknown', style: 'unknown' };
-  return { word: 'valid', style: 'valid' };
+  return { word: command && cells[0]?.status === 'known' ? 'accepted' : 'valid', style: 'valid' };
 }

@@ -7,6 +7,7 @@ import type { Damage, ReviewFinding, SweepResults, UntestedWrite } from '../../s
 import type { GatedFinding } from '../../verdict/known.ts';
 import { gateOf } from '../../verdict/status.ts';
 import { acceptanceText } from '../findings.ts';
+import { type Headline, knownHeadline, unmatchedTexts } from '../gate.ts';
 import { type ReportedSweep, verdictText } from './words.ts';
 
 export const REVIEW_TITLE = 'For review (does not affect the exit code)';
@@ -15,22 +16,17 @@ export const UNTESTED_TITLE = 'Untested writes';
 /** A label and its lines. */
 export type Field = readonly [string, readonly string[]];
 
-interface Headline {
-  readonly word: string;
-  readonly style: SweepResults['verdict'];
-  readonly text: string;
-}
-
 /** Agrees with the exit code, but never calls a sweep with a violation `valid`. */
 export function headlineOf({ results, gate }: ReportedSweep): Headline {
   const status = gate?.status ?? results.verdict;
-  const { system } = results;
-  if (status === 'known')
-    return { word: 'accepted', style: 'valid', text: `no new violation found in ${system}` };
-  if (status === 'fixed')
-    return { word: 'fixed', style: 'invalid', text: `a strict known failure of ${system} is gone` };
   const verdict = gateOf(status);
-  return { word: verdict, style: verdict, text: verdictText({ ...results, verdict }) };
+  return (
+    knownHeadline(status, results.system) ?? {
+      word: verdict,
+      style: verdict,
+      text: verdictText({ ...results, verdict }),
+    }
+  );
 }
 
 /** Why the sweep is incomplete, even if all of its findings are accepted. */
@@ -68,9 +64,7 @@ export function findingSummaries({ results, gate }: ReportedSweep): readonly str
     return length === 0 ? [] : count(length, noun);
   });
   if (accepted.length > 0) texts.push(`accepted in ${gate.file}: ${accepted.join(', ')}`);
-  for (const { signature, strict } of gate.unmatched)
-    texts.push(`listed in ${gate.file}${strict ? ' as strict' : ''}, but not found: ${signature}`);
-  return texts;
+  return [...texts, ...unmatchedTexts(gate)];
 }
 
 export function acceptedOf(gate: AppliedGate | undefined): readonly GatedFinding[] {
@@ -110,23 +104,4 @@ export function findingFields(
     ['Expected', expected.length === 0 ? ['no change'] : expected],
     ['Actual', actual.length === 0 ? ['no change'] : actual],
   ];
-}
-
-/** The YAML that accepts the failing findings, or else the first for review. Null without any. */
-export function suggestedEntries(
-  gate: AppliedGate | undefined,
-): { readonly title: string; readonly lines: readonly string[] } | null {
-  const open = gate?.findings.filter(({ known }) => known === null) ?? [];
-  if (gate === undefined || open.length === 0) return null;
-  const failing = open.filter(({ kind }) => kind !== 'review');
-  const shown = failing.length > 0 ? failing : open.slice(0, 1);
-  const entries = [...new Set(shown.map(({ signature }) => signature))].flatMap((id) => [
-    `  - signature: ${/^\w[\w./:-]*\w$/.test(id) ? id : JSON.stringify(id)}`,
-    '    reason: Not investigated yet',
-    `    expires: ${gate.suggestedExpiry}`,
-  ]);
-  return {
-    title: `To accept a finding, add its entry to ${gate.file}, with your reason`,
-    lines: gate.entries === 0 ? ['known:', ...entries] : entries,
-  };
 }

@@ -7,7 +7,7 @@ import { PointLabels } from '../../sweep/point-labels.ts';
 import { isResumable } from '../../sweep/resumable.ts';
 import type { SweepViolation } from '../../sweep/types.ts';
 import { siteText } from '../call-sites.ts';
-import { limitsSuffix } from '../gate.ts';
+import { limitsSuffix, suggestedEntries } from '../gate.ts';
 import { codeSpans } from '../html/code-spans.ts';
 import { sequenceDiagram } from '../html/drawings/sequence.ts';
 import { type Content, type Markup, markup, nothing } from '../html/markup.ts';
@@ -23,7 +23,6 @@ import {
   headlineOf,
   isAccepted,
   REVIEW_TITLE,
-  suggestedEntries,
   UNTESTED_TITLE,
 } from './findings.ts';
 import { pointsSection } from './points-section.ts';

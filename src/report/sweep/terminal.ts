@@ -6,7 +6,7 @@ import { coverageLimits, levelSize } from '../../sweep/coverage-limits.ts';
 import { PointLabels } from '../../sweep/point-labels.ts';
 import type { SweepResults, SweepViolation, SweptPoint } from '../../sweep/types.ts';
 import { siteText } from '../call-sites.ts';
-import { limitsSuffix } from '../gate.ts';
+import { limitsSuffix, reasonHints, suggestionLines } from '../gate.ts';
 import { indent, type Line, span } from '../line.ts';
 import { checkersLine } from '../terminal.ts';
 import {
@@ -19,7 +19,6 @@ import {
   isAccepted,
   openFindings,
   REVIEW_TITLE,
-  suggestedEntries,
   UNTESTED_TITLE,
 } from './findings.ts';
 import {
@@ -90,7 +89,7 @@ export function terminalSweep(sweep: PrintedSweep, isVerbose = false): Line[] {
       pointLines(results, status, labels, isVerbose),
     ),
     results.notes.map((text) => [span('dim', 'note: '), text]),
-    suggestionLines(sweep),
+    suggestionLines(sweep.gate),
   ];
   return [
     ...blocks.flatMap((lines) => (lines.length === 0 ? [] : [...lines, []])),
@@ -112,6 +111,7 @@ function headLines(sweep: ReportedSweep, isVerbose: boolean): Line[] {
       gapTexts(sweep).map((text) => [span('unknown', 'incomplete: '), text]),
       isVerbose,
     ),
+    ...reasonHints(sweep.gate).map((text) => [text]),
     ...coverageLimits(results).map(({ text }) => [span('unknown', 'limit: '), text]),
   ];
   return [
@@ -187,16 +187,6 @@ function reviewLines(sweep: ReportedSweep, labels: PointLabels, isVerbose: boole
     ]),
   ]);
   return shown.length === review.length ? lines : [...lines, moreLine(review.length)];
-}
-
-/** The style of a command keeps the YAML from being wrapped. */
-function suggestionLines({ gate }: ReportedSweep): Line[] {
-  const suggested = suggestedEntries(gate);
-  if (suggested === null) return [];
-  return [
-    [span('heading', suggested.title)],
-    ...suggested.lines.map((text) => [span('command', text)]),
-  ];
 }
 
 function actionLines(results: SweepResults): Line[] {
