@@ -130,7 +130,10 @@ function judge(cell: PlannedCell, attempt: Attempt, decide: (outcome: Outcome) =
     case 'judged': {
       const gated = decide(outcomeOfEnd(end));
       const { status, text, known } = gated;
-      return { ...base, status, signature: groupNameOf(gated, system), text, known };
+      // A sweep is grouped by its own code, whatever the codes of its runs.
+      const isSweepGap = cell.sweep !== undefined && status === 'unknown' && gated.gaps.length > 0;
+      const cause = (isSweepGap ? end.doubts[0] : null) ?? gated.cause;
+      return { ...base, status, signature: groupNameOf({ status, cause }, system), text, known };
     }
     default:
       return unreachable(end);

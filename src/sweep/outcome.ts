@@ -45,9 +45,14 @@ function gapsOf(results: SweepResults): readonly Gap[] {
   const { reasons, footprints } = results;
   const code = isResumable(results) ? 'sweep-unfinished' : 'sweep-inconclusive';
   const untested = new Set(footprints?.untested.map(({ text }) => text));
-  const gaps = reasons.filter((text) => !untested.has(text)).map((text) => ({ code, text }));
-  const isEmpty = gaps.length === 0 && footprints?.swept.length === 0;
-  return isEmpty ? [{ code, text: 'no write was swept, so nothing was tested' }] : gaps;
+  const typed: readonly Gap[] = results.gaps ?? [];
+  // Before version 0.5, a sweep stored only the texts.
+  const untyped = reasons.filter((text) => !typed.some((gap) => gap.text === text));
+  const gaps: readonly Gap[] = [...typed, ...untyped.map((text) => ({ code, text }))].filter(
+    ({ text }) => !untested.has(text),
+  );
+  const isEmpty = footprints?.swept.length === 0 && gaps.every(({ signatures }) => signatures);
+  return isEmpty ? [...gaps, { code, text: 'no write was swept, so nothing was tested' }] : gaps;
 }
 
 function isWhole(results: SweepResults): boolean {
