@@ -5,6 +5,7 @@ import type { Verdict } from '../../checkers/checker.ts';
 import { RECOVERY } from '../../checkers/recovery.ts';
 import { keyOf } from '../run/points/selection.ts';
 import type { RunResults } from '../run/types.ts';
+import { isRecoveryUndecided } from '../verdict/assess/causes.ts';
 import type { Ledger } from './ledger.ts';
 import type { FinishedRun } from './sweep-runs.ts';
 import type { SweepResults, SweepRun } from './types.ts';
@@ -52,10 +53,11 @@ export class CheckerVerdicts {
     return tried.filter((key) => this.#ledger.statusOf(key) === undefined);
   }
 
-  #add({ checkers, doubts }: RunResults, keys: readonly string[]): void {
+  #add(results: RunResults, keys: readonly string[]): void {
+    const { checkers } = results;
     const names = Object.keys(checkers).filter((name) => checkers[name]?.verdict === 'unknown');
     // An undecided recovery has no result.
-    if (doubts.some(({ code }) => code === 'no-recovery')) names.push(RECOVERY);
+    if (isRecoveryUndecided(results)) names.push(RECOVERY);
     for (const name of names)
       this.#undecided.set(name, [...new Set([...this.#open(name), ...keys])]);
   }

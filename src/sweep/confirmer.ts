@@ -5,25 +5,20 @@ import type { Point, PointFault } from '../faults/vocabulary/point.ts';
 import { keyOf } from '../run/points/selection.ts';
 import { startLimitMs } from '../run/points/start-watch.ts';
 import type { Suspicion } from '../run/points/types.ts';
-import { violationsOf } from '../run/signature.ts';
 import type { RunSpec } from '../run/types.ts';
+import { STEP_POLICY } from '../verdict/assess/policy.ts';
+import type { Investigation } from '../verdict/assess/types.ts';
+import { unansweredIn, whyInconclusive } from '../verdict/assess/unanswered.ts';
+import { assess } from '../verdict/assess.ts';
 import type { SweepState } from './state.ts';
 import { INCONCLUSIVE } from './suspicions.ts';
 import type { FinishedRun } from './sweep-runs.ts';
-import { unansweredIn, whyInconclusive } from './unanswered.ts';
 import { areRelated } from './violations.ts';
 
 /** The least time that a run has to reach its points. */
 const REACH_MS = 30_000;
 /** A single fault may leave many symptoms, so only so many wrong guesses are followed up. */
 const REFUTED_MAX = 3;
-
-export interface Investigation {
-  /** The signatures that single faults reproduce. */
-  readonly explained: Set<string>;
-  /** Suspicions that no single fault explains. */
-  readonly open: Suspicion[];
-}
 
 export class Confirmer {
   readonly #state: SweepState;
@@ -67,21 +62,24 @@ export class Confirmer {
 
   /** With `isDirect`, a suspect that resembles a confirmed violation needs no run of its own. */
   async investigate(suspicions: readonly Suspicion[], isDirect: boolean): Promise<Investigation> {
-    const found: Investigation = { explained: new Set(), open: [] };
+    const explained = new Set<string>();
+    const open: Suspicion[] = [];
     const follow = async (series: readonly Suspicion[]): Promise<void> => {
       let refuted = 0;
       for (const suspicion of series) {
         const signatures = await this.#explain(suspicion, isDirect, refuted < REFUTED_MAX);
-        for (const signature of signatures) found.explained.add(signature);
+        for (const signature of signatures) explained.add(signature);
         // Once a worker has stopped, all later requests have symptoms.
         if (signatures.includes('recovery/stalled')) return;
         if (signatures.length > 0) continue;
-        found.open.push(suspicion);
+        open.push(suspicion);
         refuted++;
       }
     };
     await Promise.all(this.#bySignature(suspicions).map(follow));
-    return found;
+    const faults = open.flatMap((suspicion) => suspicion.faults);
+    const alone = await Promise.all(faults.map((key) => this.#results.get(key)));
+    return { explained, open, cleared: faults.filter((_, index) => alone[index]?.length === 0) };
   }
 
   /**
@@ -163,11 +161,6 @@ export class Confirmer {
     return result;
   }
 
-  /** Whether this fault has been injected alone, without a violation. */
-  async isCleared(key: string): Promise<boolean> {
-    return (await this.#results.get(key))?.length === 0;
-  }
-
   async #run(key: string): Promise<readonly string[] | null> {
     const state = this.#state;
     const faults = state.ledger.chainOf(key);
@@ -181,7 +174,15 @@ export class Confirmer {
       { isRestored: state.mayRestore([key]) },
     );
     if (run === null || run.results.faults.length < faults.length) return null;
-    const { verdict } = run.results;
+    const {
+      signatures,
+      results: { verdict },
+    } = run;
+    const decisions = assess(
+      { ...run, kind: 'confirmation', fault: key },
+      state.decisions.earlier,
+      STEP_POLICY,
+    );
     if (verdict === 'valid') {
       if (!isQuiet) this.#hurried.add(key);
       return [];
@@ -189,13 +190,12 @@ export class Confirmer {
     if (verdict === 'unknown') {
       const { point } = this.#faultOf(key);
       for (const { check } of unansweredIn(run.results)) this.#unanswered.push({ check, point });
-      state.noteInconclusive(key, whyInconclusive(run));
+      state.decisions.apply(decisions, run);
       return [INCONCLUSIVE];
     }
-    const signatures = violationsOf(run.results).map(({ signature }) => signature);
     const isNew = signatures.some((signature) => !this.#isKnown(signature, key));
     const site = isNew ? await state.runs.siteOf(run, this.#faultOf(key).point) : undefined;
-    state.ledger.settle(key, 'violated');
+    state.decisions.apply(decisions, run);
     state.announce(state.violations.confirm(run, faults, site));
     return signatures;
   }

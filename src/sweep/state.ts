@@ -9,9 +9,10 @@ import { keyOf } from '../run/points/selection.ts';
 import type { Exploration, Explored, Learned } from '../run/points/types.ts';
 import { writeRunFile } from '../run/stored-run.ts';
 import type { RunSpec, RunWarning } from '../run/types.ts';
-import { gapOfRun, sweepGap } from '../verdict/assess/gaps.ts';
+import { obstaclesOfControl } from '../verdict/assess/discovery.ts';
 import { CheckerVerdicts } from './checker-verdicts.ts';
 import { Costs } from './costs.ts';
+import { Decisions } from './decisions.ts';
 import type { ClusterFacts } from './events/cluster-facts.ts';
 import { symptomOf } from './events/symptoms.ts';
 import { FootprintFindings } from './footprint-findings.ts';
@@ -37,6 +38,7 @@ export class SweepState {
   readonly checkers: CheckerVerdicts;
   readonly runs: SweepRuns;
   readonly violations: Violations;
+  readonly decisions: Decisions = new Decisions(this);
   readonly gaps: Gaps;
   readonly notes: Set<string>;
   readonly jobs: number;
@@ -139,15 +141,10 @@ export class SweepState {
     return (this.learned ?? this.cluster)?.startMs ?? 0;
   }
 
-  /** Whether the run without faults passed. Otherwise no later failure could be blamed on a fault. */
+  /** Whether the run without faults passed. */
   acceptControl(run: FinishedRun | null): boolean {
-    if (run === null) return false;
-    const { verdict, doubts } = run.results;
-    this.obstacles =
-      verdict === 'invalid'
-        ? [sweepGap('the checks fail without faults, so none was tried')]
-        : doubts.map((doubt) => ({ ...gapOfRun(run.name, doubt), text: doubt.text }));
-    return verdict === 'valid';
+    this.obstacles = run === null ? [] : obstaclesOfControl(run);
+    return run?.results.verdict === 'valid';
   }
 
   get #elapsedMs(): number {
@@ -290,6 +287,12 @@ export class SweepState {
     const gaps = why.map((gap) => ({ ...gap, text: `inconclusive if ${condition}: ${gap.text}` }));
     this.gaps.setOfFault(key, gaps);
     for (const text of reasonsOf(gaps)) this.#observer.warning?.(text);
+  }
+
+  noteSkipped(key: string, why: string): void {
+    const { ledger } = this;
+    this.notes.add(`not tested: ${ledger.labels.faults(...ledger.chainOf(key))}: ${why}`);
+    ledger.settle(key, 'skipped');
   }
 
   report(activity: string): void {

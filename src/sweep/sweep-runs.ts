@@ -11,11 +11,14 @@ import type { executeRun } from '../launch/execute.ts';
 import type { prepareSnapshot, Snapshot } from '../launch/snapshot.ts';
 import { invalidOutcomeOf } from '../run/interruption.ts';
 import type { CallSite } from '../run/origin.ts';
+import { violationsOf } from '../run/signature.ts';
 import type { RunObserver, RunPhase, RunResults, RunSpec } from '../run/types.ts';
 import type { Runtime } from '../runtime/types.ts';
 import { siteOfPoint } from '../search/call-sites/point-site.ts';
 import type { Chosen } from '../spec/choose-parts.ts';
 import type { PlannedRun } from '../spec/make-spec.ts';
+import { wasOverloaded } from '../verdict/assess/causes.ts';
+import type { NamedRun } from '../verdict/assess/types.ts';
 import type { Costs } from './costs.ts';
 import { type Ending, RunLimit } from './run-limit.ts';
 import { StartQueue } from './start-queue.ts';
@@ -40,10 +43,8 @@ export interface SweepRunsParts extends Ending {
   readonly onFinished: (run: FinishedRun, purpose: SweepRun['purpose']) => void;
 }
 
-export interface FinishedRun {
-  /** Its directory within the sweep's. */
-  readonly name: string;
-  readonly results: RunResults;
+/** Its `name` is its directory within the sweep's. */
+export interface FinishedRun extends NamedRun {
   /** Set if the run consists of scenarios. */
   readonly faults?: readonly PointFault[] | undefined;
 }
@@ -183,7 +184,8 @@ export class SweepRuns {
       this.finished.push({ directory: name, purpose, verdict, faults: faults.length });
       if (wasOverloaded(results)) this.#limit.concurrency = Math.ceil(this.#limit.concurrency / 2);
       costs.noteScenarios(results.scenarios?.length ?? 0, hostMonotonicMs() - startedMs);
-      const run = { name, results, faults: faultsIn?.(results) };
+      const signatures = violationsOf(results).map(({ signature }) => signature);
+      const run = { name, results, signatures, faults: faultsIn?.(results) };
       if (!isTentative || verdict === 'valid') onFinished(run, purpose);
       return run;
     } catch (error) {
@@ -193,9 +195,4 @@ export class SweepRuns {
       limit.close();
     }
   }
-}
-
-/** The sweep's other clusters may be the reason. */
-export function wasOverloaded({ doubts }: RunResults): boolean {
-  return doubts.some(({ causes }) => causes?.includes('overloaded'));
 }

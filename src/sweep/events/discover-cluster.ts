@@ -1,10 +1,12 @@
 // The first runs of a sweep of events: one without faults, and one that measures a failover.
 
 import { formatElapsed } from '../../base/duration.ts';
-import { gapOfRun, sweepGap } from '../../verdict/assess/gaps.ts';
+import { obstaclesOfFirstScenario } from '../../verdict/assess/discovery.ts';
+import { sweepGap } from '../../verdict/assess/gaps.ts';
+import { EVENT_POLICY } from '../../verdict/assess/policy.ts';
+import { keepGaps } from '../../verdict/assess/replacement.ts';
 import type { SweepState } from '../state.ts';
 import { runScenarios } from './event-runs.ts';
-import { noteOutages } from './outages.ts';
 import type { PlannedEvents } from './plan-events.ts';
 import { namesOnlyScenarios, scenarioPoint } from './scenario-points.ts';
 
@@ -30,11 +32,10 @@ export async function discoverCluster(
   const task = { point: scenarioPoint(first.name, true), effect: 'scenario', turn: 0 } as const;
   const rehearsal = await runScenarios(state, 'explore', [task]);
   if (rehearsal === null) return;
-  const { scenarios: [record] = [], doubts, durationsMs } = rehearsal.results;
-  const obstacles = doubts.filter(({ code }) => record === undefined || code === 'no-failover');
-  state.obstacles = obstacles.map((doubt) => gapOfRun(rehearsal.name, doubt));
-  if (record === undefined || obstacles.length > 0) return;
-  noteOutages(state, rehearsal);
+  const { scenarios: [record] = [], durationsMs } = rehearsal.results;
+  state.obstacles = obstaclesOfFirstScenario(rehearsal);
+  if (record === undefined || state.obstacles.length > 0) return;
+  state.decisions.apply(keepGaps(rehearsal, EVENT_POLICY), rehearsal);
   const { hasLeader, failoverMs } = record;
   state.cluster = {
     hasLeader,

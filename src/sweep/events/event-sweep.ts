@@ -57,8 +57,7 @@ export class EventSweep {
       .pending('events')
       .map((key) => outcomes.taskFor(ledger.chainOf(key).at(-1) as EventFault))
       .toSorted((a, b) => outcomes.rankOf(a) - outcomes.rankOf(b));
-    const isAlone = (task: EventTask): boolean =>
-      outcomes.isSuspect(task) || needsOwnCluster(task.point);
+    const isAlone = (task: EventTask): boolean => outcomes.runsAlone(task);
     if (waiting.slice(0, 1).some(isAlone)) return waiting.slice(0, 1);
     const lengths = waiting.map(({ point }) => lengthOf(point));
     let room = Math.min(RUN_LENGTH_MAX, lengths.reduce((a, b) => a + b) / Math.ceil(jobs / 2));
@@ -74,7 +73,7 @@ export class EventSweep {
     for (const task of tasks) state.ledger.claimed.add(keyOf(task));
     try {
       const run = await runScenarios(state, 'explore', tasks);
-      if (run !== null) await this.#outcomes.assess(run, tasks);
+      if (run !== null) await this.#outcomes.settle(run, tasks);
     } catch (error) {
       // Whether an image can have its clock shifted shows only at its start.
       const task = tasks.find(({ point }) => needsOwnCluster(point));

@@ -1,9 +1,10 @@
 // Explains an inconclusive run, in particular one whose checks could no longer be observed.
 
-import type { Doubt, RunResults } from '../run/types.ts';
-import { gapOfRun, listingFirst, sweepGap } from '../verdict/assess/gaps.ts';
-import { type FinishedRun, wasOverloaded } from './sweep-runs.ts';
-import type { SweepGap } from './types.ts';
+import type { Doubt, RunResults } from '../../run/types.ts';
+import type { SweepGap } from '../../sweep/types.ts';
+import { wasOverloaded } from './causes.ts';
+import { gapOfRun, listingFirst, sweepGap } from './gaps.ts';
+import type { NamedRun } from './types.ts';
 
 const REMEDY =
   "find the error in that run's service logs; if damaged data causes it, add a noRows check that queries the database for that data";
@@ -25,10 +26,7 @@ export function unansweredIn(results: RunResults): readonly Unanswered[] {
   return results.doubts.every(follows) && !wasOverloaded(results) ? found : [];
 }
 
-export function whyInconclusive(
-  { name, results }: FinishedRun,
-  advice = REMEDY,
-): readonly SweepGap[] {
+export function whyInconclusive({ name, results }: NamedRun, advice = REMEDY): readonly SweepGap[] {
   const texts = unansweredIn(results).map(
     ({ check, response }) =>
       `the check \`${check}\` could no longer be answered; last response: ${response}`,

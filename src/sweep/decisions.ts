@@ -1,0 +1,66 @@
+// Applies the decisions of `assess` to a sweep, and keeps the history of each fault for it.
+
+import type { Decision, FaultHistory, RetryCause } from '../verdict/assess/types.ts';
+import type { SweepState } from './state.ts';
+import type { FinishedRun } from './sweep-runs.ts';
+
+export class Decisions {
+  /** By fault, the signature of the violation that began while it was in progress. */
+  readonly likelyCauses = new Map<string, string>();
+  readonly #retries = new Map<string, readonly RetryCause[]>();
+  readonly #state: SweepState;
+
+  constructor(state: SweepState) {
+    this.#state = state;
+  }
+
+  readonly earlier: FaultHistory = (fault) => {
+    const { ledger, violations } = this.#state;
+    const signature = this.likelyCauses.get(fault);
+    return {
+      status: ledger.statusOf(fault),
+      isSuspect: ledger.suspects.has(fault),
+      isLikelyCause: signature !== undefined && !violations.explains(signature),
+      retries: (cause) => this.#retries.get(fault)?.filter((each) => each === cause).length ?? 0,
+    };
+  };
+
+  /** Ignores the decisions that only concern the caller's schedule. */
+  apply(decisions: readonly Decision[], run?: FinishedRun): void {
+    const state = this.#state;
+    const { ledger } = state;
+    for (const decision of decisions) {
+      switch (decision.kind) {
+        case 'pass':
+          ledger.settle(decision.fault, 'passed');
+          break;
+        case 'violated':
+        case 'not-reached':
+          ledger.settle(decision.fault, decision.kind);
+          break;
+        case 'inconclusive':
+          state.noteInconclusive(decision.fault, decision.gaps);
+          break;
+        case 'skip':
+          state.noteSkipped(decision.fault, decision.text);
+          break;
+        case 'suspect':
+          ledger.suspect(decision.fault);
+          break;
+        case 'retry':
+          this.#retries.set(decision.fault, [
+            ...(this.#retries.get(decision.fault) ?? []),
+            decision.cause,
+          ]);
+          break;
+        case 'keep-gaps':
+          state.gaps.add(...decision.gaps);
+          if (run !== undefined) state.checkers.noteUnexplained(run);
+          break;
+        case 'note':
+          state.notes.add(decision.text);
+          break;
+      }
+    }
+  }
+}

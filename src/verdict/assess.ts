@@ -1,0 +1,24 @@
+// What one finished run of a sweep means for each fault in it. `src/sweep` schedules the runs, and
+// applies these decisions.
+
+import { assessConfirmation } from './assess/confirmation.ts';
+import { assessExploration } from './assess/exploration.ts';
+import type { TrialPolicy } from './assess/policy.ts';
+import { assessScenarios } from './assess/scenarios.ts';
+import type { AssessedRun, Decision, FaultHistory } from './assess/types.ts';
+
+/** A fault without a decision stays pending, so a later run tries it again. */
+export function assess(
+  run: AssessedRun,
+  earlier: FaultHistory,
+  policy: TrialPolicy,
+): readonly Decision[] {
+  switch (run.kind) {
+    case 'exploration':
+      return assessExploration(run, earlier, policy);
+    case 'confirmation':
+      return assessConfirmation(run, earlier, policy);
+    case 'scenarios':
+      return assessScenarios(run, earlier, policy);
+  }
+}

@@ -1,0 +1,145 @@
+// Assesses a run of scenarios, and of faults at their events. If a run with several does not pass,
+// each is tried alone.
+
+import type { ScenarioRecord } from '../../faults/vocabulary/scenario.ts';
+import type { RunResults } from '../../run/types.ts';
+import { reasonOf } from '../reasons.ts';
+import { afterImpossible, afterInconclusive, afterMiss } from './attempts.ts';
+import { wasOverloaded } from './causes.ts';
+import { sweepGap } from './gaps.ts';
+import type { TrialPolicy } from './policy.ts';
+import { keepGaps } from './replacement.ts';
+import type { Decision, FaultHistory, PlannedScenario, ScenarioRun } from './types.ts';
+import { whyInconclusive } from './unanswered.ts';
+
+/** A moment may depend on chance, and one that is not reached makes the sweep `unknown`. */
+const MOMENT_MISSES_MAX = 8;
+const NO_LEADER =
+  'no single node reported that it leads, so the faults had arbitrary targets; check `status`';
+const SUSPECT_MISSED = 'a run with this fault did not pass, and its event did not recur';
+
+export function assessScenarios(
+  run: ScenarioRun,
+  earlier: FaultHistory,
+  policy: TrialPolicy,
+): readonly Decision[] {
+  const { verdict, scenarios = [] } = run.results;
+  if (verdict === 'invalid') return ofInvalidRun(run, earlier, policy);
+  if (verdict === 'unknown' || scenarios.length === 0)
+    return ofInconclusiveRun(run, earlier, policy);
+  return scenarios.map((_, index) => ofScenario(run, index, earlier, policy));
+}
+
+function ofInvalidRun(
+  run: ScenarioRun,
+  earlier: FaultHistory,
+  policy: TrialPolicy,
+): readonly Decision[] {
+  const { planned, injected, results, name } = run;
+  if (planned.length > 1) {
+    const begun = planned.slice(0, Math.max(1, injected.length));
+    const likeliest = begun.at(scenarioOfViolation(results));
+    return begun.map((each) => ({
+      kind: 'try-alone',
+      fault: each.fault,
+      isLikelyCause: each === likeliest,
+    }));
+  }
+  const [only] = planned as [PlannedScenario];
+  const [cause] = injected;
+  if (cause === undefined) {
+    const gap = sweepGap(`a check failed before the scenario began (${name})`);
+    return [afterInconclusive(only.fault, [gap], earlier, policy)];
+  }
+  // If the event did not occur, the scenario alone is the cause.
+  const missed = cause === only.fault ? [] : [ofMissedEvent(only, earlier, policy)];
+  return [...missed, { kind: 'violated', fault: cause }];
+}
+
+function ofInconclusiveRun(
+  run: ScenarioRun,
+  earlier: FaultHistory,
+  policy: TrialPolicy,
+): readonly Decision[] {
+  const { planned, injected, results } = run;
+  const { scenarios = [], doubts } = results;
+  const isOnlyUntested = doubts.every(({ code }) => reasonOf(code).kind === 'untested');
+  // Neither a missed event nor the end of an optional level may clear these faults.
+  const suspects = (isOnlyUntested || wasOverloaded(results) ? [] : injected).map(
+    (fault): Decision => ({ kind: 'suspect', fault }),
+  );
+  if (scenarios.length > 1) {
+    const begun = planned.slice(0, scenarios.length);
+    return [
+      ...suspects,
+      ...begun.map(({ fault }): Decision => ({ kind: 'try-alone', fault })),
+      ...keepGaps(run, policy),
+    ];
+  }
+  if (isOnlyUntested && scenarios.some(({ outcome }) => outcome !== 'performed'))
+    return [ofScenario(run, 0, earlier, policy)];
+  const [{ fault }] = planned as [PlannedScenario];
+  const decision = afterInconclusive(fault, whyInconclusive(run), earlier, policy);
+  return [...suspects, decision, ...(decision.kind === 'retry' ? keepGaps(run, policy) : [])];
+}
+
+/** For a run whose checks all held. */
+function ofScenario(
+  run: ScenarioRun,
+  index: number,
+  earlier: FaultHistory,
+  policy: TrialPolicy,
+): Decision {
+  const planned = run.planned[index] as PlannedScenario;
+  const record = run.results.scenarios?.[index] as ScenarioRecord;
+  const { fault } = planned;
+  if (run.expectsLeader && !record.hasLeader)
+    return afterInconclusive(fault, [sweepGap(`${NO_LEADER} (${run.name})`)], earlier, policy);
+  switch (record.outcome) {
+    case 'performed':
+      return ofPerformed(planned, earlier, policy);
+    case 'missed':
+      return ofMissedEvent(planned, earlier, policy);
+    case 'impossible':
+      return afterImpossible(fault, record.reason ?? '', run.isRequested);
+    case 'unfinished':
+      return afterInconclusive(fault, whyInconclusive(run), earlier, policy);
+  }
+}
+
+function ofPerformed(
+  { fault, hasMoreTurns }: PlannedScenario,
+  earlier: FaultHistory,
+  policy: TrialPolicy,
+): Decision {
+  const { isLikelyCause, retries } = earlier(fault);
+  if (isLikelyCause && retries('not-reproduced') + 1 < policy.confirmations)
+    return { kind: 'retry', fault, cause: 'not-reproduced' };
+  return hasMoreTurns ? { kind: 'retry', fault, cause: 'next-turn' } : { kind: 'pass', fault };
+}
+
+function ofMissedEvent(
+  { fault, isAtMoment }: PlannedScenario,
+  earlier: FaultHistory,
+  policy: TrialPolicy,
+): Decision {
+  return afterMiss(
+    fault,
+    earlier,
+    isAtMoment ? MOMENT_MISSES_MAX : policy.missesMax,
+    SUSPECT_MISSED,
+  );
+}
+
+/** The position of the scenario in which the first anomaly ended; -1 for the last one. */
+function scenarioOfViolation({ checkers, scenarios = [] }: RunResults): number {
+  const anomalies = Object.values(checkers).flatMap((result) =>
+    result.verdict === 'invalid' ? result.anomalies : [],
+  );
+  const end = scenarios.at(-1)?.until ?? 0;
+  // A loss that only a final read shows is nearer to its write.
+  const first = Math.min(
+    ...anomalies.flatMap(({ ops }) => ops.findLast((index) => index < end) ?? []),
+  );
+  return scenarios.findIndex(({ until }) => first < until);
+}

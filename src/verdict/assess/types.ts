@@ -1,0 +1,102 @@
+// The input and the output of `assess`. All faults are written as `POINT-ID:EFFECT`.
+
+import type { Explored, Suspicion } from '../../run/points/types.ts';
+import type { RunResults } from '../../run/types.ts';
+import type { SweepGap, TrialStatus } from '../../sweep/types.ts';
+
+export interface NamedRun {
+  readonly name: string;
+  readonly results: RunResults;
+  /** The signatures of its violations. */
+  readonly signatures: readonly string[];
+}
+
+/** The result of trying suspected faults alone. */
+export interface Investigation {
+  /** The signatures that single faults reproduce. */
+  readonly explained: ReadonlySet<string>;
+  /** Suspicions that no single fault explains. */
+  readonly open: readonly Suspicion[];
+  /** The faults of `open` that passed alone. */
+  readonly cleared: readonly string[];
+}
+
+/** A run that chose its faults at calls or file operations as it reached them. */
+export interface ExploringRun extends NamedRun {
+  readonly kind: 'exploration';
+  readonly explored: Explored;
+  /** For the faults that were directly followed by a symptom. */
+  readonly symptoms: Investigation;
+  /** For the faults near the run's failure. Set after the decision `find-cause`. */
+  readonly guesses?: Investigation;
+  /** The pending faults that it began. Those that `explored.tried` lacks had no effect. */
+  readonly begun: readonly string[];
+  /** Whether an action used up its stock even in the run without faults. */
+  readonly hasScarceStock: boolean;
+  /** Whether the sweep starts no further run for these faults. */
+  readonly isLast: boolean;
+}
+
+/** A run that injected one suspected fault at a call or file operation. */
+export interface ConfirmingRun extends NamedRun {
+  readonly kind: 'confirmation';
+  readonly fault: string;
+}
+
+export interface PlannedScenario {
+  readonly fault: string;
+  readonly isAtMoment: boolean;
+  /** Whether it must also pass on another cluster, or with other nodes. */
+  readonly hasMoreTurns: boolean;
+}
+
+/** A run of scenarios, and of faults at their events. */
+export interface ScenarioRun extends NamedRun {
+  readonly kind: 'scenarios';
+  /** In the order of `results.scenarios`, which may end early. */
+  readonly planned: readonly PlannedScenario[];
+  /** For each scenario that began: its fault, or the plain scenario if its event did not occur. */
+  readonly injected: readonly string[];
+  readonly expectsLeader: boolean;
+  /** Whether the user named the nemeses. */
+  readonly isRequested: boolean;
+}
+
+export type AssessedRun = ExploringRun | ConfirmingRun | ScenarioRun;
+
+export type RetryCause = 'missed' | 'no-effect' | 'inconclusive' | 'not-reproduced' | 'next-turn';
+
+export interface FaultFacts {
+  readonly status: TrialStatus | undefined;
+  /** A check failed or was undecided after it, so it needs a result whatever its level. */
+  readonly isSuspect: boolean;
+  /** It is the likely cause of a violation that no fault has reproduced yet. */
+  readonly isLikelyCause: boolean;
+  readonly retries: (cause: RetryCause) => number;
+}
+
+export type FaultHistory = (fault: string) => FaultFacts;
+
+/** Gives a fault its status. */
+type Settlement =
+  | { readonly kind: 'pass' | 'violated' | 'not-reached'; readonly fault: string }
+  | { readonly kind: 'inconclusive'; readonly fault: string; readonly gaps: readonly SweepGap[] }
+  | { readonly kind: 'skip'; readonly fault: string; readonly text: string };
+
+/** Leaves a fault pending. */
+type Postponement =
+  | { readonly kind: 'retry'; readonly fault: string; readonly cause: RetryCause }
+  | { readonly kind: 'try-alone'; readonly fault: string; readonly isLikelyCause?: boolean }
+  | { readonly kind: 'suspect'; readonly fault: string };
+
+/** Concerns the whole run. No later run removes a gap of `keep-gaps`. */
+type Remark =
+  | { readonly kind: 'keep-gaps'; readonly gaps: readonly SweepGap[] }
+  | { readonly kind: 'note'; readonly text: string };
+
+/** Changes the next exploring runs. After `find-cause`, the same run is assessed again. */
+interface Adjustment {
+  readonly kind: 'find-cause' | 'more-faults' | 'fewer-faults' | 'more-time' | 'give-up';
+}
+
+export type Decision = Settlement | Postponement | Remark | Adjustment;
