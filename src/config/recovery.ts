@@ -3,6 +3,7 @@
 import { parseDuration } from '../base/duration.ts';
 import { InputError, messageOf } from '../base/errors.ts';
 import type { JsonObject } from '../base/json.ts';
+import { compilePattern } from '../base/patterns.ts';
 import type { RecoverySettings } from '../system/system.ts';
 import type { OwnSystem } from './own.ts';
 
@@ -83,11 +84,11 @@ function patternsOf(
     };
     let pattern: RegExp;
     try {
-      pattern = new RegExp(source);
+      pattern = compilePattern(source);
     } catch (error) {
       throw problem('a regular expression', messageOf(error));
     }
-    if (field === 'allow' && source === '.*') return pattern;
+    if (field === 'allow' && pattern.source === '.*') return pattern;
     if (!pattern.test('')) return pattern;
     throw problem('a pattern that does not match the empty string', 'it would match any line');
   });

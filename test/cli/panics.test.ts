@@ -33,6 +33,11 @@ it.each([
     'AssertionError [ERR_ASSERTION]: late (server.js:7)',
   ],
   ["console.log('late by 12 ms')", '{ patterns: [^late] }', 'late by N ms'],
+  [
+    "console.log('ERROR Invariant violated')",
+    '{ patterns: [/invariant violated/i] }',
+    'Invariant violated',
+  ],
   ['panic()', '{ allow: [electionTimeout] }', undefined],
   ["{ console.log('panic: user data'); process.exit(2); }", '{}', undefined],
 ])('checks %s under a restart policy, with panics: %s', async (failure, panics, kind) => {

@@ -2,6 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { type Json, objectIn } from '../../base/json.ts';
+import { containsOrMatches } from '../../base/patterns.ts';
 import { REPLACED_HEADER } from '../../base/replaced-response.ts';
 import type { ResponseMatch } from '../../config/steps/definition.ts';
 import { pathFrom, valueAt } from '../json-path.ts';
@@ -38,7 +39,7 @@ export function matches(
   if (status >= statusLimit && !('status' in match || 'location' in match)) return false;
   return Object.entries(match).every(([key, wanted]) => {
     if (key === 'status') return [wanted].flat().includes(status);
-    if (key === 'contains') return text.includes(String(wanted));
+    if (key === 'contains') return containsOrMatches(text, String(wanted));
     if (key === 'location') return hasLocation(headers.get('location'), String(wanted));
     const path = pathFrom(key);
     const found = valueAt(body, path);
@@ -51,7 +52,8 @@ export function matches(
 
 /** `/orders` must not match `/login?next=/orders`. */
 function hasLocation(location: string | null, wanted: string): boolean {
-  return (/[?=]/.test(wanted) ? location : location?.split('?')[0])?.includes(wanted) === true;
+  if (location === null) return false;
+  return containsOrMatches(/[?=]/.test(wanted) ? location : location.replace(/\?.*/, ''), wanted);
 }
 
 /** The fields of a condition other than its status. */

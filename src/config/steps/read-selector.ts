@@ -1,6 +1,7 @@
 // Reads the selectors of captures, rows and the next page.
 
 import { messageOf } from '../../base/errors.ts';
+import { compilePattern } from '../../base/patterns.ts';
 import type { JsonPath } from '../../clients/json-path.ts';
 import { parsePath } from '../../clients/json-path.ts';
 import type { SelectorFields } from '../../clients/steps/selector.ts';
@@ -37,7 +38,7 @@ export function readPath(at: LocatedValue, text: string): JsonPath {
 function readPattern(at: LocatedValue | null): RegExp | null {
   if (at === null) return null;
   try {
-    return new RegExp(at.text(), 'gm');
+    return compilePattern(at.text(), 'gm');
   } catch (error) {
     throw at.problem(`regex: ${messageOf(error)}`);
   }

@@ -2,6 +2,7 @@
 
 import { stepFaultRecords } from '../../../nemeses/scenario/step-faults.ts';
 import { OVER, sleep } from '../../base/clock.ts';
+import { containsOrMatches } from '../../base/patterns.ts';
 import {
   type ScenarioParams,
   type ScenarioTrigger,
@@ -100,6 +101,6 @@ function matches(trigger: ScenarioTrigger, event: string, line: string | undefin
   const [source, text] = splitEvent(trigger.event);
   return (
     event === trigger.event ||
-    (source === 'logs' && !trigger.exact && line?.includes(text) === true)
+    (source === 'logs' && !trigger.exact && line !== undefined && containsOrMatches(line, text))
   );
 }

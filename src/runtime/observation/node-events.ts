@@ -1,5 +1,6 @@
 // What nodes do, as far as a runtime sees it, for a fault that waits for its moment.
 
+import { containsOrMatches } from '../../base/patterns.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { NodeWatcher, Verb } from '../abilities/observation.ts';
 import type { NodeEvent } from '../faults.ts';
@@ -74,5 +75,5 @@ export function isEvent(event: NodeEvent, verb: Verb, happened: string): boolean
 }
 
 function fits({ verb, what }: Omit<Waiting, 'resolve'>, happened: string): boolean {
-  return verb === 'logs' ? happened.includes(what) : happened === what;
+  return verb === 'logs' ? containsOrMatches(happened, what) : happened === what;
 }

@@ -2,6 +2,7 @@
 
 import { constants } from 'node:os';
 import picomatch from 'picomatch';
+import { literalPattern } from '../../../base/patterns.ts';
 import type { Random } from '../../../base/random.ts';
 import type { DiskState } from '../../abilities/disks.ts';
 import type { PowerFate } from '../../faults.ts';
@@ -67,7 +68,11 @@ export class FaultyVolume {
     if (patterns === undefined) return () => true;
     const globs = patterns.map((one) => (one.startsWith('/') ? one.slice(1) : `**/${one}`));
     const matches = picomatch(globs, { dot: true });
-    return ({ path }) => matches(`${this.label}${path}`.slice(1));
+    const literals = patterns.flatMap((one) => literalPattern(one) ?? []);
+    return ({ path }) => {
+      const whole = `${this.label}${path}`;
+      return matches(whole.slice(1)) || literals.some((literal) => literal.test(whole));
+    };
   }
 
   setState(state: DiskState): void {
