@@ -13,7 +13,7 @@ import { parseJsonLine } from '../jsonl.ts';
 import { isObject } from '../op-shape.ts';
 import { badInput, quoted } from '../place.ts';
 import type { EventSink } from './event.ts';
-import { checkExact } from './exact-numbers.ts';
+import { ExactNumbers } from './exact-numbers.ts';
 import { SessionTransactions } from './session-transactions.ts';
 
 interface DbcopEvent {
@@ -56,7 +56,7 @@ function readJson(bytes: Buffer, file: string, take: Take): void {
   const text = decodeText(bytes, file, LIMITS.jsonHistory);
   const place = { file, line: 1 };
   const json = parseJsonLine(text, place);
-  checkExact(json, text, place);
+  new ExactNumbers(['data']).check(json, text, place);
   const sessions = isObject(json) ? json['data'] : json;
   const wrong = (what: string, found: Json | undefined): Error =>
     badInput(place, `expected ${what}, found ${quoted(found)}`);

@@ -1,5 +1,5 @@
 // JSON.parse rounds to doubles, so two different numbers of a history could become one. A checker
-// would then accept a stale read, so a number that loses digits is refused.
+// would then accept a stale read, so such a file is refused.
 
 import { type Json, objectIn } from '../../base/json.ts';
 import { parseJsonLine } from '../jsonl.ts';
@@ -13,64 +13,86 @@ const STRING = /"(?:[^"\\]|\\.)*"/g;
  */
 const LONG_NUMBER = /(?<![\d.])-?\d{16,}(?![\d.eE])/g;
 const STRING_OR_NUMBER = new RegExp(`${STRING.source}|-?\\d[\\d.eE+-]*`, 'g');
-/** A fraction or an exponent, with enough digits to be rounded or to underflow. */
-const MAY_BE_ROUNDED = /\.(?:\d{8}|(?<=\d{8}\.))|\d{16}[eE]|[eE]-\d{3}/;
+/** A fraction or an exponent, with enough digits to be rounded or to underflow, or a long integer. */
+const MAY_BE_ROUNDED = /\.(?:\d{8}|(?<=\d{8}\.))|\d{16}|[eE]-\d{3}/;
+const HAS_FRACTION = /\d[.eE]/;
+/** The byte scanners read the integers below this, so `ExactNumbers` may never see them. */
+const SCANNED_MAX = 1e15;
 /** The fields of an operation that checkers compare. */
 const COMPARED = ['key', 'value', 'arg', 'ret', 'position', 'link'];
 /** A decimal with more trailing zeros keeps its exponent, which may be huge. */
 const ZEROS_MAX = 308n;
 
-/**
- * The JSON of one operation; its times beyond 2^53 are strings of digits. Throws `InputError` for
- * any other number that would be rounded.
- */
-export function parseExactly(text: string, place: Place): Json {
-  const json = parseJsonLine(text, place);
-  const quoted = withQuotedTimes(text);
-  checkExact(json, quoted, place);
-  return quoted === text ? json : parseJsonLine(quoted, place);
-}
+const HINT = 'write such numbers as strings';
 
-/** Throws `InputError` when `json` is not exactly what its text says. */
-export function checkExact(json: Json, text: string, place: Place): void {
-  // Looking at the text is cheaper than walking every value, and nearly always enough.
-  if (/\d{16}/.test(text)) {
-    for (const [digits] of text.replace(STRING, '""').matchAll(LONG_NUMBER)) {
-      if (isExact(digits)) continue;
-      const hint = 'write such numbers as strings';
-      throw badInput(place, `the integer ${shortened(digits)} cannot be represented exactly`, hint);
+/** Checks the numbers of one JSON file. Its methods throw `InputError`. */
+export class ExactNumbers {
+  /** The first spelling of each double so far; null for the shortest one, which is the usual case. */
+  readonly #spellings = new Map<number, string | null>();
+  readonly #fields: readonly string[];
+
+  /** Fractions outside `fields`, such as a latency, may be rounded. */
+  constructor(fields: readonly string[] = COMPARED) {
+    this.#fields = fields;
+  }
+
+  /** The JSON of one operation; its times beyond 2^53 are strings of digits. */
+  parse(text: string, place: Place): Json {
+    const json = parseJsonLine(text, place);
+    const quoted = withQuotedTimes(text);
+    this.check(json, quoted, place);
+    return quoted === text ? json : parseJsonLine(quoted, place);
+  }
+
+  check(json: Json, text: string, place: Place): void {
+    // Searching the text is cheaper than walking every value, and nearly always enough.
+    if (/\d{16}/.test(text)) checkIntegers(text, place);
+    if (/[eE][+-]?\d{2}/.test(text) && hasInfinity(json)) {
+      throw badInput(place, 'a number is too large to represent');
     }
+    const mayBeRounded = MAY_BE_ROUNDED.test(text);
+    if (!mayBeRounded && !HAS_FRACTION.test(text)) return;
+    const marked = mayBeRounded ? text.replace(STRING_OR_NUMBER, quotedUnlessShortest) : text;
+    const spelled = marked === text ? json : parseJsonLine(marked, place);
+    if (Array.isArray(json)) this.#walk(json, spelled, place);
+    else
+      for (const field of this.#fields)
+        this.#walk(objectIn(json)[field], objectIn(spelled)[field], place);
   }
-  if (/[eE][+-]?\d{2}/.test(text) && hasInfinity(json)) {
-    throw badInput(place, 'a number is too large to represent');
+
+  /** `spelled` is `json` with a string for each number that is not in its shortest form. */
+  #walk(json: Json | undefined, spelled: Json | undefined, place: Place): void {
+    if (typeof json === 'number')
+      this.#add(json, typeof spelled === 'string' ? spelled : null, place);
+    if (typeof json !== 'object' || json === null) return;
+    const items = Object.values(spelled as object);
+    for (const [at, item] of Object.values(json).entries()) this.#walk(item, items[at], place);
   }
-  if (MAY_BE_ROUNDED.test(text)) checkFractions(json, text, place);
+
+  #add(value: number, spelling: string | null, place: Place): void {
+    const isScanned = Number.isInteger(value) && Math.abs(value) < SCANNED_MAX;
+    const first = isScanned ? null : this.#spellings.get(value);
+    if (first === undefined) this.#spellings.set(value, spelling);
+    if (first === undefined || first === spelling) return;
+    const [one, other] = [spelling ?? String(value), first ?? String(value)];
+    if (canonicalDecimal(one) === canonicalDecimal(other)) return;
+    const text = `the numbers ${shortened(one)} and ${shortened(other)} become the same double`;
+    throw badInput(place, text, `print all numbers in one format, or ${HINT}`);
+  }
 }
 
-/** Other fields, such as a latency, may be rounded. */
-function checkFractions(json: Json, text: string, place: Place): void {
-  const marked = text.replace(STRING_OR_NUMBER, (token) =>
-    token.startsWith('"') || canonicalDecimal(token) === canonicalDecimal(String(Number(token)))
-      ? token
-      : `"${token}"`,
-  );
-  if (marked === text) return;
-  const compared = (op: Json): Json =>
-    Array.isArray(op) ? op : COMPARED.map((field) => objectIn(op)[field] ?? null);
-  const rounded = firstQuoted(compared(json), compared(parseJsonLine(marked, place)));
-  if (rounded === undefined) return;
-  const hint = 'write such numbers as strings, or with at most 15 significant digits';
-  throw badInput(place, `the number ${shortened(rounded)} cannot be represented exactly`, hint);
+/** Checkers compute with integers, so none may be rounded. C prints all digits of a large double. */
+function checkIntegers(text: string, place: Place): void {
+  for (const [digits] of text.replace(STRING, '""').matchAll(LONG_NUMBER)) {
+    const value = Number(digits);
+    if (isExact(digits) || (Number.isFinite(value) && BigInt(value) === BigInt(digits))) continue;
+    throw badInput(place, `the integer ${shortened(digits)} cannot be represented exactly`, HINT);
+  }
 }
 
-/** The first string of `marked` that is a number in `json`. */
-function firstQuoted(json: Json, marked: Json): string | undefined {
-  if (typeof json === 'number' && typeof marked === 'string') return marked;
-  if (typeof json !== 'object' || json === null) return undefined;
-  const items = Object.values(marked as object);
-  return Object.values(json)
-    .map((item, at) => firstQuoted(item, items[at]))
-    .find(Boolean);
+function quotedUnlessShortest(token: string): string {
+  if (token.startsWith('"') || isExact(token)) return token;
+  return canonicalDecimal(token) === canonicalDecimal(String(Number(token))) ? token : `"${token}"`;
 }
 
 /** True when a double holds the whole number with these digits. */

@@ -1,5 +1,5 @@
 // Skips the fields of a JSON object that a format ignores, without building their values. Whatever
-// `parseExactly` would refuse sets `cursor.isLost`, so that the general reader reports the error.
+// `ExactNumbers` would refuse sets `cursor.isLost`, so that the general reader reports the error.
 
 import { isUtf8 } from 'node:buffer';
 import {

@@ -5,7 +5,7 @@ import { badInput, type Place } from '../place.ts';
 import { OBJECT_START } from './ascii.ts';
 import { EdnError, parseEdn } from './edn.ts';
 import { COMMON_FIELDS, type EventSink, RARE_FIELDS } from './event.ts';
-import { parseExactly } from './exact-numbers.ts';
+import { ExactNumbers } from './exact-numbers.ts';
 import { eventOfJepsen, isReadOfJepsen } from './jepsen-op.ts';
 import type { JsonCursor } from './json-cursor.ts';
 import { type FieldValues, ObjectLines } from './object-lines.ts';
@@ -22,9 +22,10 @@ export function ednReader(file: string, sink: EventSink): (text: string, line: n
 
 /** Given the text of one operation in JSON, pushes its event. */
 export function jsonReader(file: string, sink: EventSink): (text: string, line: number) => void {
+  const numbers = new ExactNumbers();
   return (text, line) => {
     const place = { file, line };
-    sink.push(eventOfJepsen(parseExactly(text, place), place));
+    sink.push(eventOfJepsen(numbers.parse(text, place), place));
   };
 }
 

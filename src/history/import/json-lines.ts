@@ -4,7 +4,7 @@
 import { isUtf8 } from 'node:buffer';
 import type { Json } from '../../base/json.ts';
 import { badInput, type Place } from '../place.ts';
-import { parseExactly } from './exact-numbers.ts';
+import { ExactNumbers } from './exact-numbers.ts';
 import { JsonCursor } from './json-cursor.ts';
 import type { BlockParser } from './line-blocks.ts';
 
@@ -29,6 +29,7 @@ export class JsonLines implements BlockParser {
   readonly #reader: LineReader;
   readonly #options: TruncationOptions;
   readonly #cursor = new JsonCursor();
+  readonly #numbers = new ExactNumbers();
   #line = 0;
 
   constructor(file: string, reader: LineReader, options: TruncationOptions) {
@@ -79,7 +80,7 @@ export class JsonLines implements BlockParser {
     if (!isUtf8(bytes)) throw badInput(place, 'not UTF-8 text');
     const text = bytes.toString('utf8');
     if (text.trim() === '') return;
-    this.#reader.read(parseExactly(text, place), place);
+    this.#reader.read(this.#numbers.parse(text, place), place);
   }
 }
 

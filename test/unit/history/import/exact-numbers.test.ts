@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../../../src/base/json.ts';
-import { checkExact } from '../../../../src/history/import/exact-numbers.ts';
+import { ExactNumbers } from '../../../../src/history/import/exact-numbers.ts';
 import { scaled } from '../../../support/tiers.ts';
 import { arbitraryJson } from '../arbitrary-history.ts';
 
-function check(text: string): void {
-  checkExact(JSON.parse(text) as Json, text, { file: 'file', line: 3 });
+function check(text: string, numbers = new ExactNumbers()): void {
+  numbers.check(JSON.parse(text) as Json, text, { file: 'file', line: 3 });
 }
 
 describe('numbers that a double does not hold', () => {
@@ -21,16 +21,32 @@ describe('numbers that a double does not hold', () => {
     );
   });
 
-  it.each(['0.10000000000000001', '9007199254740993.0', '123456789012345678901e5', '-1e-400'])(
-    '%s is refused in a field that checkers compare',
-    (number) => {
-      for (const text of [
-        `{"value":{"a":[${number}]}}`,
-        `{"ret":${number}}`,
-        `[0,"ok","read",${number}]`,
+  it.each([
+    ['0.10000000000000001', '0.1'],
+    ['0.10000000000000001', '0.100000000000000006'],
+    ['9007199254740993.0', '9007199254740992'],
+    ['36028797018963968', '36028797018963970'],
+    ['9.9999999999999992e+22', '1e23'],
+  ])('%s is refused only in a file that also has %s', (one, other) => {
+    for (const line of ['{"value":{"a":[N]}}', '{"ret":N}', '[0,"ok","read",N]']) {
+      for (const [first, second] of [
+        [one, other],
+        [other, one],
       ]) {
-        expect(() => check(text)).toThrow(`file:3: the number ${number} cannot be represented`);
+        const numbers = new ExactNumbers();
+        check(line.replace('N', first), numbers);
+        check(line.replace('N', first), numbers);
+        expect(() => check(line.replace('N', second), numbers)).toThrow(
+          /^file:3: .* become the same double$/,
+        );
       }
+    }
+  });
+
+  it.each(['-1e-400', '1.00000000000000000001'])(
+    '%s is refused, as it becomes an integer',
+    (text) => {
+      expect(() => check(`[${text}]`)).toThrow('become the same double');
     },
   );
 
