@@ -29,6 +29,7 @@ import { type ImportedColumns, readColumns } from '../history/import/read-histor
 import type { HistorySummary } from '../history/import/summary.ts';
 import { badInput } from '../history/place.ts';
 import { ReplyCheck } from '../history/replies.ts';
+import { ShapeCheck } from '../history/result-shapes.ts';
 import { initialHintOfColumns } from './initial-hint.ts';
 import {
   compareTransactions,
@@ -37,6 +38,7 @@ import {
   MODEL_CONTRACT,
 } from './model-contract.ts';
 import { hintForFunctions, type ModelChoice, modelFor } from './model-names.ts';
+import { checkModelShapes } from './model-shapes.ts';
 import {
   type CheckObserver,
   type Checkpoints,
@@ -121,9 +123,22 @@ async function judge(
   const started = budget.now();
   const source = watchedSource(path, file, tools.observer);
   const replies = new ReplyCheck(MODEL_CONTRACT, 'line');
-  const imported = await readColumns(source, { format, isKeyed, allowTruncated, replies });
+  const shapes = new ShapeCheck(file);
+  const push: ReplyCheck['push'] = (event, line) => {
+    replies.push(event, line);
+    // Columns do not keep the result of a compare-and-set.
+    if (event.f === 'cas' && event.type === 'ok')
+      shapes.returned('cas', 'update', event.value, line);
+  };
+  const imported = await readColumns(source, {
+    format,
+    isKeyed,
+    allowTruncated,
+    replies: { push },
+  });
   const { columns, summary, processNames } = imported;
   if (summary.format === 'operations') compareTransactions(columns, replies);
+  checkModelShapes(columns, settings.model, shapes);
   tools.onRead?.(imported);
   const read = budget.now();
   tools.observer?.judging(summary.operationCount, USUAL_EFFORT);

@@ -1,8 +1,10 @@
 // Converts the results that Jepsen and Maelstrom record into those that the checkers expect.
 
 import type { Checker } from '../../checkers/checker.ts';
+import type { Json } from '../base/json.ts';
 import { isObject } from '../history/op-shape.ts';
-import type { Op } from '../history/types.ts';
+import { isUpdate, type ResultContract } from '../history/replies.ts';
+import type { History, Op } from '../history/types.ts';
 
 const CONVERSIONS: ReadonlyMap<string, (op: Op) => Op> = new Map([
   ['bank', withNumberedAccounts],
@@ -11,6 +13,7 @@ const CONVERSIONS: ReadonlyMap<string, (op: Op) => Op> = new Map([
   ['set-full', withEmptySet],
   ['g-set', withEmptySet],
   ['broadcast', withEmptySet],
+  ['total-queue', withEmptyQueue],
 ]);
 
 /** The checker, for a history of this workload that another tool may have recorded. */
@@ -18,6 +21,33 @@ export function forRecordedValues(workload: string, checker: Checker): Checker {
   const convert = CONVERSIONS.get(workload);
   if (convert === undefined) return checker;
   return { ...checker, check: (history, budget) => checker.check(history.map(convert), budget) };
+}
+
+/** Gives each update the value of its request, as a run does, in place of a status or an id. */
+export function withoutReceipts(operations: ResultContract, checker: Checker): Checker {
+  const convert = (history: History): History => {
+    const requests = new Map<Op['process'], Json | undefined>();
+    return history.map((op) => {
+      if (op.type === 'invoke') requests.set(op.process, op.value);
+      const value = requests.get(op.process) ?? null;
+      const isKept = value === null || value === op.value || isFilledIn(value, op.value);
+      return isKept || !isUpdate(operations[op.f] ?? {}) ? op : { ...op, value };
+    });
+  };
+  return { ...checker, check: (history, budget) => checker.check(convert(history), budget) };
+}
+
+/** Whether a result has all parts of its request, which the client may have completed. */
+function isFilledIn(request: Json, result: Json = null): boolean {
+  if (typeof request !== 'object' || typeof result !== 'object' || result === null) return false;
+  return Object.keys(request ?? {}).every((part) => part in result);
+}
+
+/** Null means that the queue was empty, and is not an element. */
+function withEmptyQueue(op: Op): Op {
+  const isEmpty =
+    op.type === 'ok' && (op.f === 'dequeue' || op.f === 'drain') && (op.value ?? null) === null;
+  return isEmpty ? { ...op, f: 'drain', value: [] } : op;
 }
 
 /** Older Jepsen tests record the balances as a vector, indexed by account. */

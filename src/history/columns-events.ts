@@ -10,6 +10,7 @@ import {
   OUTCOME_REFUSED,
   PAIR_FUNCTIONS,
 } from './columns.ts';
+import { PackedHistory } from './packed/packed-history.ts';
 import { PRECONDITION_FAILED } from './refusal.ts';
 import type { Op, OpType } from './types.ts';
 
@@ -19,6 +20,19 @@ import type { Op, OpType } from './types.ts';
  */
 export function historyOfColumns(columns: OperationColumns): Op[] {
   return [...eventsOfColumns(columns)];
+}
+
+/** The same events for a file with one line per operation, each with its line. */
+export function packColumns(columns: OperationColumns): PackedHistory {
+  const history = new PackedHistory();
+  history.repeatsRequests = false;
+  const lines = new Map<Op['process'], number>();
+  let row = 0;
+  for (const op of eventsOfColumns(columns)) {
+    if (op.type === 'invoke') lines.set(op.process, columns.line[row++] as number);
+    history.push(op, lines.get(op.process) as number);
+  }
+  return history;
 }
 
 /** The same events, one at a time. */

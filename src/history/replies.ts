@@ -20,6 +20,38 @@ export type ResultContract = Readonly<
   Record<string, { readonly repeats?: Repeats; readonly gives?: string | null }>
 >;
 
+/**
+ * What a successful result in a history file may be. A value or an element must be of a type that
+ * the file writes. All but `element`, `registers` and `id` may also be null.
+ */
+export type ResultShape =
+  /** Any receipt that does not report a failure. */
+  | 'update'
+  /** The element or a plain acknowledgement. With ids, it is unclear what a dequeue returns. */
+  | 'message'
+  | 'value'
+  | 'element'
+  | 'elements'
+  /** A list of elements, or one element. */
+  | 'batch'
+  /** Elements, if it is a list. The checker uses only the last read, and requires a list there. */
+  | 'final-elements'
+  /** An object of values. */
+  | 'registers'
+  | 'steps'
+  /** A value of any type, but not a status. */
+  | 'json'
+  | 'id'
+  | 'number'
+  /** An object or a list. */
+  | 'collection'
+  | 'any';
+
+/** Whether the operation has no result of its own. */
+export function isUpdate({ gives, repeats }: ResultContract[string]): boolean {
+  return gives === null || (gives === undefined && repeats === 'value');
+}
+
 interface Message {
   readonly f: string;
   readonly key?: Json | undefined;
@@ -75,10 +107,9 @@ export class ReplyCheck {
       const call = isClient && type === 'ok' ? requests.get(history.processAt(at)) : undefined;
       if (call === undefined) continue;
       const repeats = this.#repeats.get(f);
-      // Events without lines come from the `operations` format, where a write may return a status.
       const isSettled =
         repeats === undefined ||
-        (repeats === 'value' && history.lineAt(at) === 0) ||
+        (repeats === 'value' && !history.repeatsRequests) ||
         history.transactions.haveSameSteps(history.transactionAt(call), history.transactionAt(at));
       if (isSettled && history.keyAt(call) === history.keyAt(at)) continue;
       this.compare(
@@ -132,7 +163,11 @@ function contradicts(sent: Json = null, returned: Json = null): boolean {
     return Object.keys(sent).some((field) => contradicts(sent[field], returned[field]));
   }
   if (typeof sent === 'object' || typeof sent !== typeof returned) return false;
-  return !/^(?:ok|true|)$/i.test(String(returned));
+  return !isAcknowledgement(returned);
+}
+
+export function isAcknowledgement(value: Json): boolean {
+  return value === true || (typeof value === 'string' && /^(?:ok|true|)$/i.test(value));
 }
 
 function problemOfSteps(sent: Json = null, returned: Json = null): string | null {

@@ -136,7 +136,7 @@ function historyOf(operations) {
 
 const folder = temporaryFolder('contract');
 
-async function checkFile(operations, ...flags) {
+function runCheck(operations, ...flags) {
   const file = join(folder, 'history.jsonl');
   writeFileSync(
     file,
@@ -144,7 +144,11 @@ async function checkFile(operations, ...flags) {
       .map((event) => `${JSON.stringify(event)}\n`)
       .join(''),
   );
-  const { text, failure } = await runCommand(['check', file, ...flags, '--json']);
+  return runCommand(['check', file, ...flags, '--json']);
+}
+
+async function checkFile(operations, ...flags) {
+  const { text, failure } = await runCheck(operations, ...flags);
   expect(failure).toBeNull();
   const checked = JSON.parse(text.split('\n').at(-1));
   return checked.files?.[0] ?? checked;
@@ -175,6 +179,26 @@ describe.each(Object.entries(ROWS))('%s', (name, { writes, between = [], reads, 
     const { verdict, results } = await checkFile(all, '--workload', name);
     expect([verdict, results.doubts]).toEqual(['valid', []]);
     if (findWorkload(name)) expect(doubtsOfRun(findWorkload(name), historyOf(all))).toEqual([]);
+  });
+
+  it('never takes a status or a message id for a violation', async () => {
+    const wrong: string[] = [];
+    for (const operation of all) {
+      // These two accept data of every type, so only a known status stands out.
+      const isAnyData = ['echo', 'json-kv'].includes(name) && reads.includes(operation);
+      // A send returns an offset, so 200 is data there.
+      const isUpdate = writes.includes(operation) && operation.f !== 'send';
+      const others = isUpdate ? [null, 200, { status: 'ok' }] : [];
+      for (const value of isAnyData ? ['exhausted'] : ['OK', 'm-1', true, ...others]) {
+        const changed = changing([operation], (each) => ending(each, { value }));
+        const { text, failure } = await runCheck(changed, '--workload', name);
+        const line = `history.jsonl:${2 * all.indexOf(operation) + 2}: `;
+        if (failure === null ? text.includes('"verdict":"invalid"') : !text.includes(line)) {
+          wrong.push(`${operation.f} ${JSON.stringify(value)}: ${failure?.message ?? 'invalid'}`);
+        }
+      }
+    }
+    expect(wrong).toEqual([]);
   });
 
   it.each(

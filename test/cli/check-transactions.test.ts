@@ -282,7 +282,7 @@ describe('bad input', () => {
   const same = (value: unknown) => invoked(value, value);
 
   test.each<[string, Event[], string]>([
-    ['no list', same('hello'), 'a transaction must be a list of micro-operations'],
+    ['no list', same('hello'), 'expected a list of steps'],
     [
       'no value',
       [...appended, { type: 'invoke', process: 0 }, { type: 'ok', process: 0 }],
@@ -309,7 +309,7 @@ describe('bad input', () => {
     const path = history('bad.jsonl', events);
     const { exitCode, stdout, stderr } = await ordeal(['check', path, '--workload', 'list-append']);
     expect({ exitCode, stdout }).toEqual({ exitCode: 254, stdout: '' });
-    expect(stderr).toMatch(/^error: .*bad\.jsonl:4: operation 3: /);
+    expect(stderr).toMatch(/^error: .*bad\.jsonl:4: (operation 3: |expected a list)/);
     expect(stderr).toContain(text);
     expect(stderr).not.toMatch(/^ +at /m);
   });

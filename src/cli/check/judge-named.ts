@@ -10,14 +10,16 @@ import {
   JEPSEN_KAFKA,
 } from '../../../workloads/histories.ts';
 import { findWorkload } from '../../../workloads/index.ts';
+import { recordedShapes } from '../../../workloads/recorded-results.ts';
 import { UsageError } from '../../base/errors.ts';
 import { hintFor } from '../../base/suggest.ts';
 import { count, sentenceList } from '../../base/text.ts';
 import { doubtContract } from '../../check/file-contract.ts';
+import { checkFileShapes } from '../../check/file-shapes.ts';
 import type { RecordedOptions } from '../../check/jepsen-store.ts';
 import type { HistoryJudging } from '../../check/judge-history-file.ts';
 import { modelNames } from '../../check/model-names.ts';
-import { forRecordedValues } from '../../check/recorded-values.ts';
+import { forRecordedValues, withoutReceipts } from '../../check/recorded-values.ts';
 import { USUAL_EFFORT } from '../../check/watched-source.ts';
 import type { PackedHistory } from '../../history/packed/packed-history.ts';
 import { createWork } from '../../run/create-work.ts';
@@ -67,7 +69,13 @@ export function judgingBy(
       ...judging.notes,
       ...passedOver(name, history, hasCalls),
     ];
-    if (name === 'kafka' && hasKafkaMicroOps(history)) {
+    const isJepsenKafka = name === 'kafka' && hasKafkaMicroOps(history);
+    const { operations } = isJepsenKafka
+      ? JEPSEN_KAFKA
+      : (findHistoryJudge(name)?.contract ?? workNamed(name));
+    const shapes = recordedShapes(name, operations);
+    const { hasReceipts } = checkFileShapes(history, file, shapes, options.initial);
+    if (isJepsenKafka) {
       return {
         ...judging,
         notes,
@@ -75,7 +83,11 @@ export function judgingBy(
         doubts: () => doubtContract(history, JEPSEN_KAFKA),
       };
     }
-    const checkers = judging.checkers.map((checker) => forRecordedValues(name, checker));
+    // The register's checker reads written values from the requests, and is faster without a copy.
+    const needsRequests = hasReceipts && name !== 'register';
+    const checkers = judging.checkers.map((checker) =>
+      forRecordedValues(name, needsRequests ? withoutReceipts(operations, checker) : checker),
+    );
     return {
       ...judging,
       notes,

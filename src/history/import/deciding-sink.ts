@@ -43,7 +43,7 @@ export interface SinkOptions {
   /** Values are pairs [key, value]; `undefined`: found out. */
   readonly isKeyed: boolean | undefined;
   /** Takes each event, because columns do not keep the key of a result. */
-  readonly replies?: ReplyCheck | undefined;
+  readonly replies?: Pick<ReplyCheck, 'push'> | undefined;
 }
 
 export type SunkHistory =

@@ -3,9 +3,8 @@
 import { LIMITS } from '../../base/input/limits.ts';
 import { readStream } from '../../base/input/read-file.ts';
 import { ColumnsBuilder } from '../columns.ts';
-import { eventsOfColumns, historyOfColumns } from '../columns-events.ts';
+import { historyOfColumns, packColumns } from '../columns-events.ts';
 import { HistoryError } from '../history-error.ts';
-import { PackedHistory } from '../packed/packed-history.ts';
 import { readCobra } from './cobra.ts';
 import { readDbcop } from './dbcop.ts';
 import { DecidingSink, type SinkOptions, type SunkHistory } from './deciding-sink.ts';
@@ -77,7 +76,7 @@ async function readOperations(source: OpenSource, options: ReadOptions): Promise
   let sunk: SunkHistory = { as: 'columns', columns };
   if (options.as === 'ops') sunk = { as: 'ops', history: historyOfColumns(columns) };
   if (options.as === 'packed') {
-    sunk = { as: 'packed', history: PackedHistory.of(eventsOfColumns(columns)) };
+    sunk = { as: 'packed', history: packColumns(columns) };
   }
   return { sunk, lineCount, ignoredCount: 0, processNames };
 }

@@ -30,6 +30,8 @@ const SHARED_ERRORS_MAX = 4096;
 
 export class PackedHistory implements Iterable<Op> {
   readonly transactions = new PackedTransactions();
+  /** False for the `operations` format, in which an update returns a status instead of its value. */
+  repeatsRequests = true;
   readonly #codes = this.transactions.codes;
   readonly #kinds: Mutable<EventKind>[] = [];
   readonly #kindsOfFunction = new Map<string, number[]>();

@@ -14,6 +14,11 @@ export class ValueCodes {
   readonly #values: (Json | undefined)[] = [undefined, null];
   readonly #strings = new Map<string, number>();
 
+  /** Whether every value so far is absent, null or its own code. */
+  get hasOnlyIntegers(): boolean {
+    return this.#values.length === ~NULL_CODE + 1;
+  }
+
   code(value: Json | undefined): number {
     if (typeof value === 'number' && Object.is(value & 0x7fffffff, value)) return value;
     return value === null ? NULL_CODE : this.#store(value);

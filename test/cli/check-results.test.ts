@@ -1,0 +1,100 @@
+// Results in history files that are not data, or that are spelled as other tools spell them.
+
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { runCommand } from '../support/command-line.ts';
+import { projectWith } from '../support/project-files.ts';
+
+/** Each operation is `f request -> result`. */
+function edn(operations: string, type = 'ok'): string {
+  return operations
+    .split('; ')
+    .map((operation) => {
+      const [, f, request, result] = /^(\S+) (.*) -> (.*)$/.exec(operation) ?? [];
+      return `{:type :invoke, :process 0, :f :${f}, :value ${request}}\n{:type :${type}, :process 0, :f :${f}, :value ${result}}\n`;
+    })
+    .join('');
+}
+
+const operationLine = (f: string, arg: string, ret: string, call: number): string =>
+  `{"client":0,"f":"${f}","arg":${arg},"ret":${ret},"call":${call},"return":${call + 1}}\n`;
+
+function check(history: string, flags: string) {
+  return runCommand(['check', join(projectWith({ history }), 'history'), ...flags.split(' ')]);
+}
+
+describe('a status or an id', () => {
+  it.each([
+    ['--workload total-queue', 'enqueue 1 -> 1; dequeue nil -> 1; drain nil -> :exhausted', 6],
+    ['--workload total-queue', 'enqueue 5 -> "m-1"; dequeue nil -> 5; drain nil -> []', 2],
+    ['--workload total-queue', 'enqueue "a" -> "a"; drain nil -> ["a" :exhausted]', 4],
+    ['--workload queue', 'enqueue 1 -> 1; dequeue nil -> 1; dequeue nil -> nil', 6],
+    ['--workload unique-ids', 'generate nil -> :ok; generate nil -> :ok', 2],
+    ['--workload rw-register', 'txn [[:w 1 1] [:r 2 nil]] -> [[:w 1 1] [:r 2 :no-row]]', 2],
+    ['--workload register', 'write 1 -> 1; cas [2 3] -> false; read nil -> 1', 4],
+    ['--model cas-register', 'write 1 -> 1; cas [2 3] -> false; read nil -> 1', 4],
+    ['--model register', 'write 1 -> :timeout; read nil -> nil', 2],
+    ['--model register', 'read nil -> :no-key; write 1 -> 1', 2],
+    ['--model multi-register', 'write {:x 1} -> {:x 1}; read nil -> {:y :no-key}', 4],
+    ['--model kv', 'get nil -> :not-found; put "a" -> "a"', 2],
+    ['--model append-log', 'append 1 -> 1; read nil -> [1 :end]', 4],
+    ['--model queue', 'dequeue nil -> :empty', 2],
+    ['--model stack', 'pop nil -> false; push 1 -> 1', 2],
+    ['--model priority-queue', 'delete-min nil -> :empty', 2],
+    ['--model deque', 'pop-back nil -> :empty', 2],
+    ['--model mutex', 'acquire nil -> true; acquire nil -> false', 4],
+    ['--model semaphore:1', 'acquire 1 -> true; acquire 2 -> :timeout', 4],
+    ['--model owned-lock', 'holder nil -> :none', 2],
+  ])('is refused with %s: %s', async (flags, operations, line) => {
+    expect((await check(edn(operations), flags)).failure).toMatchObject({
+      code: 'input',
+      message: expect.stringContaining(`history:${line}: `),
+    });
+  });
+
+  it.each([
+    ['unknown', '--workload total-queue', 'enqueue 5 -> 901; drain nil -> [5]'],
+    ['valid', '--workload total-queue', 'enqueue 5 -> :ok; dequeue nil -> 5; dequeue nil -> nil'],
+    ['invalid', '--workload total-queue', 'enqueue 5 -> :ok; dequeue nil -> nil'],
+    ['invalid', '--workload total-queue', 'enqueue "a" -> "a"; drain nil -> ["a" "b"]'],
+    ['valid', '--workload set', 'add 1 -> true; read nil -> :timeout; read nil -> [1]'],
+    ['invalid', '--workload set-full', 'add 1 -> :ok; read nil -> []'],
+    ['valid', '--model register', 'write :failed -> :failed; read nil -> :failed'],
+    ['valid', '--model register --initial "none"', 'read nil -> :none; write 1 -> 1'],
+    ['invalid', '--model register', 'read nil -> :done; write :done -> :done'],
+    ['invalid', '--model register', 'write 1 -> 1; read nil -> 18446744073709551615'],
+    ['valid', '--model kv', 'append "o" -> "o"; append "k" -> "k"; get nil -> "ok"'],
+  ])('gives %s with %s: %s', async (verdict, flags, operations) => {
+    expect((await check(edn(operations), flags)).text).toMatch(new RegExp(`^${verdict} `, 'm'));
+  });
+
+  it('has its line in a file with one line per operation', async () => {
+    const history =
+      operationLine('add', '1', 'null', 1) + operationLine('read', 'null', '"busy"', 3);
+    expect((await check(history, '--workload g-set')).failure?.message).toContain('history:2: ');
+  });
+});
+
+describe('a double with 17 digits', () => {
+  const tenth = '0.10000000000000001';
+  const events = ['write', 'read'].flatMap((f) => [
+    `{"type":"invoke","process":0,"f":"${f}","value":${f === 'read' ? null : tenth}}`,
+    `{"type":"ok","process":0,"f":"${f}","value":${tenth}}`,
+  ]);
+
+  it.each([
+    [
+      'operations',
+      operationLine('write', tenth, 'null', 1) + operationLine('read', 'null', tenth, 3),
+    ],
+    [
+      'ordeal',
+      events.map((event, at) => event.replace('{', `{"index":${at},"time":${at},`)).join('\n'),
+    ],
+    ['jepsen-json', events.join('\n')],
+    ['jepsen-json', `[${events}]`],
+    ['jepsen-edn', edn(`write ${tenth} -> ${tenth}; read nil -> 1.00000000000000006e-01`)],
+  ])('is read from %s', async (format, history) => {
+    expect((await check(history, `--model register --format ${format}`)).text).toMatch(/^valid /m);
+  });
+});
