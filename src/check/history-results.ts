@@ -3,7 +3,7 @@
 import type { CheckResult } from '../../checkers/checker.ts';
 import type { Op } from '../history/types.ts';
 import type { Measurements } from '../run/judge.ts';
-import type { Doubt, RunResults } from '../run/types.ts';
+import type { Doubt, RunResults, RunWarning } from '../run/types.ts';
 import { countOperations, judgeRun } from '../run/verdict.ts';
 
 export const NO_MEASUREMENTS: Omit<Measurements, 'doubts'> = {
@@ -20,6 +20,7 @@ export function resultsOfHistory(
   checkers: Readonly<Record<string, CheckResult>>,
   history: Iterable<Op>,
   doubts: readonly Doubt[],
+  warnings: readonly RunWarning[] = [],
 ): RunResults {
   return {
     ...judgeRun(checkers, doubts),
@@ -27,6 +28,7 @@ export function resultsOfHistory(
     operations: countOperations(history),
     reachedRate: null,
     ...NO_MEASUREMENTS,
+    ...(warnings.length > 0 && { warnings }),
   };
 }
 

@@ -30,6 +30,7 @@ import type { HistorySummary } from '../history/import/summary.ts';
 import { badInput } from '../history/place.ts';
 import { ReplyCheck } from '../history/replies.ts';
 import { ShapeCheck } from '../history/result-shapes.ts';
+import type { RunWarning } from '../run/types.ts';
 import { initialHintOfColumns } from './initial-hint.ts';
 import {
   compareTransactions,
@@ -39,6 +40,7 @@ import {
 } from './model-contract.ts';
 import { hintForFunctions, type ModelChoice, modelFor } from './model-names.ts';
 import { checkModelShapes } from './model-shapes.ts';
+import { failureWarningsOfColumns } from './mostly-failed.ts';
 import {
   type CheckObserver,
   type Checkpoints,
@@ -75,6 +77,7 @@ export interface JudgedFile {
   /** One line: what was decided, or why not. */
   readonly detail: string;
   readonly summary: HistorySummary;
+  readonly warnings: readonly RunWarning[];
   readonly statistics: Json;
   /** Source lines of operations that contradict one another, or of the one at which it breaks. */
   readonly lines: readonly number[];
@@ -152,6 +155,7 @@ async function judge(
       outcome: 'judged',
       file,
       summary: { ...summary, warnings: [...summary.warnings, ...mismatches, ...hints] },
+      warnings: failureWarningsOfColumns(columns, summary),
       ...named,
       explanationText: named.explanation === null ? null : explanationText(named.explanation),
       readMs: read - started,

@@ -18,6 +18,7 @@ import { type CheckResults, runCheckers } from '../run/run-checkers.ts';
 import type { Doubt, RunResults } from '../run/types.ts';
 import { countOperations } from '../run/verdict.ts';
 import { resultsOfHistory } from './history-results.ts';
+import { failureWarningsOfEvents } from './mostly-failed.ts';
 import { type CheckObserver, type Checkpoints, watchedSource } from './watched-source.ts';
 
 /** What judges a history. */
@@ -78,9 +79,10 @@ export async function judgeHistoryFile(
     const { history, file, warnings, processNames } = imported;
     const judging = settings.judging(history, file);
     settings.observer?.judging(countOperations(history).invoked, judging.effort);
+    const failures = failureWarningsOfEvents(history);
     const judged = (checkers: CheckResults): JudgedHistoryFile => {
       refuseMalformed(checkers, file, history);
-      const results = resultsOfHistory(checkers, history, judging.doubts(history));
+      const results = resultsOfHistory(checkers, history, judging.doubts(history), failures);
       const anomalies = Object.values(checkers).flatMap((result) =>
         result.verdict === 'invalid' ? result.anomalies : [],
       );

@@ -267,6 +267,7 @@ export interface RunWarning {
     | 'node-behind'
     | 'rule-untested'
     | 'late-effect'
+    | 'mostly-failed'
     | 'request-unanswered'
     | 'faults-omitted'
     | 'moment-untested'

@@ -42,6 +42,7 @@ export const limitLabels: Readonly<Record<LimitCode, Label | null>> = {
   'moment-untested': { general: 'some moments', of: (name) => `moment ${name}` },
   'service-untested': { general: 'some services', of: (name) => `faults on ${name}` },
   'maintenance-failed': { general: 'maintenance', of: (name) => `maintenance command ${name}` },
+  'mostly-failed': { general: 'most operations' },
   'assertions-unchecked': { general: 'some assertions' },
   'fallback-assumed': { general: 'native add-ons' },
   'files-outside-volumes': { general: 'files outside volumes' },

@@ -98,3 +98,43 @@ describe('a double with 17 digits', () => {
     expect((await check(history, `--model register --format ${format}`)).text).toMatch(/^valid /m);
   });
 });
+
+describe('a file in which most operations failed', () => {
+  const register = 'write 0 -> 0; read nil -> 0';
+  const failing = (operation: string): string =>
+    Array.from({ length: 40 }, (_, at) => edn(operation.replaceAll('N', `${at + 2}`), 'fail')).join(
+      '',
+    );
+
+  it.each([
+    [
+      '--workload list-append',
+      'txn [[:append 0 1] [:r 0 nil]] -> [[:append 0 1] [:r 0 [1]]]',
+      'txn [[:append N 1]] -> [[:append N 1]], :error "no table"',
+      '40 of 41 operations (97 %) failed or have no result; the last error was "no table"',
+    ],
+    [
+      '--model register',
+      register,
+      'write N -> N',
+      '40 of 42 operations (95 %) failed or have no result',
+    ],
+  ])('is valid with a warning, with %s', async (flags, succeeded, failed, text) => {
+    const history = edn(succeeded) + failing(failed);
+    expect((await check(history, flags)).text).toContain(`warning: ${text}`);
+    const json = JSON.parse((await check(history, `${flags} --json`)).text);
+    expect(json.results ?? json.files[0]).toMatchObject({
+      verdict: 'valid',
+      warnings: [{ code: 'mostly-failed', text }],
+    });
+  });
+
+  it.each(['--workload register', '--model cas-register'])(
+    'does not count refusals, with %s',
+    async (flags) => {
+      const { text } = await check(edn(register) + failing('cas [N 1] -> [N 1]'), flags);
+      expect(text).toContain('42 operations');
+      expect(text).not.toContain('warning');
+    },
+  );
+});

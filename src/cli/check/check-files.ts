@@ -12,7 +12,7 @@ import { checkModelChoice } from '../../check/model-names.ts';
 import type { ImportedColumns } from '../../history/import/read-history.ts';
 import { type Line, span } from '../../report/line.ts';
 import { type ExitCode, exitCodeOfStatus, exitCodes, worstExitCode } from '../exit-codes.ts';
-import { printNotes } from './notes.ts';
+import { printNotes, warningLines } from './notes.ts';
 import { refuseRepeatedStdin } from './operands.ts';
 import type { CheckPlan, TaskContext } from './tasks/task.ts';
 
@@ -102,8 +102,9 @@ function linesOf(judgement: FileResult): readonly Line[] {
     `  ${file}  `,
     span('dim', facts.join('; ')),
   ];
-  if (explanationText === null) return [first];
-  return [first, [], ...explanationText.split('\n').map((line) => [line]), []];
+  const head = [first, ...warningLines(judgement.warnings)];
+  if (explanationText === null) return head;
+  return [...head, [], ...explanationText.split('\n').map((line) => [line]), []];
 }
 
 function countsOf({ summary }: JudgedFile): string {
@@ -141,6 +142,7 @@ function documentOf(judgement: FileResult): object {
     ...(detail === '' ? {} : { detail }),
     ...(lines.length === 0 ? {} : { lines }),
     ...(explanation === null ? {} : { explanation }),
+    ...(judgement.warnings.length === 0 ? {} : { warnings: judgement.warnings }),
     history: summary,
     statistics,
     durationsMs: { read: readMs, check: checkMs },

@@ -14,7 +14,7 @@ import { explain } from '../../report/terminal-failure.ts';
 import { modelLines } from '../../report/transactions.ts';
 import { type ExitCode, exitCodeOfStatus, exitCodes, worstExitCode } from '../exit-codes.ts';
 import type { CheckOptions } from '../options/check.ts';
-import { printNotes } from './notes.ts';
+import { printNotes, warningLines } from './notes.ts';
 import { type CheckPlan, type CheckTask, converting } from './tasks/task.ts';
 
 export type HistoryCheck = Omit<CheckTask<HistoryFileJudgement>, 'abandoned'>;
@@ -98,12 +98,13 @@ function linesOfVerdict(
   explains: boolean,
 ): readonly Line[] {
   const first = summaryLine(isOneOfMany ? file : basename(file), results);
-  if (isOneOfMany && !explains) return [first];
+  const head = [first, ...warningLines(results.warnings)];
+  if (isOneOfMany && !explains) return head;
   const indexes = new Set(findingsOf(results).flatMap(({ anomaly }) => eventsOf(anomaly)));
   const shown = eventsOfOperations(history, indexes);
   const explanation = explain(results, shown, [], { showsAll: explains, rest: 'with --json' });
-  if (explanation.length > 0) return [first, [], ...explanation];
-  return [first, ...modelLines(results).map((line): Line => ['  ', ...line])];
+  if (explanation.length > 0) return [...head, [], ...explanation];
+  return [...head, ...modelLines(results).map((line): Line => ['  ', ...line])];
 }
 
 function documentOf(judgement: HistoryFileJudgement): object {

@@ -103,7 +103,8 @@ async function outcomeOf(
 
 function checkedOutcome({ results, workload, warnings, processNames }: JudgedHistoryFile): Outcome {
   const detail = withProcessNames(detailOf(results), processNames);
-  return { verdict: results.verdict, workload, detail, notes: warnings };
+  const notes = [...warnings, ...(results.warnings ?? []).map(({ text }) => text)];
+  return { verdict: results.verdict, workload, detail, notes };
 }
 
 function detailOf({ verdict, checkers, doubts }: RunResults): string {

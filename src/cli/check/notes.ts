@@ -1,8 +1,13 @@
-// Notes on how a history was read and checked. They go to stderr.
+// Notes on how a history was read and checked, for stderr, and the warnings below its verdict.
 
-import { span } from '../../report/line.ts';
+import { type Line, span } from '../../report/line.ts';
+import type { RunWarning } from '../../run/types.ts';
 import type { Output } from '../output.ts';
 
 export function printNotes(output: Output, sentences: readonly string[]): void {
   for (const sentence of sentences) output.progress([span('dim', 'note  '), ` ${sentence}`]);
+}
+
+export function warningLines(warnings: readonly RunWarning[] = []): readonly Line[] {
+  return warnings.map(({ text }) => ['  ', span('unknown', 'warning: '), text]);
 }

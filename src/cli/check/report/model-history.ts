@@ -15,7 +15,7 @@ import type { CheckedHistory } from './history-page.ts';
 
 /** An invalid file must have been checked with `explains`. */
 export function modelHistory(
-  { file, verdict, detail, explanation, lines, summary }: JudgedFile,
+  { file, verdict, detail, explanation, lines, summary, warnings }: JudgedFile,
   { columns, processNames }: ImportedColumns,
   model: string,
 ): CheckedHistory {
@@ -31,7 +31,7 @@ export function modelHistory(
   return {
     ...{ file, events, processNames },
     subject: `linearizability, model ${model}`,
-    results: resultsOfHistory({ linearizable: result }, events, []),
+    results: resultsOfHistory({ linearizable: result }, events, [], warnings),
     notes: [...summary.warnings, ...(lines.length === 0 ? [] : [places])],
   };
 }

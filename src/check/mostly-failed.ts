@@ -1,0 +1,54 @@
+// Warns about a history file in which most operations failed. A run is `unknown` in that case, but a
+// file does not show whether faults explain its failures.
+
+import { formatNumber } from '../base/text.ts';
+import { type OperationColumns, OUTCOME_REFUSED } from '../history/columns.ts';
+import type { HistorySummary } from '../history/import/summary.ts';
+import { clientEventCounts, type PackedHistory } from '../history/packed/packed-history.ts';
+import { quoted } from '../history/place.ts';
+import { isRefusal, REFUSED_BY_FALSE } from '../history/refusal.ts';
+import type { RunWarning } from '../run/types.ts';
+
+/** As in a run, fewer failures than this can be bad luck. */
+const FAILURES_MIN = 10;
+
+/** A refused compare-and-set or lock request is a regular answer, and not counted as a failure. */
+export function failureWarningsOfEvents(history: PackedHistory): readonly RunWarning[] {
+  const { invoke, ok, fail, info } = clientEventCounts(history);
+  const total = Math.max(invoke, ok + fail + info);
+  let failed = total - ok;
+  if (!isMost(failed, total)) return [];
+  let lastError: string | undefined;
+  for (let at = 0; at < history.length; at++) {
+    const { type, f, isClient } = history.kindAt(at);
+    if (!isClient) continue;
+    const error = history.errorAt(at);
+    if (REFUSED_BY_FALSE.has(f) && isRefusal(type, error)) failed--;
+    else lastError = error?.text ?? lastError;
+  }
+  return warningsFor(failed, total, lastError);
+}
+
+/** The same for `--model`. Columns keep no error texts. */
+export function failureWarningsOfColumns(
+  { functions, f, outcome, size }: OperationColumns,
+  { okCount }: HistorySummary,
+): readonly RunWarning[] {
+  let failed = size - okCount;
+  for (let row = 0; row < size && isMost(failed, size); row++) {
+    const name = functions[f[row] as number] as string;
+    if (outcome[row] === OUTCOME_REFUSED && REFUSED_BY_FALSE.has(name)) failed--;
+  }
+  return warningsFor(failed, size);
+}
+
+function isMost(failed: number, total: number): boolean {
+  return failed >= FAILURES_MIN && failed > total / 2;
+}
+
+function warningsFor(failed: number, total: number, lastError?: string): readonly RunWarning[] {
+  if (!isMost(failed, total)) return [];
+  const share = `${formatNumber(failed)} of ${formatNumber(total)} operations (${Math.floor((100 * failed) / total)} %)`;
+  const cause = lastError === undefined ? '' : `; the last error was ${quoted(lastError)}`;
+  return [{ code: 'mostly-failed', text: `${share} failed or have no result${cause}` }];
+}
