@@ -168,7 +168,7 @@ export interface ClusterDefinition {
   };
   /** The role of the leader, unless it is `leader`, `primary` or `master` in any letter case. */
   readonly leaderRole?: string;
-  /** Set it to `false` if no node replaces a lost leader without an operator. */
+  /** `true` requires a failover. Set it to `false` if only an operator replaces a lost leader. */
   readonly automaticFailover?: boolean;
   /** How long a run waits for a new leader, such as `'2m'`. Default: 60 s. */
   readonly failoverWithin?: string;

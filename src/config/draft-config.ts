@@ -8,6 +8,7 @@ import { LIMITS } from '../base/input/limits.ts';
 import { readHead, readText } from '../base/input/read-file.ts';
 import { chooseServices } from './compose/choose-services.ts';
 import { explainChoice } from './compose/explain-choice.ts';
+import { offersFailover } from './compose/failover.ts';
 import { findCluster } from './compose/find-cluster.ts';
 import { openProject } from './compose/open-project.ts';
 import { exposedBy } from './compose/ports.ts';
@@ -45,7 +46,13 @@ const CLUSTER = `    # These services form a cluster. Remove this setting if the
     # If the cluster has a leader, add a request for each node's role, so that runs test a failover:
     # roles: [leader, follower]
     # status: { http: /status, role: $.role }
+    # automaticFailover: true # false if only an operator replaces a lost leader
 `;
+
+const FAILOVER = [
+  '# A run is unknown if no other node takes over from an isolated leader.',
+  'automaticFailover: true',
+];
 
 const NO_RULES = `    # Without actions and checks, a run checks only that the services recover from faults.
     # State your business rules here (docs/business-rules.md):
@@ -78,6 +85,7 @@ function forCompose(folder: string, compose: string, without: readonly string[])
   const { client } = cluster ?? choice;
   const clientServices = cluster?.members ?? choice.clientServices;
   const name = systemNameOf(project.name ?? folder);
+  const served = clientServices.flatMap((service) => project.services.get(service) ?? []);
   const lines = [
     `compose: ./${compose}`,
     ...(without.length === 0 ? [] : [`without: ${yamlList(without)}`]),
@@ -92,6 +100,7 @@ function forCompose(folder: string, compose: string, without: readonly string[])
           `clientServices: ${yamlList(clientServices)}`,
         ]),
     ...(client === null ? [] : [`client: ${client}`]),
+    ...(offersFailover(client, served) ? FAILOVER : []),
   ];
   const withoutClient = cluster
     ? CLUSTER + NO_CLIENT

@@ -4,6 +4,7 @@ import { parseDuration } from '../base/duration.ts';
 import { InputError, messageOf } from '../base/errors.ts';
 import type { JsonObject } from '../base/json.ts';
 import { compilePattern } from '../base/patterns.ts';
+import type { ReadyClientMaker } from '../clients/ready/ready-client.ts';
 import type { RecoverySettings } from '../system/system.ts';
 import type { OwnSystem } from './own.ts';
 
@@ -47,7 +48,7 @@ export const recoverySchemas: JsonObject = {
   },
   automaticFailover: {
     type: 'boolean',
-    description: 'false if no node replaces a lost leader without an operator',
+    description: 'true requires a failover; false if only an operator replaces a lost leader',
   },
   failoverWithin: {
     type: 'string',
@@ -57,7 +58,9 @@ export const recoverySchemas: JsonObject = {
 
 /** Throws an `InputError` with the position. */
 export function recoveryOf(own: OwnSystem): RecoverySettings {
-  const { application = false, restartPolicy, leaderRole, automaticFailover } = own.definition;
+  const { application = false, restartPolicy, leaderRole, client } = own.definition;
+  const { failsOver } = (client ?? {}) as Partial<ReadyClientMaker>;
+  const { automaticFailover = failsOver } = own.definition;
   return {
     ...{ isApplication: application, restartPolicy, leaderRole, automaticFailover },
     panics: { patterns: patternsOf(own, 'patterns'), allow: patternsOf(own, 'allow') },

@@ -5,7 +5,7 @@
 
 import type { NodeId } from '../node/types.ts';
 import type { Statuses } from '../run/monitor.ts';
-import { claimsToLead } from '../system/roles.ts';
+import { claimsToLead, HAS_TERM, hasTerm, isCandidateRole } from '../system/roles.ts';
 import type { NodeStatus } from '../system/system.ts';
 
 export class Leadership {
@@ -53,6 +53,10 @@ export class Leadership {
     }
     return elected;
   }
+}
+
+export function showsElections({ role, details }: NodeStatus): boolean {
+  return isCandidateRole(role) || HAS_TERM in details || hasTerm(details);
 }
 
 /** The term in which a node claims to lead (empty if it reports none), or null. */

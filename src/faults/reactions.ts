@@ -5,7 +5,7 @@ import type { Op } from '../history/types.ts';
 import type { NodeId } from '../node/types.ts';
 import type { Statuses } from '../run/monitor.ts';
 import type { Condition } from '../runtime/faults.ts';
-import { Leadership } from './leadership.ts';
+import { Leadership, showsElections } from './leadership.ts';
 
 /** The observation that satisfied a condition. */
 export interface Reaction {
@@ -45,6 +45,7 @@ export class Reactions {
   /** The first leader, and then the latest one that served a write. */
   #serving: NodeId | null = null;
   #servedFailovers = 0;
+  #hasShownElections = false;
 
   /** Without `isWriteOn`, every election counts as a failover, and every write as the leader's. */
   constructor(
@@ -66,6 +67,11 @@ export class Reactions {
   get failovers(): number | null {
     const { failovers } = this.#leadership;
     return failovers === null || this.#isWriteOn === undefined ? failovers : this.#servedFailovers;
+  }
+
+  /** Whether a node has reported a term or a candidate's role, or has claimed to succeed a leader. */
+  get hasSeenElections(): boolean {
+    return this.#hasShownElections || (this.#leadership.failovers ?? 0) > 0;
   }
 
   /** Forgets the elections of the cluster's start, which are not failovers. */
@@ -101,6 +107,8 @@ export class Reactions {
     const elected = this.#leadership.polled(statuses);
     const { leaders, lastElected } = this.#leadership;
     this.#serving ??= lastElected;
+    for (const status of statuses.values())
+      this.#hasShownElections ||= status !== null && showsElections(status);
     for (const waiting of this.#waiting) {
       const { condition, oldLeader, successors } = waiting;
       for (const node of elected) if (node !== oldLeader) successors.add(node);

@@ -8,6 +8,9 @@ const LEADER_ROLE = /^(?:state[ _-]?)?(?:leader|leading|primary|master)$/i;
 /** The detail of a status that explains why it has no role. */
 export const MISSING_ROLE = 'missingRole';
 
+/** The detail of a status whose HTTP response has a term, which a YAML config cannot select. */
+export const HAS_TERM = 'hasTerm';
+
 export function isLeaderRole(role: unknown): boolean {
   return typeof role === 'string' && LEADER_ROLE.test(role);
 }
@@ -24,6 +27,20 @@ export function claimsToLead(
 export function awaitsLeader(role: string): boolean {
   return /^(?:state[ _-]?)?(?:follower|following|standby|secondary|slave|(?:pre[ _-]?)?candidate)$/i.test(
     role,
+  );
+}
+
+/** A node has such a role only during an election. ZooKeeper calls it `looking`. */
+export function isCandidateRole(role: string): boolean {
+  return /^(?:state[ _-]?)?(?:(?:pre[ _-]?)?candidate|looking|electing)$/i.test(role);
+}
+
+/** Whether a status has a field such as `term`, `currentTerm` or `raft.term`. */
+export function hasTerm(status: unknown): boolean {
+  if (typeof status !== 'object' || status === null) return false;
+  return Object.entries(status).some(
+    ([key, value]) =>
+      (/^(?:current|raft|election)?[_-]?term$/i.test(key) && value != null) || hasTerm(value),
   );
 }
 

@@ -31,6 +31,7 @@ const redis = defineSystem({
   summary: 'a data structure store; a primary with replicas, watched by Sentinel',
   packages: ['ioredis'],
   roles: ['primary', 'replica'],
+  automaticFailover: true,
   node({ id, nodes, host, data, options, version }) {
     const program = programOf(version);
     const [first = id] = nodes;
@@ -64,6 +65,8 @@ const redis = defineSystem({
     try {
       const text = await client.info();
       const field = (name: string) => new RegExp(`^${name}:(.*?)\\r?$`, 'm').exec(text)?.[1];
+      // In a Compose stack, a sentinel is a node of its own.
+      if (field('sentinel_masters') !== undefined) return { role: 'sentinel' };
       const isPrimary = field('role') === 'master';
       return {
         ...(isPrimary ? { role: 'primary', leader: node.home } : { role: 'replica' }),

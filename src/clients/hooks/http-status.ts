@@ -3,7 +3,7 @@
 import { epochMsOf } from '../../base/clock.ts';
 import type { Json } from '../../base/json.ts';
 import type { HookLinks, StatusAnswer } from '../../config/definition.ts';
-import { MISSING_ROLE } from '../../system/roles.ts';
+import { HAS_TERM, hasTerm, MISSING_ROLE } from '../../system/roles.ts';
 import { outlineOf } from '../http/responses.ts';
 import { get, type HttpResponse, wholeText } from '../http/send.ts';
 import { parsePath, pathFrom, valueAt } from '../json-path.ts';
@@ -52,6 +52,7 @@ export function askStatus({ role, leader, ...request }: StatusRequest, ready?: N
     const found = valueAt(answer, places.role);
     return {
       role: String(found),
+      ...(hasTerm(answer) && { details: { [HAS_TERM]: true } }),
       ...(found === undefined && {
         details: { [MISSING_ROLE]: `status.role ${role} matches nothing in ${outlineOf(answer)}` },
       }),

@@ -24,8 +24,10 @@ export interface ReadyClient {
   readonly packages: readonly string[];
   /** Option overrides for a deployment mode in which the client must behave differently. */
   readonly options?: JsonObject;
-  /** The roles that nodes can report. Absent if some nodes may run a different program. */
-  readonly roles?: readonly string[];
+  /** The roles that nodes can report. */
+  readonly roles: readonly string[];
+  /** Whether every deployment of this database replaces a lost leader. */
+  readonly failsOver?: true;
   /** Whether the client can query a node's clock. */
   readonly tellsTime?: boolean;
 }
@@ -40,6 +42,7 @@ export const readyClients: ReadonlyMap<string, ReadyClient> = new Map([
       // Only the suite has the invariant that compares them.
       options: { hashes: 'off' },
       roles: ['leader', 'follower'],
+      failsOver: true,
     },
   ],
   [
@@ -58,6 +61,7 @@ export const readyClients: ReadonlyMap<string, ReadyClient> = new Map([
       workloads: ['set', 'register'],
       packages: ['ioredis'],
       options: { primary: 'asked' },
+      roles: ['primary', 'replica', 'sentinel'],
       tellsTime: true,
     },
   ],
@@ -80,6 +84,7 @@ export function readyClient(name: string, options: JsonObject = {}): ClientMaker
 export interface ReadyClientMaker extends ClientMaker {
   /** Its key in `readyClients`. */
   readonly database: string;
+  readonly failsOver: true | undefined;
 }
 
 /** `inferred` is the login that a Compose file implies. `options` override it. */
@@ -134,6 +139,7 @@ export function readyClientWith(
   };
   return Object.assign(open, {
     database: name,
+    failsOver: known?.failsOver,
     // The attempt that succeeds may start late, and then wait for replicas.
     setupMs: SETUP_MS,
     ...{ workloads: known?.workloads ?? [], packages: known?.packages ?? [] },
@@ -142,7 +148,7 @@ export function readyClientWith(
       const hint = hintFor(name, [...readyClients.keys()]);
       return { field: name, message: `unknown bundled client '${name}'`, hint };
     },
-    ...(known?.roles !== undefined && { roles: known.roles, status }),
+    ...(known !== undefined && { roles: known.roles, status }),
     ...(known?.tellsTime === true && {
       async clock(node: HookLinks, signal: AbortSignal) {
         const system = await databaseOf(name);

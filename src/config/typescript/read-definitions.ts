@@ -61,7 +61,8 @@ function readDefinition(
           );
   const hasBoth = at.field('ready') !== null && typeof written.status === 'function';
   // The client's roles describe only the client's own status.
-  const replaced = typeof written.status === 'function' ? ['roles', 'automaticFailover'] : [];
+  const ofStatus = read.automaticFailover ? ['roles'] : ['roles', 'automaticFailover'];
+  const replaced = typeof written.status === 'function' ? ofStatus : [];
   const definition = {
     ...(rules === null ? without(read, ['application', 'usualNemeses', ...replaced]) : read),
     ...without(written, Object.keys(declaredFields(written))),

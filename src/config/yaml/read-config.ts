@@ -47,7 +47,12 @@ import {
 import { configSchema } from './config-schema.ts';
 import { readMembership } from './read-membership.ts';
 import { readNode, readProgram } from './read-node.ts';
-import { readReadyClient, readyClientName, statusOfClient } from './read-ready-client.ts';
+import {
+  failoverOfClient,
+  readReadyClient,
+  readyClientName,
+  statusOfClient,
+} from './read-ready-client.ts';
 
 const COMPOSE_FIELDS = ['compose', 'without', 'nodes', 'clientServices', 'peers'];
 
@@ -315,8 +320,9 @@ function definitionOf(
     name,
     ...nodes,
     ...(summary === undefined ? {} : { summary }),
+    ...failoverOfClient(client, served),
     ...(ask === undefined
-      ? statusOfClient(client, served)
+      ? statusOfClient(client, served, automaticFailover === true)
       : { status: askStatus(ask, status && ready) }),
     ...(roles === undefined ? {} : { roles }),
     ...(statusTimeoutMs === undefined ? {} : { statusTimeoutMs }),

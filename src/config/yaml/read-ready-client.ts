@@ -11,6 +11,7 @@ import {
 import { fillKnown } from '../../clients/template.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
 import { type Credentials, credentialsOf, patroniCredentials } from '../compose/credentials.ts';
+import { isReplicated, offersFailover } from '../compose/failover.ts';
 import { clientOfService, imageNameOf, runsPatroni } from '../compose/known-images.ts';
 import type { ComposeService } from '../compose/types.ts';
 import type { SystemDefinition } from '../definition.ts';
@@ -72,15 +73,26 @@ function inferLogin(client: string, services: readonly ComposeService[]): Creden
 export function statusOfClient(
   client: ClientMaker | null,
   served: readonly ComposeService[],
+  requiresFailover: boolean,
 ): Pick<SystemDefinition, 'status' | 'roles' | 'automaticFailover'> {
   const { status, roles, database } = (client ?? {}) as Partial<ReadyClientMaker>;
   const reported = { ...(status && { status }), ...(roles && { roles }) };
+  // Roles change the faults of a run, which Redis configs without this setting do not expect.
+  if (database === 'redis' && !requiresFailover) return {};
   if (database !== 'postgresql') return reported;
-  const instances = served.reduce((sum, { replicas }) => sum + replicas, 0);
-  if (instances < 2 || !served.every(isPostgresqlServer)) return {};
+  if (!isReplicated(served) || !served.every(isPostgresqlServer)) return {};
   // PostgreSQL itself never promotes a standby.
   const isPlain = served.every((each) => clientOfService(each) === database && !runsPatroni(each));
   return { ...reported, ...(isPlain && { automaticFailover: false }) };
+}
+
+/** The failover that the database of a bundled client offers, whichever request reports the roles. */
+export function failoverOfClient(
+  client: ClientMaker | null,
+  served: readonly ComposeService[],
+): Pick<SystemDefinition, 'automaticFailover'> {
+  const { database = null } = (client ?? {}) as Partial<ReadyClientMaker>;
+  return offersFailover(database, served) ? { automaticFailover: true } : {};
 }
 
 /** A proxy would report the role of the server behind it. */

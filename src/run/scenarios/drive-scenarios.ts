@@ -8,6 +8,7 @@ import type { FaultController } from '../../faults/controller.ts';
 import type { ScenarioParams, ScenarioRecord } from '../../faults/vocabulary/scenario.ts';
 import { disturbsClocks } from '../../runtime/clocks/wrong-clocks.ts';
 import type { PlannedFault } from '../../runtime/faults.ts';
+import { declaresLeader, mustFailOver } from '../failover-promise.ts';
 import type { LiveRun } from '../live-run.ts';
 import { expectsLeader } from '../stages/failover.ts';
 import { isKnownInvalid } from '../stages/known-violation.ts';
@@ -50,11 +51,12 @@ export async function driveScenarios(
   const leaders = reactions.leadership.leaders.length;
   if (reactions.leadership.lastElected === null && expectsLeader(run, live)) {
     const text = "no node reported a leader's role; check `status` and `leaderRole`";
-    run.doubts.push({ code: 'no-failover', text });
-    return;
+    const isGap = declaresLeader(run) || mustFailOver(run, live);
+    (isGap ? run.doubts : run.warnings).push({ code: 'no-failover', text });
+    if (isGap) return;
   }
   const hasLeader = leaders <= 1 && reactions.leadership.lastElected !== null;
-  const context = { run, live, controller, feed, timing: new FailoverTiming(run, hasLeader) };
+  const context = { run, live, controller, feed, timing: new FailoverTiming(run, live, hasLeader) };
   for (const fault of run.plan) {
     await until(fault.at, signals.work);
     if (signals.work.aborted || recovery?.failure || isKnownInvalid(run, live)) return;
@@ -76,7 +78,7 @@ async function perform(
   const { run, live, controller, feed, timing } = context;
   const params = scenarioOf(fault) as ScenarioParams;
   const from = live.recording.recorder.history.length;
-  timing.plan(params.failoverMs);
+  timing.plan(params.failoverMs, fault.mayMiss === true);
   const cast = await castFor(params, context, signal);
   const faults = new ScenarioFaults(fault.id, live, controller, cast);
   const waits = new Waits(run, live, faults);

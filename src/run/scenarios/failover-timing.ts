@@ -1,10 +1,14 @@
 // Whether a cluster has to fail over in its scenarios, and how long that takes.
 
+import { formatDuration } from '../../base/duration.ts';
 import { USUAL_FAILOVER_MS } from '../../faults/plan/rehearsal.ts';
 import { runDefaults } from '../defaults.ts';
+import { mustFailOver, PROMISED_REMEDY, UNPROMISED_REMEDY } from '../failover-promise.ts';
+import type { LiveRun } from '../live-run.ts';
 import { coreOf } from '../parts.ts';
 import { NODES_MIN, scaleRecovery } from '../stages/failover.ts';
 import type { PreparedRun } from '../stages/prepare.ts';
+import type { Doubt } from '../types.ts';
 
 /** A lucky election must not make the later faults too short for any other. */
 const FAILOVER_MS_MIN = 1_000;
@@ -15,10 +19,14 @@ export class FailoverTiming {
   /** The first failover of this run. */
   measuredMs: number | undefined;
   readonly #run: PreparedRun;
+  readonly #live: LiveRun;
   #plannedMs: number | undefined;
+  #isExploring = false;
+  #hasWaitedInVain = false;
 
-  constructor(run: PreparedRun, hasLeader: boolean) {
+  constructor(run: PreparedRun, live: LiveRun, hasLeader: boolean) {
     this.#run = run;
+    this.#live = live;
     this.hasLeader = hasLeader;
   }
 
@@ -28,16 +36,27 @@ export class FailoverTiming {
     return this.hasLeader && isAutomatic && spec.nodes >= NODES_MIN;
   }
 
-  /** A user's cluster must fail over once. It must do so always if it declares that a majority suffices. */
-  get requiresFailover(): boolean {
-    const {
-      spec,
-      dependencies: { system },
-    } = this.#run;
+  /**
+   * Whether the next failover gets the whole limit. The first one of a user's cluster does, and so
+   * does each one if the system declares that a majority suffices.
+   */
+  get awaitsFailover(): boolean {
+    const { spec, dependencies } = this.#run;
+    if (!this.failsOver) return false;
+    if (coreOf(dependencies.system, spec) === 'majority') return true;
     const isFirst = (this.#plannedMs ?? this.measuredMs) === undefined;
-    const isOwed =
-      coreOf(system, spec) === 'majority' || (isFirst && system.recovery !== undefined);
-    return this.failsOver && isOwed;
+    if (!isFirst || dependencies.system.recovery === undefined) return false;
+    return mustFailOver(this.#run, this.#live) || !(this.#hasWaitedInVain || this.#isExploring);
+  }
+
+  /** Call it if the whole limit has passed. Returns a reason for `unknown`, or adds a warning. */
+  reportMissingFailover(): Doubt | null {
+    const code = 'no-failover';
+    const text = `no new leader served a write within ${formatDuration(this.withinMs)}, although a majority was connected`;
+    if (mustFailOver(this.#run, this.#live)) return { code, text: `${text}; ${PROMISED_REMEDY}` };
+    this.#hasWaitedInVain = true;
+    this.#run.warnings.push({ code, text: `${text}; ${UNPROMISED_REMEDY}` });
+    return null;
   }
 
   get withinMs(): number {
@@ -59,7 +78,9 @@ export class FailoverTiming {
     return Math.round(failovers * Math.max(FAILOVER_MS_MIN, oneMs));
   }
 
-  plan(failoverMs: number | undefined): void {
+  /** A sweep explores only after its first run has waited for a failover. */
+  plan(failoverMs: number | undefined, isExploring: boolean): void {
+    this.#isExploring = isExploring;
     this.#plannedMs = failoverMs;
     scaleRecovery(this.#run, failoverMs ?? 0);
   }

@@ -2,7 +2,6 @@
 
 import { majorityOf } from '../../../nemeses/parts/targets.ts';
 import { sleep } from '../../base/clock.ts';
-import { formatDuration } from '../../base/duration.ts';
 import { allEnded } from '../../faults/control/pacing.ts';
 import type { AwaitStep, ScenarioStep } from '../../faults/vocabulary/scenario.ts';
 import type { NodeId } from '../../node/types.ts';
@@ -88,16 +87,16 @@ export class Steps {
     }
     const hasQuorum = faults.available.length >= majorityOf(live.roster.members.length);
     const isExpected = failovers === undefined && hasQuorum;
-    const isRequired = isExpected && timing.requiresFailover;
-    const limitMs = isRequired ? timing.withinMs : timing.of(failovers ?? 3);
+    const isAwaited = isExpected && timing.awaitsFailover;
+    const limitMs = isAwaited ? timing.withinMs : timing.of(failovers ?? 3);
     const hadLeader = faults.leader !== null;
     if (await waits.writes(1, limitMs, signal, true)) {
       if (faults.leader !== null) cast.noteLeader(faults.leader);
       if (!hadLeader) timing.noteFailover((clock.now() - faults.disabledAt) / 1e6);
-    } else if (isRequired && !signal.aborted) {
-      const text = `no new leader served a write within ${formatDuration(limitMs)}, although a majority was connected; raise failoverWithin, list the coordination service among the nodes, or set automaticFailover: false`;
-      this.obstacle = { code: 'no-failover', text };
-    } else if (failovers === undefined && !signal.aborted) this.lacksFailover = true;
+    } else if (failovers === undefined && !signal.aborted) {
+      if (isAwaited) this.obstacle = timing.reportMissingFailover();
+      this.lacksFailover ||= this.obstacle === null;
+    }
   }
 
   /**

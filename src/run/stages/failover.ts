@@ -6,8 +6,15 @@ import { sentenceList } from '../../base/text.ts';
 import type { FaultController } from '../../faults/controller.ts';
 import { failoverMsOf, OPENING_ID, type Opening, openingFor } from '../../faults/plan/opening.ts';
 import { marginMsOf, rehearsalFor } from '../../faults/plan/rehearsal.ts';
-import { awaitsLeader, claimsToLead, isLeaderRole } from '../../system/roles.ts';
+import { awaitsLeader, claimsToLead } from '../../system/roles.ts';
 import { runDefaults } from '../defaults.ts';
+import {
+  declaresFailover,
+  declaresLeader,
+  mustFailOver,
+  PROMISED_REMEDY,
+  UNPROMISED_REMEDY,
+} from '../failover-promise.ts';
 import type { LiveRun } from '../live-run.ts';
 import type { Statuses } from '../monitor.ts';
 import { faultNames } from '../recovery/result.ts';
@@ -30,14 +37,12 @@ export async function awaitLeader(run: PreparedRun, live: LiveRun): Promise<void
   await monitor.until(hasLeader, limitMs, AbortSignal.any([signals.run, exits.signal]));
 }
 
-export function expectsLeader({ dependencies }: PreparedRun, live: LiveRun): boolean {
-  const { recovery, roles } = dependencies.system;
+export function expectsLeader(run: PreparedRun, live: LiveRun): boolean {
+  const { recovery } = run.dependencies.system;
   const reported = reportedRoles(live);
   if (recovery === undefined || reported.length === 0 || live.roster.members.length < 2)
     return false;
-  return (
-    recovery.leaderRole !== undefined || roles.some(isLeaderRole) || reported.some(awaitsLeader)
-  );
+  return declaresLeader(run) || reported.some(awaitsLeader);
 }
 
 /** Leaves out `node`, the role of any node without a `status`. */
@@ -107,20 +112,27 @@ export function reportMissingFailover(run: PreparedRun, live: LiveRun, firstLead
   const { failovers } = live.reactions;
   if (!testsFailover(run, live) || (failovers ?? 0) > 0) return;
   const mayBeLeaderless = failovers === null && !expectsLeader(run, live);
-  if (mayBeLeaderless && reportedRoles(live).length < 2) return;
+  if (mayBeLeaderless && reportedRoles(live).length < 2 && !declaresFailover(run)) return;
   const isShort = run.spec.plan !== null || rehearsalOf(run, () => 0) === null;
   const why =
     firstLeaders > 1 ? `${firstLeaders} nodes led at the start` : explain(run, live, isShort);
   const isSmall = failovers !== null && run.spec.nodes < NODES_MIN;
   const isExcused = isShort || isSmall || mayBeLeaderless || firstLeaders > 1;
-  (isExcused ? run.warnings : run.doubts).push({
+  // A cluster whose leader could not be isolated has not shown that it lacks a failover by design.
+  const isUnexplained =
+    failovers === null ? declaresLeader(run) : live.faults.every(({ id }) => id !== OPENING_ID);
+  const isGap = !isExcused && (isUnexplained || mustFailOver(run, live));
+  (isGap ? run.doubts : run.warnings).push({
     code: 'no-failover',
     text: `no failover was tested: ${why}`,
   });
 }
 
-function explain({ spec }: PreparedRun, live: LiveRun, isShort: boolean): string {
+function explain(run: PreparedRun, live: LiveRun, isShort: boolean): string {
+  const { spec } = run;
   if (live.reactions.failovers === null) {
+    if (reportedRoles(live).length === 0)
+      return 'the nodes report no roles; see "Failovers" in docs/clusters.md';
     return `no node reported a leader's role, only ${sentenceList(reportedRoles(live))}; if one of these leads, name it in leaderRole`;
   }
   if (spec.plan !== null) return 'the faults had fixed times, and no new leader served a write';
@@ -131,5 +143,6 @@ function explain({ spec }: PreparedRun, live: LiveRun, isShort: boolean): string
   if (opening === undefined)
     return 'no leader served when the faults were due; check the errors of the clients, or raise failoverWithin if the first election is slow';
   const seconds = Math.round((opening.healedAt - opening.injectedAt) / 1e9);
-  return `no new leader served a write in the ${seconds} s of ${faultNames([opening])}; raise failoverWithin, list the coordination service among the nodes, or set automaticFailover: false`;
+  const remedy = mustFailOver(run, live) ? PROMISED_REMEDY : UNPROMISED_REMEDY;
+  return `no new leader served a write in the ${seconds} s of ${faultNames([opening])}; ${remedy}`;
 }

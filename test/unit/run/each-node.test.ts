@@ -112,12 +112,28 @@ it.each([
 
 describe('a leader that is never replaced', () => {
   const DEFAULT_LENGTH = { timeLimitMs: 15_000, baseTimeLimitMs: 15_000 };
-  const roles = (first, others) => ({
-    status: ({ home }) => ({ role: home === 'n1' ? first : others }),
+  const roles = (first, others, details = {}) => ({
+    status: ({ home }) => ({ role: home === 'n1' ? first : others, details }),
   });
+  const unpromised = (fields) => [
+    { failoverWithin: undefined, ...fields },
+    { ...DEFAULT_LENGTH, rate: 5 },
+  ];
 
   it.each([
-    ['by default', {}, DEFAULT_LENGTH, 'reason'],
+    ['with failoverWithin', {}, DEFAULT_LENGTH, 'reason'],
+    ['without a promise', ...unpromised({}), 'warning'],
+    ['with automaticFailover', ...unpromised({ automaticFailover: true }), 'reason'],
+    ['if a majority suffices', ...unpromised({ progressCore: 'majority' }), 'reason'],
+    ['beside candidates', ...unpromised(roles('leader', 'candidate')), 'reason'],
+    ['with a term', ...unpromised(roles('leader', 'follower', { term: 1 })), 'reason'],
+    ['beside standbys, without a promise', ...unpromised(roles('active', 'standby')), 'warning'],
+    [
+      'that is declared but absent',
+      ...unpromised({ ...roles('a', 'b'), roles: ['leader'] }),
+      'reason',
+    ],
+    ['without a status', { status: undefined }, DEFAULT_LENGTH, 'warning'],
     ['in a short run', {}, {}, 'warning'],
     ['by design', { automaticFailover: false }, DEFAULT_LENGTH, null],
     ['beside standbys', roles('active', 'standby'), DEFAULT_LENGTH, 'reason'],
