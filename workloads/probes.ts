@@ -24,6 +24,8 @@ export interface Probes {
   renewalOf(f: string): string | undefined;
   /** What to do if `f` keeps being refused. */
   remedyFor(f: string): string;
+  /** Whether a check depends on the action `f`. */
+  isChecked(f: string): boolean;
   /** The actions that seem to have used up their resource for good. */
   usedUp(): readonly string[];
   /** An order of requests in which each of these actions can succeed. It includes their renewals. */
@@ -71,6 +73,8 @@ export interface Patience {
 export interface Gaps {
   /** Reasons for `unknown`. */
   readonly untested: readonly string[];
+  /** The untested actions on which no check depends. */
+  readonly uncheckedActions: readonly { readonly name: string; readonly text: string }[];
   readonly warnings: readonly string[];
 }
 

@@ -5,6 +5,7 @@ import type { RuleLog } from '../../checkers/rules/rule-log.ts';
 import { clip, count } from '../../src/base/text.ts';
 import type { Gaps } from '../probes.ts';
 import type { ActionLoad } from './actions.ts';
+import { isChecked } from './dependence.ts';
 import { consumersOf, isUsedUp, remedyFor, wasContested } from './renewals.ts';
 import { isOverwritable } from './symptoms.ts';
 
@@ -20,11 +21,16 @@ export function gapsOf(
     (action) => isUsedUp(log.actions(action.name)) && whyUntested(action, log, from) === null,
   );
   const hadRivals = ({ name }: ActionLoad): boolean => wasContested(log.actions(name));
+  const untested = actions.flatMap((action) => {
+    const isUncontested = soldOut.includes(action) && !hadRivals(action);
+    const text = isUncontested ? soldOutText(action) : whyUntested(action, log, from);
+    return text === null ? [] : { action, text, isNeeded: isChecked(action, actions, rules) };
+  });
   return {
-    untested: [
-      ...actions.flatMap((action) => whyUntested(action, log, from) ?? []),
-      ...soldOut.filter((action) => !hadRivals(action)).map(soldOutText),
-    ],
+    untested: untested.filter(({ isNeeded }) => isNeeded).map(({ text }) => text),
+    uncheckedActions: untested
+      .filter(({ isNeeded }) => !isNeeded)
+      .map(({ action, text }) => ({ name: action.name, text })),
     warnings: [
       ...soldOut.filter(hadRivals).map(soldOutText),
       ...actions.flatMap(({ name }) =>

@@ -7,6 +7,7 @@ import type { OpTemplate } from '../../src/generator/template.ts';
 import type { Probes } from '../probes.ts';
 import { type ActionLoad, allowed, valuesOf } from './actions.ts';
 import { backgroundWatches, mayLag } from './background.ts';
+import { isChecked } from './dependence.ts';
 import { finalObservations, isViolated } from './final-observations.ts';
 import { gapsOf } from './gaps.ts';
 import { rehearsal } from './rehearsal.ts';
@@ -54,6 +55,7 @@ export function ruleProbes(
     lagging,
     renewalOf: (f) => actionOf(f).renewal?.action,
     remedyFor: (f) => remedyFor(actionOf(f)),
+    isChecked: (f) => isChecked(actionOf(f), actions, rules),
     usedUp: () => names.filter((name) => isUsedUp(log.actions(name))),
     turns: (wanted) => turnsOf(actions, wanted),
     useHistory: (read) => log.useHistory(read),

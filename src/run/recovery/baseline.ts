@@ -5,6 +5,7 @@ import type { Workload } from '../../../workloads/workload.ts';
 import type { Op } from '../../history/types.ts';
 import type { NodeId } from '../../node/types.ts';
 import { changesState } from '../untested.ts';
+import { OneTimeActions } from './one-time-actions.ts';
 import { isRegularRefusal, type ServiceNeeds, wasRetried } from './service.ts';
 
 export class Baseline {
@@ -19,6 +20,7 @@ export class Baseline {
   readonly #served = new Map<NodeId, boolean>();
   /** By kind of operation and replica: there was an error, and no success since. */
   readonly #failing = new Set<string>();
+  readonly #oneTime = new OneTimeActions();
   #hasHadFault = false;
   #hasWrites = false;
 
@@ -35,6 +37,8 @@ export class Baseline {
   }
 
   op(op: Op): void {
+    if (this.#work.probes !== undefined)
+      this.#oneTime.op(op, !this.#hasHadFault && isRegularRefusal(op, this.#operations));
     if (op.process === 'nemesis') this.#hasHadFault = true;
     else if (op.type === 'invoke') this.#hasWrites ||= changesState(op, this.#operations);
     else this.#completed(op);
@@ -65,6 +69,7 @@ export class Baseline {
       isWrite: (op) => this.#isWrite(op),
       writeName: this.#hasWrites || needsWrites ? 'write' : 'operation',
       mandatory: probes === undefined ? [] : required,
+      spent: required.filter((f) => this.#oneTime.has(f) && !probes?.isChecked(f)),
       remedyFor: probes?.remedyFor,
       optional: probes === undefined ? required.filter((f) => this.#succeeded.has(f)) : [],
       replicas: this.#replicas.size > 1 ? [...this.#replicas].sort() : [],

@@ -35,6 +35,8 @@ export interface ServiceNeeds {
   readonly remedyFor?: ((f: string) => string) | undefined;
   /** The mandatory kinds that are known to use up their resource even without faults. */
   readonly scarce?: readonly string[] | undefined;
+  /** The mandatory kinds that may keep being refused, as they were before the first fault. */
+  readonly spent?: readonly string[];
   /** These kinds must not keep failing. */
   readonly optional: readonly string[];
   /** `replicasMin` of these must not keep failing. The others may be standbys. */
@@ -158,8 +160,9 @@ export class Service {
     if (isEnough && this.#acceptsRefusals(subject)) subject.servedAt = completion.time;
   }
 
-  #acceptsRefusals({ role }: Subject): boolean {
-    return this.#needs.acceptsRefusals || role !== 'mandatory';
+  #acceptsRefusals({ role, name }: Subject): boolean {
+    const { acceptsRefusals, spent = [] } = this.#needs;
+    return acceptsRefusals || role !== 'mandatory' || spent.includes(name);
   }
 
   get #servingReplicas(): number {

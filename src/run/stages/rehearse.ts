@@ -69,8 +69,10 @@ export function reportGaps(run: PreparedRun, live: LiveRun, from: number): void 
   // A script, or a fault at a point, is meant to test only some actions.
   const isPartial = spec.script !== null || (points !== null && spec.exploration?.group !== null);
   if (work.probes === undefined || spec.rate === 0 || isPartial || live.recovery?.failure) return;
-  const { untested, warnings } = work.probes.gaps(from, points !== null);
+  const { untested, uncheckedActions, warnings } = work.probes.gaps(from, points !== null);
   for (const text of untested) run.doubts.push({ code: 'action-untested', text });
+  for (const { name, text } of uncheckedActions)
+    run.warnings.push({ code: 'action-untested', text, subject: name });
   for (const text of warnings) {
     run.warnings.push({ code: 'rule-untested', text });
     points?.session.notes.add(text);

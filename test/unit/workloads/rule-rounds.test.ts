@@ -98,6 +98,21 @@ it.each([
   expect(probes.gaps(0)[list].join()).toMatch(/open kept being refused.*renewedBy/);
 });
 
+it.each([
+  ['the ids of another action', { kind: 'exactlyOnce', action: 'note' }, [], false],
+  ['its ids', { kind: 'atMostOnce', action: 'open' }, [], true],
+  ['noRows', { kind: 'noRows' }, [], true],
+  ['a script', { kind: 'passes' }, [], true],
+  ['a constant sum', { kind: 'sum', total: 1 }, [], true],
+  ['a sum of another action', { kind: 'change', terms: [{ action: 'note', sign: 1 }] }, [], true],
+  ['the ids of an action that it renews', { kind: 'exactlyOnce', action: 'book' }, [book], true],
+])('an untested action, with a check of %s', (_, condition, others, isGap) => {
+  const { probes } = create([open, { ...open, name: 'note' }, ...others], { condition });
+  const { untested, uncheckedActions } = probes.gaps(0);
+  expect(untested.join().includes('action open')).toBe(isGap);
+  expect(uncheckedActions.some(({ name }) => name === 'open')).toBe(!isGap);
+});
+
 it('without faults, only the first run of a sweep warns of a query that may lag', () => {
   const { probes } = create([open]);
   perform(probes.rehearse(30_000).generator);
