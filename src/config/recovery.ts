@@ -60,7 +60,9 @@ export const recoverySchemas: JsonObject = {
 export function recoveryOf(own: OwnSystem): RecoverySettings {
   const { application = false, restartPolicy, leaderRole, client } = own.definition;
   const { failsOver } = (client ?? {}) as Partial<ReadyClientMaker>;
-  const { automaticFailover = failsOver } = own.definition;
+  // Only the nodes that take clients report roles, and one alone cannot show a failover.
+  const { automaticFailover = own.clientNodes?.length === 1 ? undefined : failsOver } =
+    own.definition;
   return {
     ...{ isApplication: application, restartPolicy, leaderRole, automaticFailover },
     panics: { patterns: patternsOf(own, 'patterns'), allow: patternsOf(own, 'allow') },

@@ -2,6 +2,7 @@
 
 import { objectIn } from '../base/json.ts';
 import type { RunResults } from '../run/types.ts';
+import { warningsOfCheck } from '../verdict/check-warnings.ts';
 
 export interface CheckNote {
   readonly text: string;
@@ -10,14 +11,11 @@ export interface CheckNote {
 
 /** Reads the statistics `judged` and `warnings`. */
 export function checkNotes({ checkers }: Pick<RunResults, 'checkers'>): readonly CheckNote[] {
-  return Object.entries(checkers).flatMap(([name, { statistics }]) => {
-    const { judged, warnings } = objectIn(statistics);
-    const texts = Array.isArray(warnings)
-      ? warnings.filter((each) => typeof each === 'string')
-      : [];
+  return Object.entries(checkers).flatMap(([name, result]) => {
+    const { judged } = objectIn(result.statistics);
     return [
       ...(typeof judged === 'string' ? [{ text: judged, isWarning: false }] : []),
-      ...texts.map((text) => ({ text: `${name}: ${text}`, isWarning: true })),
+      ...warningsOfCheck(name, result).map(({ text }) => ({ text, isWarning: true })),
     ];
   });
 }

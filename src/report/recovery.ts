@@ -20,6 +20,9 @@ export function recoveryText({ outcome, afterMs }: FaultRecovery): string {
 
 export function recoveryNotes(results: RunResults): readonly RunNote[] {
   const { verdict, faults, crashes = [], omittedNemeses = [], inapplicableNemeses = [] } = results;
+  // Runs of older versions have no warnings for these nemeses.
+  const listsNemeses =
+    verdict === 'valid' && !results.warnings?.some(({ code }) => code === 'nemesis-untested');
   const unseen = faults.filter(({ recovery }) => recovery?.outcome === 'interrupted');
   const hidden = crashes.length - LISTED_MAX;
   const warnings = [
@@ -28,11 +31,11 @@ export function recoveryNotes(results: RunResults): readonly RunNote[] {
       : [`the run continued before the system had recovered from ${idsOf(unseen)}`]),
     ...crashes.slice(0, LISTED_MAX).map(crashText),
     ...(hidden > 0 ? [`${count(hidden, 'more crash', 'more crashes')} in results.json`] : []),
-    ...(omittedNemeses.length > 0 && verdict === 'valid'
+    ...(omittedNemeses.length > 0 && listsNemeses
       ? [`not injected: ${omittedNemeses.join(', ')}; raise --time-limit`]
       : []),
   ];
-  const skipped = (verdict === 'valid' ? inapplicableNemeses : []).map((name) => ({
+  const skipped = (listsNemeses ? inapplicableNemeses : []).map((name) => ({
     text: `left out ${name} faults: no plain HTTP between services was seen before the first fault`,
     isWarning: false,
   }));

@@ -18,6 +18,7 @@ import { abridgedDoubts, faultLines, faultSummary, punctualityLine } from './fau
 import { latencyLine } from './latency.ts';
 import { indent, type Line, span } from './line.ts';
 import { recoveryNotes } from './recovery.ts';
+import { limitsSuffix, terminalWarnings } from './run-warnings.ts';
 import { mainPhaseText, planTitle, reportedFaults, scenarioNotes } from './scenarios.ts';
 import { explain } from './terminal-failure.ts';
 import { nodeLines } from './terminal-nodes.ts';
@@ -105,7 +106,7 @@ function verdictLine({ spec, results }: ReportedRun): Line {
   const bugs = spec.bugs.length === 0 ? '' : `, bug ${spec.bugs.join(', ')}`;
   return [
     span(results.verdict, results.verdict),
-    `  ${verdictTexts[results.verdict](spec.system)}`,
+    `  ${verdictTexts[results.verdict](spec.system)}${limitsSuffix(results)}`,
     span(
       'dim',
       ` (${spec.workload}, ${count(spec.nodes, 'node')} on ${spec.runtime}, ${plan}${bugs}, ` +
@@ -162,7 +163,7 @@ function countLines(run: ReportedRun): Line[] {
       ...recoveryNotes(results),
       ...attemptNotes(results),
     ].map(({ text, isWarning }): Line => [isWarning ? span('unknown', text) : text]),
-    ...(results.warnings ?? []).map(({ text }): Line => [span('unknown', 'warning: '), text]),
+    ...terminalWarnings(results).map(({ text }): Line => [span('unknown', 'warning: '), text]),
     ...untestedServices(results).map((text): Line => [text]),
   ];
 }
@@ -212,6 +213,6 @@ export function summaryLine(name: string, results: RunResults): Line {
   const detail =
     finding !== undefined
       ? `${finding.anomaly.kind}: ${finding.anomaly.summary}`
-      : (doubt?.text ?? count(results.operations.invoked, 'operation'));
+      : (doubt?.text ?? count(results.operations.invoked, 'operation') + limitsSuffix(results));
   return [span(results.verdict, results.verdict.padEnd(7)), `  ${name}  `, span('dim', detail)];
 }

@@ -11,7 +11,7 @@ import { hasCustomNemeses } from '../system/application-nemeses.ts';
 import { nodeNames } from '../system/node-names.ts';
 import type { System } from '../system/system.ts';
 import { DEFAULT_RUNS_DIRECTORY } from './runs-directory.ts';
-import type { RunSpec } from './types.ts';
+import type { RunSpec, RunWarning } from './types.ts';
 
 /** What is used where nothing else is said: neither on the command line nor by a planted bug. */
 export const runDefaults = {
@@ -37,6 +37,8 @@ export interface DefaultNemeses {
   readonly nemeses: readonly Nemesis[];
   /** One for each default that the runtime lacks. */
   readonly notes: readonly string[];
+  /** The same notes, as they are stored with a run. */
+  readonly warnings?: readonly RunWarning[];
 }
 
 /**
@@ -88,6 +90,25 @@ export function areDefaultNemeses(
   }
 }
 
+/** One warning for each default nemesis that the runtime lacks, if the run has all other defaults. */
+export function unavailableDefaults(
+  capabilities: Capabilities,
+  run: Parameters<typeof defaultNemeses>[1] & Pick<RunSpec, 'nemesis'>,
+): readonly RunWarning[] {
+  if (Object.values(capabilities).every(({ available }) => available)) return [];
+  try {
+    const { nemeses, warnings = [] } = defaultNemeses(capabilities, run);
+    // A campaign has only the defaults that do not depend on the machine.
+    const portable = defaultNemeses(null, run).nemeses.map(({ name }) => name);
+    const expected = nemeses.filter(({ name }) => portable.includes(name));
+    return expected.every(({ name }) => run.nemesis.includes(name)) ? warnings : [];
+  } catch (error) {
+    // The system has no default for this number of nodes.
+    if (error instanceof UsageError) return [];
+    throw error;
+  }
+}
+
 /**
  * Leaves out the defaults that the runtime lacks. Those that the user's config names stay, unless
  * they are optional, so the run is refused.
@@ -99,15 +120,19 @@ export function availableDefaults(
 ): DefaultNemeses {
   const cluster = { system, nodes: system.nodes.names?.(nodes) ?? nodeNames({ nodes }) };
   const nemeses: Nemesis[] = [];
-  const notes: string[] = [];
+  const warnings: RunWarning[] = [];
   for (const nemesis of all) {
     const isOptional = nemesis.isOptionalDefault ?? !hasCustomNemeses(system);
     const obstacle = isOptional ? obstacleTo(nemesis, cluster, capabilities) : null;
     if (obstacle === null) nemeses.push(nemesis);
-    else notes.push(`leaving out the default nemesis ${nemesis.name}: ${obstacle.reason}`);
+    else {
+      const text = `leaving out the default nemesis ${nemesis.name}: ${obstacle.reason}`;
+      warnings.push({ code: 'nemesis-unavailable', text, subject: nemesis.name });
+    }
   }
+  const notes = warnings.map(({ text }) => text);
   // A run without any fault would test nothing, so a refusal is better.
-  return nemeses.length > 0 ? { nemeses, notes } : { nemeses: all, notes: [] };
+  return nemeses.length > 0 ? { nemeses, notes, warnings } : { nemeses: all, notes: [] };
 }
 
 /**

@@ -16,6 +16,7 @@ import { assert } from '../base/errors.ts';
 import { positionAt, type RecordedHistory } from '../history/recorded-history.ts';
 import type { FaultPlan } from '../runtime/faults.ts';
 import { INSIDE } from '../system/invariant.ts';
+import { withCheckWarnings } from '../verdict/check-warnings.ts';
 import { reasonOf } from '../verdict/reasons.ts';
 import {
   endedEarly,
@@ -118,7 +119,7 @@ export async function concludeHistory(
   const derived = budget === null ? [] : deriveDoubts(history, run, checkers);
   const kept = known.filter(({ text }) => derived.every((doubt) => doubt.text !== text));
   const { verdict, doubts } = judgeRun(checkers, [...kept, ...derived]);
-  return {
+  return withCheckWarnings({
     verdict,
     checkers,
     doubts,
@@ -126,7 +127,7 @@ export async function concludeHistory(
     reachedRate: reachedRate(history, measured.phasesNs),
     ...measured,
     ...(dropped.length > 0 && { unconfirmed: dropped }),
-  };
+  });
 }
 
 /** Extracts from stored results what the live run passed to `concludeHistory`. */

@@ -8,6 +8,7 @@ import { messageOf } from '../base/errors.ts';
 import { count, sanitize } from '../base/text.ts';
 import type { SaveData } from '../runtime/observation/data-files.ts';
 import type { RunDependencies } from './dependencies.ts';
+import type { RunWarning } from './types.ts';
 
 /** A secret may span two chunks. An encoding takes at most this many bytes for each character. */
 const ENCODED_BYTES_MAX = 12;
@@ -45,19 +46,21 @@ export class KeptData {
     }
   };
 
-  /** Reports where the data is, and what is missing from it. */
-  keep(): void {
+  /** Reports where the data is, and what is missing from it. Returns the latter. */
+  keep(): readonly RunWarning[] {
     const omitted = this.#withSecrets.map((path) => relative(this.#root, path));
-    const notes = [
-      existsSync(this.#root) ? `the nodes' data is in ${this.#root}` : 'no data was found',
-      ...this.#problems,
-    ];
+    const hasData = existsSync(this.#root);
+    const notes = [...(hasData ? [] : ['no data was found']), ...this.#problems];
     if (omitted.length > 0) {
       const names = omitted.slice(0, NAMED_MAX).join(', ');
       const more = omitted.length > NAMED_MAX ? ', …' : '';
       notes.push(`left out ${count(omitted.length, 'file')} with secrets: ${names}${more}`);
     }
-    for (const note of notes) this.#parts.observer.warning?.(`--keep-data: ${sanitize(note)}`);
+    const textOf = (note: string): string => `--keep-data: ${sanitize(note)}`;
+    const { observer } = this.#parts;
+    if (hasData) observer.warning?.(textOf(`the nodes' data is in ${this.#root}`));
+    for (const note of notes) observer.warning?.(textOf(note));
+    return notes.map((note) => ({ code: 'not-saved', text: textOf(note) }));
   }
 
   discard(): void {

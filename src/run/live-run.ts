@@ -32,7 +32,7 @@ import type { NodeBaseline } from './nodes/node-baseline.ts';
 import { coreOf } from './parts.ts';
 import type { RecoveryWatch } from './recovery/watch.ts';
 import type { PreparedRun } from './stages/prepare.ts';
-import type { Doubt, EarlyStop, RunResults } from './types.ts';
+import type { Doubt, EarlyStop, RunResults, RunWarning } from './types.ts';
 import { changesState } from './untested.ts';
 import { ViolationWatch } from './violation-watch.ts';
 
@@ -211,6 +211,17 @@ export class LiveRun {
     ];
   }
 
+  /** Complete once the cluster has stopped. */
+  get warnings(): readonly RunWarning[] {
+    const assumption = 'The verdict assumes that the program falls back to JavaScript';
+    const fallbacks = this.refusals
+      .filter(({ isOptional }) => isOptional)
+      .map(
+        ({ text }): RunWarning => ({ code: 'fallback-assumed', text: `${text}. ${assumption}` }),
+      );
+    return [...warnOfMessages(this.#messages), ...fallbacks];
+  }
+
   /** Watches for violations until the clients' work ends. */
   async watchViolations(): Promise<void> {
     await this.#violations?.run(this.signals.work);
@@ -223,11 +234,6 @@ export class LiveRun {
     this.monitor.close();
     if (this.services !== null) await this.services.refresh(LAST_OBSERVATION_MS);
     const left = await this.cluster.stop();
-    for (const text of warnOfMessages(this.#messages)) this.#dependencies.observer.warning?.(text);
-    for (const { text, isOptional } of this.refusals) {
-      const assumption = 'The verdict assumes that the program falls back to JavaScript';
-      if (isOptional) this.#dependencies.observer.warning?.(`${text}. ${assumption}`);
-    }
     this.recording.close();
     return left;
   }

@@ -3,7 +3,7 @@
 
 import { EngineLostError } from '../base/errors.ts';
 import { activeSecrets } from '../base/secrets/active.ts';
-import { redactError } from '../base/secrets/redact-json.ts';
+import { redactError, redactRecord } from '../base/secrets/redact-json.ts';
 import { requireVariables } from '../system/variables.ts';
 import type { RunDependencies } from './dependencies.ts';
 import { KeptData } from './kept-data.ts';
@@ -16,7 +16,8 @@ import { concludeRun, concludeUnstartedRun } from './stages/conclude.ts';
 import { recordFailedStart } from './stages/failed-start.ts';
 import { performRun } from './stages/perform.ts';
 import { type PreparedRun, prepareRun } from './stages/prepare.ts';
-import type { RunOutcome, RunSpec } from './types.ts';
+import type { RunOutcome, RunSpec, RunWarning } from './types.ts';
+import { updateResults, withWarnings } from './warnings.ts';
 
 /** Runs one test. Throws an `OrdealError` where no verdict can be given at all. */
 export function runTest(spec: RunSpec, dependencies: RunDependencies): Promise<RunOutcome> {
@@ -27,9 +28,13 @@ export function runTest(spec: RunSpec, dependencies: RunDependencies): Promise<R
     try {
       const run = await prepareRun(spec, { ...redacting, saveData: data?.save });
       const outcome = await runStages(run, scrubber);
+      const late: RunWarning[] = [];
       if (outcome.results.verdict === 'valid') data?.discard();
-      else data?.keep();
-      return outcome;
+      else late.push(...(data?.keep() ?? []));
+      scrubber?.finish();
+      late.push(...(scrubber?.warnings ?? []));
+      const results = withWarnings(outcome.results, redactRecord(redacting.secrets, late));
+      return updateResults(outcome, results, redacting.observer);
     } catch (error) {
       data?.discard();
       throw error;

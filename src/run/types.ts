@@ -198,7 +198,7 @@ export interface RunObserver {
   nodeStatus?(node: NodeId, status: NodeStatus | null): void;
   /** What a node counted and measured, once a second. */
   measured?(line: MetricLine): void;
-  /** Something that did not go well and changes no verdict: a left-over, for example. */
+  /** A note for a waiting user. Use `warn` for anything that must also be stored with the results. */
   warning?(text: string): void;
 }
 
@@ -273,6 +273,7 @@ export interface RunWarning {
     | 'moment-untested'
     | 'action-untested'
     | 'nemesis-untested'
+    | 'nemesis-unavailable'
     | 'service-untested'
     | 'no-message-cut'
     | 'maintenance-failed'
@@ -281,7 +282,7 @@ export interface RunWarning {
     | 'node-misspoke'
     | 'tunnel-stalled'
     | 'load-adjusted'
-    | 'memory-needed'
+    | 'check-warning'
     | 'option-ignored'
     | 'not-replayed'
     | 'not-saved'
@@ -290,7 +291,7 @@ export interface RunWarning {
     | RuntimeWarning['code'];
   /** One sentence. */
   readonly text: string;
-  /** The name of the action, check, node, nemesis or moment that was not tested. */
+  /** The name of the action, node, nemesis or moment that was not tested. */
   readonly subject?: string;
 }
 

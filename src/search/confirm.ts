@@ -10,9 +10,9 @@ import { hasOrdinaryPrograms } from '../registry/node-kind.ts';
 import type { Registry } from '../registry/registry.ts';
 import { partsOf } from '../run/parts.ts';
 import { signatureOf } from '../run/signature.ts';
-import { RunFile, writeRunFile } from '../run/stored-run.ts';
 import type { RunOutcome, RunResults, RunSpec } from '../run/types.ts';
 import { judgeRun } from '../run/verdict.ts';
+import { updateResults, withWarnings } from '../run/warnings.ts';
 import { hasUndecidedCheck } from '../verdict/run-facts.ts';
 import { compareHistories } from './compare-histories.ts';
 import type { SeedResult } from './seed-job.ts';
@@ -49,6 +49,8 @@ export async function simulateAndConfirm(
   if (!runsOrdinaryPrograms(spec, options.registry)) return simulate(spec, options);
   const first = await record(spec, options);
   const { outcome } = first;
+  if (options.found === undefined && first.isLong && outcome.results.verdict === 'invalid')
+    return withoutReplay(outcome, options);
   const text =
     options.found === undefined
       ? await replayDifference(first, options)
@@ -82,12 +84,6 @@ async function replayDifference(
 ): Promise<string | undefined> {
   const { spec, results } = first.outcome;
   if (results.verdict !== 'invalid') return undefined;
-  if (first.isLong) {
-    observer?.warning?.(
-      'a long run is not replayed automatically; use ordeal replay to check that it reproduces',
-    );
-    return undefined;
-  }
   observer?.phase?.('check', 'replaying the failure');
   try {
     return differenceOf(
@@ -139,15 +135,17 @@ function searchDifference(found: Found, results: RunResults): string | undefined
 function withNondeterminism(
   outcome: RunOutcome,
   text: string,
-  { directory, observer }: SimulateOptions,
+  { observer }: SimulateOptions,
 ): RunOutcome {
   const doubts = [{ code: 'nondeterminism', text } as const, ...outcome.results.doubts];
   const { verdict } = judgeRun(outcome.results.checkers, doubts);
-  const results = { ...outcome.results, verdict, doubts };
-  try {
-    if (directory !== undefined) writeRunFile(directory, RunFile.results, results);
-  } catch (error) {
-    observer?.warning?.(`the results of the run could not be updated: ${messageOf(error)}`);
-  }
-  return { ...outcome, results };
+  return updateResults(outcome, { ...outcome.results, verdict, doubts }, observer);
+}
+
+function withoutReplay(outcome: RunOutcome, { observer }: SimulateOptions): RunOutcome {
+  const text =
+    'a long run is not replayed automatically; use ordeal replay to check that it reproduces';
+  observer?.warning?.(text);
+  const results = withWarnings(outcome.results, [{ code: 'not-replayed', text }]);
+  return updateResults(outcome, results, observer);
 }

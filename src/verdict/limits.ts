@@ -27,7 +27,7 @@ interface Label {
 export const limitLabels: Readonly<Record<LimitCode, Label | null>> = {
   'no-failover': { general: 'failover' },
   'action-untested': { general: 'some actions', of: (name) => `action ${name}` },
-  'rule-untested': { general: 'part of a check', of: (name) => `part of check ${name}` },
+  'rule-untested': { general: 'part of a check' },
   'duplicate-unchecked': {
     general: 'harm of duplicate changes',
     of: (name) => `harm of duplicate changes in ${name}`,
@@ -37,6 +37,7 @@ export const limitLabels: Readonly<Record<LimitCode, Label | null>> = {
   'node-behind': { general: 'catch-up of a node', of: (name) => `catch-up of ${name}` },
   'level-not-covered': { general: 'some levels', of: (name) => `level ${name}` },
   'nemesis-untested': { general: 'some nemeses', of: (name) => `${name} faults` },
+  'nemesis-unavailable': { general: 'some nemeses', of: (name) => `${name} faults` },
   'faults-omitted': { general: 'some planned faults' },
   'no-message-cut': { general: 'partition faults' },
   'moment-untested': { general: 'some moments', of: (name) => `moment ${name}` },
@@ -58,13 +59,28 @@ export const limitLabels: Readonly<Record<LimitCode, Label | null>> = {
   'node-misspoke': null,
   'tunnel-stalled': null,
   'load-adjusted': null,
-  'memory-needed': null,
+  'check-warning': null,
   'option-ignored': null,
   'not-replayed': null,
   'not-saved': null,
   'not-redacted': null,
   'not-removed': null,
 };
+
+/**
+ * The warnings that also go to the observer at once, because they matter while the user waits, or if
+ * the run ends without results. The terminal report does not repeat them.
+ */
+export const ANNOUNCED: ReadonlySet<string> = new Set<RunWarning['code']>([
+  'load-adjusted',
+  'option-ignored',
+  'node-misspoke',
+  'tunnel-stalled',
+  'not-replayed',
+  'not-saved',
+  'not-redacted',
+  'not-removed',
+]);
 
 /** The verdict must stay readable as one line. The warnings below it list every subject. */
 const SUBJECTS_MAX = 3;

@@ -199,9 +199,9 @@ let sum = 0;
     expect(exitCode).toBe(2);
   });
 
-  it('pass a counter that uses only a service under partitions, with a note', async () => {
+  it('pass a counter that uses only a service under partitions, with a warning', async () => {
     const faults = ['--nemesis', 'partition', '--time-limit', '2', '--recovery-time', '0.1'];
-    const { exitCode, stderr } = await test(
+    const { exitCode, stdout } = await test(
       ...counter,
       '--bin',
       example('counter'),
@@ -209,7 +209,7 @@ let sum = 0;
       '2',
       ...faults,
     );
-    expect(stderr).toContain('the partition could not affect the nodes: they used lin-kv');
+    expect(stdout).toContain('the partition could not affect the nodes: they used lin-kv');
     expect(exitCode).toBe(0);
   });
 });

@@ -26,4 +26,5 @@ it('does not replay the violation of a long run', async () => {
   );
   expect(results).toMatchObject({ verdict: 'invalid', doubts: [] });
   expect(warnings).toEqual([expect.stringContaining('use ordeal replay')]);
+  expect(results.warnings).toEqual([{ code: 'not-replayed', text: warnings[0] }]);
 });

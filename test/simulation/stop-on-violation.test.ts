@@ -76,6 +76,9 @@ test.each([
 test('warns if the requested model cannot be checked during the run', async () => {
   const warnings = [];
   const spec = { ...staleReads(1), timeLimitMs: 200, settings: { consistency: ['serializable'] } };
-  await simulate(spec, { observer: { warning: (text) => warnings.push(text) } });
+  const { results } = await simulate(spec, {
+    observer: { warning: (text) => warnings.push(text) },
+  });
   expect(warnings).toEqual([expect.stringContaining('--stop-on-violation has no effect')]);
+  expect(results.warnings).toContainEqual({ code: 'option-ignored', text: warnings[0] });
 });

@@ -28,7 +28,10 @@ export function footprintsWorkload(name: string, declared: readonly ActionLoad[]
       final: null,
       checkers: [footprintsChecker, statsChecker],
       // The sweep lists the actions without a footprint.
-      probes: { ...(probes as Probes), gaps: () => ({ untested: [], warnings: [] }) },
+      probes: {
+        ...(probes as Probes),
+        gaps: () => ({ untested: [], uncheckedActions: [], warnings: [] }),
+      },
       only(names) {
         const named = actions.filter((each) => names.includes(each.name));
         const renewals = actions.filter((each) =>

@@ -78,11 +78,12 @@ function readDefinition(
 
 /** Includes the other fields that the readers consult. */
 function yamlFields(written: SystemDefinition): object {
-  const { node, options, stubs, versions } = written;
+  const { node, options, stubs, versions, automaticFailover } = written;
   const { compose, services, clientServices, without } = node as Partial<ComposeDefinition>;
   return {
     ...declaredFields(written),
     ...('attach' in node && node),
+    automaticFailover,
     compose,
     nodes: services,
     clientServices,

@@ -1,6 +1,6 @@
 // The declared moments at which a generated plan aims, and those that a run left untested.
 
-import type { FaultRecord, RunSpec } from '../../run/types.ts';
+import type { FaultRecord, RunSpec, RunWarning } from '../../run/types.ts';
 import type { FaultPlan } from '../../runtime/faults.ts';
 import type { Moment, System } from '../../system/system.ts';
 
@@ -22,7 +22,7 @@ export function untestedMoments(
     readonly faults: readonly FaultRecord[];
     readonly occurred: Readonly<Record<string, boolean>>;
   },
-): readonly string[] {
+): readonly RunWarning[] {
   const reasonFor = ({ name, event }: Moment): string => {
     if (run.occurred[name] === undefined)
       return `the ${spec.runtime} runtime cannot observe "${event}"`;
@@ -33,7 +33,11 @@ export function untestedMoments(
   };
   return declared(spec, system)
     .filter(({ name }) => run.faults.every(({ hit }) => hit?.moment !== name))
-    .map((moment) => `no fault was injected at the moment ${moment.name}: ${reasonFor(moment)}`);
+    .map((moment) => ({
+      code: 'moment-untested',
+      text: `no fault was injected at the moment ${moment.name}: ${reasonFor(moment)}`,
+      subject: moment.name,
+    }));
 }
 
 /** Findings, and the seeds of bundled systems, are known to reproduce with their plans. */

@@ -13,6 +13,7 @@ import { failoverNotes } from '../failovers.ts';
 import { abridgedDoubts, type FaultsThen } from '../faults.ts';
 import { latencyLine } from '../latency.ts';
 import { recoveryNotes } from '../recovery.ts';
+import { listedWarnings } from '../run-warnings.ts';
 import { scenarioNotes } from '../scenarios.ts';
 import { untestedServices } from '../untested-services.ts';
 import { faultGroup, faultList } from './fault-list.ts';
@@ -46,7 +47,7 @@ function otherViolations({ results }: ReportData): Content {
 function noteParagraphs({ test, results }: ReportData): Content {
   if (results === null) return nothing;
   // A warning may start with the name of a node, which must keep its case.
-  const warnings = (results.warnings ?? []).map(
+  const warnings = listedWarnings(results).map(
     ({ text }) => markup`<p><b>Warning:</b> ${text}</p>`,
   );
   const notes = [

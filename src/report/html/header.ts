@@ -1,6 +1,7 @@
 // The first line of the page: the verdict, and what was tested.
 
 import { count } from '../../base/text.ts';
+import { limitsSuffix } from '../run-warnings.ts';
 import { mainPhaseText, planTitle } from '../scenarios.ts';
 import { type Markup, markup } from './markup.ts';
 import type { ReportData } from './report-data.ts';
@@ -23,7 +24,7 @@ export function headerSection(data: ReportData): Markup {
     `seed ${spec.seed}`,
     `${startedAt.slice(0, 10)} ${startedAt.slice(11, 19)} UTC`,
   ];
-  return verdictHeader(standingOf(data), sentenceOf(data), facts);
+  return verdictHeader(standingOf(data), sentenceOf(data) + limitsSuffix(data.results), facts);
 }
 
 export function verdictHeader(

@@ -2,7 +2,7 @@
 
 import type { Workload } from '../../../workloads/workload.ts';
 import type { Cluster } from '../../runtime/types.ts';
-import type { Doubt } from '../types.ts';
+import type { Doubt, RunWarning } from '../types.ts';
 import type { ServiceUse } from './service-use.ts';
 
 const NOTHING_CUT: Doubt = {
@@ -27,16 +27,17 @@ export function doubtMessages(context: MessageContext): readonly Doubt[] {
 }
 
 /** Protocol violations that do not affect the verdict, and partitions that could not. */
-export function warnOfMessages(context: MessageContext): readonly string[] {
+export function warnOfMessages(context: MessageContext): readonly RunWarning[] {
   const { cluster, serviceUse } = context;
   const warnings = (cluster.messages?.misspoken?.() ?? [])
     .filter(({ isHarmless }) => isHarmless)
-    .map(({ text }) => text);
+    .map(({ text }): RunWarning => ({ code: 'node-misspoke', text }));
   if (cutNothing(context) && serviceUse?.isExclusive === true) {
     const services = serviceUse.services.join(', ');
-    warnings.push(
-      `the partition could not affect the nodes: they used ${services} and sent no messages to each other`,
-    );
+    warnings.push({
+      code: 'no-message-cut',
+      text: `the partition could not affect the nodes: they used ${services} and sent no messages to each other`,
+    });
   }
   return warnings;
 }

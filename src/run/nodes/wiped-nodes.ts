@@ -27,6 +27,6 @@ export function wipeWarnings(
     if (!isSilent && reads?.outcome !== 'failed') return [];
     const why = isSilent ? 'it did not respond' : reads?.error;
     const text = `${node} did not return after its disk was wiped, so its data was not checked: ${why}`;
-    return [{ code: 'node-untested', text }];
+    return [{ code: 'node-untested', text, subject: node }];
   });
 }

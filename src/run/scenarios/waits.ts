@@ -6,6 +6,7 @@ import { appliesTo } from '../../system/maintenance.ts';
 import type { LiveRun } from '../live-run.ts';
 import type { PreparedRun } from '../stages/prepare.ts';
 import { changesState } from '../untested.ts';
+import { warn } from '../warnings.ts';
 import type { ScenarioFaults } from './scenario-faults.ts';
 
 const TICK_MS = 20;
@@ -78,7 +79,7 @@ export class Waits {
   }
 
   async #maintain(signal: AbortSignal): Promise<void> {
-    const { system, workload, observer } = this.#run.dependencies;
+    const { system, workload } = this.#run.dependencies;
     const { cluster, monitor } = this.#live;
     for (const node of this.#faults.available) {
       for (const command of system.maintenance ?? []) {
@@ -86,10 +87,9 @@ export class Waits {
         const perform = (limit: AbortSignal): Promise<void> =>
           command.run(monitor.accessTo(node), limit);
         await within(cluster.clock, MAINTENANCE_MS, perform, signal).catch(() => {
-          if (!signal.aborted)
-            observer.warning?.(
-              `the maintenance command ${command.name} failed while a node was away`,
-            );
+          if (signal.aborted) return;
+          const text = `the maintenance command ${command.name} failed while a node was away`;
+          warn(this.#run, { code: 'maintenance-failed', text, subject: command.name });
         });
       }
     }

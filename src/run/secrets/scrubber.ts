@@ -9,6 +9,7 @@ import type { Secrets } from '../../base/secrets/secrets.ts';
 import { linesFrom } from '../../history/text-lines.ts';
 import type { Op } from '../../history/types.ts';
 import { RunFile, readStoredTest, replaceFile, writeRunFile } from '../stored-run.ts';
+import type { RunWarning } from '../types.ts';
 import { redactMessages, redactResults } from './redact-events.ts';
 
 const BLOCK_LENGTH = 1024 * 1024;
@@ -21,15 +22,17 @@ function finishAll(): void {
 }
 
 export class Scrubber {
+  /** One for each file that could not be scrubbed. */
+  readonly warnings: RunWarning[] = [];
   readonly #secrets: Secrets;
   readonly #directory: string;
-  readonly #warn: (text: string) => void;
+  readonly #announce: (text: string) => void;
   #areLogsDone = false;
 
   constructor(secrets: Secrets, directory: string, warn: (text: string) => void) {
     this.#secrets = secrets;
     this.#directory = directory;
-    this.#warn = warn;
+    this.#announce = warn;
     if (unfinished.size === 0) process.on('exit', finishAll);
     unfinished.add(this);
   }
@@ -55,11 +58,16 @@ export class Scrubber {
 
   /** Scrubs the remaining files. Never throws, so that it cannot hide a verdict. */
   finish(): void {
-    unfinished.delete(this);
+    if (!unfinished.delete(this)) return;
     if (unfinished.size === 0) process.off('exit', finishAll);
     if (this.#secrets.isEmpty) return;
     this.scrubLogs();
     this.#attempt(RunFile.history, (path) => this.#scrubHistory(path));
+  }
+
+  #warn(text: string): void {
+    this.warnings.push({ code: 'not-redacted', text });
+    this.#announce(text);
   }
 
   #publishInvocations(path: string): void {

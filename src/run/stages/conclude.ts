@@ -11,7 +11,6 @@ import { redactRecord } from '../../base/secrets/redact-json.ts';
 import { count } from '../../base/text.ts';
 import { reachedBy } from '../../coverage/reached.ts';
 import { brokenAssumptions } from '../../faults/assumptions.ts';
-import { untestedMoments } from '../../faults/plan/declared-moments.ts';
 import { failoverMsOf } from '../../faults/plan/opening.ts';
 import { isInMemory } from '../../history/recorded-history.ts';
 import { INSIDE } from '../../system/invariant.ts';
@@ -25,6 +24,8 @@ import { serviceResults } from '../service-results.ts';
 import { trafficResults } from '../traffic.ts';
 import type { RunOutcome, RunResults, ServiceResults } from '../types.ts';
 import { countOperations } from '../verdict.ts';
+import { withWarnings } from '../warnings.ts';
+import { faultLimits } from './fault-limits.ts';
 import type { PreparedRun } from './prepare.ts';
 import { storeResults } from './store.ts';
 
@@ -146,15 +147,10 @@ function measurementsOf(run: PreparedRun, live: LiveRun | null): Measurements {
   const failovers = live?.reactions.failovers ?? null;
   const failoverMs = failoverMsOf(faults);
   const { finalReads, nodeReadsNs } = run;
-  const warnings = [...run.warnings, ...(live?.lateEffects.warnings ?? [])];
-  if (spec.plan === null && spec.profile === null && faults.length > 0 && stopped === null) {
-    for (const text of untestedMoments(spec, dependencies.system, {
-      plan,
-      faults,
-      occurred: moments,
-    }))
-      warnings.push({ code: 'moment-untested', text });
-  }
+  const warnings = [
+    ...run.warnings,
+    ...(live === null ? [] : [...live.lateEffects.warnings, ...faultLimits(run, live, services)]),
+  ];
   const cutShort = [...(live?.lateEffects.cutShort ?? [])];
   const refusals = live?.refusals.map(({ text }) => text) ?? [];
   return {
@@ -190,18 +186,17 @@ function measurementsOf(run: PreparedRun, live: LiveRun | null): Measurements {
   };
 }
 
-/**
- * Stores what the run came to. Where that cannot be stored, only a violation is worth telling: it
- * stands by itself.
- */
+/** Stores the results. If that fails, only a violation is still reported. */
 function finish(run: PreparedRun, checked: RunResults): RunOutcome {
   const { directory, observer, secrets } = run.dependencies;
-  const results = redactRecord(secrets, checked);
+  let results = redactRecord(secrets, checked);
   try {
     storeResults(run, results);
   } catch (error) {
     if (results.verdict !== 'invalid') throw error;
-    observer.warning?.(`the results of the run could not be saved: ${messageOf(error)}`);
+    const text = `the results of the run could not be saved: ${messageOf(error)}`;
+    observer.warning?.(text);
+    results = withWarnings(results, [redactRecord(secrets, { code: 'not-saved', text })]);
   }
   return { spec: run.spec, results, directory: directory ?? '' };
 }

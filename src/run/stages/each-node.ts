@@ -170,7 +170,7 @@ function reportBehind(
     // The results of a custom workload may differ by design.
     if (isBuiltIn(run.dependencies.workload))
       run.doubts.push({ code: 'node-behind', text, ...(excuse && { causes: excuse.causes }) });
-    else run.warnings.push({ code: 'node-behind', text });
+    else run.warnings.push({ code: 'node-behind', text, subject: node });
   }
   return nodes;
 }

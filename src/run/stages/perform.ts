@@ -18,6 +18,7 @@ import { openMessageLog } from '../run-files.ts';
 import { pointLatest } from '../stored-run.ts';
 import { assessStalls } from '../tunnel-stalls.ts';
 import type { Doubt } from '../types.ts';
+import { warn } from '../warnings.ts';
 import { storeIfVoid } from './conclude.ts';
 import { drive } from './drive.ts';
 import { recordFailedRehearsal } from './failed-start.ts';
@@ -27,7 +28,7 @@ import { storePlan, storeTest } from './store.ts';
 
 /** Returns the stopped run, with everything that it recorded. `use` gets the started cluster. */
 export async function performRun(run: PreparedRun, use: typeof drive = drive): Promise<LiveRun> {
-  const { runtime, signal, directory, observer, keepMessages } = run.dependencies;
+  const { runtime, signal, directory, keepMessages } = run.dependencies;
   const startedAt = hostTimestamp();
   // First of all, so that a run that is killed before its cluster is there can be seen.
   storeTest(run, {}, startedAt);
@@ -66,7 +67,8 @@ export async function performRun(run: PreparedRun, use: typeof drive = drive): P
   } finally {
     run.points?.end();
     const failure = messages.close();
-    if (failure !== null) observer.warning?.(`the message log is incomplete: ${failure}`);
+    if (failure !== null)
+      warn(run, { code: 'not-saved', text: `the message log is incomplete: ${failure}` });
   }
 }
 
@@ -130,9 +132,7 @@ function clusterSpecOf(run: PreparedRun): ClusterSpec {
     gate: run.points?.gate ?? run.scenarios?.gate,
     secrets: dependencies.secrets,
     onAssertion: run.assertions.record,
-    onWarning(warning) {
-      if (run.warnings.every(({ text }) => text !== warning.text)) run.warnings.push(warning);
-    },
+    onWarning: (warning) => warn(run, warning),
     onOutput: run.panics?.record,
     saveData: dependencies.saveData,
   };
@@ -150,7 +150,8 @@ async function stop(run: PreparedRun, live: LiveRun): Promise<void> {
   const early = live.failures.doubts.filter(({ code }) => reasonOf(code).endsRun);
   if (run.panics !== null) hook(run.panics, 'isSuspended', () => true);
   const left = await live.stop();
-  for (const text of left) run.dependencies.observer.warning?.(text);
+  for (const text of left) warn(run, { code: 'not-removed', text });
+  for (const warning of live.warnings) warn(run, warning);
   const mark = (doubt: Doubt): Doubt =>
     early.some(({ code }) => code === doubt.code) ? { ...doubt, endedRun: true } : doubt;
   run.doubts.push(...live.allDoubts.map(mark));
@@ -160,7 +161,7 @@ async function stop(run: PreparedRun, live: LiveRun): Promise<void> {
   const { doubts, warning } = run.assertions;
   // A lost engine already explains why the last assertions could not be read.
   if (!wasEngineLost(run)) run.doubts.push(...doubts);
-  if (warning !== null) run.dependencies.observer.warning?.(warning);
+  if (warning !== null) warn(run, { code: 'assertions-unchecked', text: warning });
 }
 
 function recordStalls(run: PreparedRun, live: LiveRun): void {
@@ -170,7 +171,7 @@ function recordStalls(run: PreparedRun, live: LiveRun): void {
   const checksProgress = run.spec.availability !== undefined || asksForLiveness(run.spec);
   const { warning, doubts } = assessStalls(stalls, live.faults, checksProgress);
   run.doubts.push(...doubts);
-  if (warning !== null) run.dependencies.observer.warning?.(warning);
+  if (warning !== null) warn(run, { code: 'tunnel-stalled', text: warning });
 }
 
 /** Whether the relay must count HTTP requests, even if no planned fault needs it. */

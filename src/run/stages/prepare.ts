@@ -31,6 +31,7 @@ import { memoryNotice } from '../soak/memory-need.ts';
 import type { StoredTest } from '../stored-run.ts';
 import type { Crash, Doubt, NodeFinalReads, RunResults, RunSpec, RunWarning } from '../types.ts';
 import { onlineCheckers } from '../violation-watch.ts';
+import { type WarnedRun, warn } from '../warnings.ts';
 import { type PlanWithoutHttp, planWithoutHttp } from './plan-without-http.ts';
 
 /** The state that all later stages share. */
@@ -108,7 +109,8 @@ export async function prepareRun(
   checkCapabilities(possible, capabilities, runtime.name);
   const nonce = spec.runtime === 'attach' ? randomSeed() : undefined;
   const work = createWork(workload, spec, random, nonce);
-  warnAboutCheckers(spec, work, dependencies);
+  const warnings: RunWarning[] = [];
+  warnAboutCheckers(spec, work, { dependencies, warnings });
   // The stored plan must fit the stored limit, also if the run ends before its main phase.
   const plannedMs = Math.max(spec.timeLimitMs, Math.ceil(endOf(possible) / 1_000) * 1_000);
   return {
@@ -132,7 +134,7 @@ export async function prepareRun(
     phases: new PhaseLog(observer),
     serviceUse: spec.likeMaelstrom && plan.length > 0 ? new ServiceUse(nodeNames(spec)) : null,
     doubts: [],
-    warnings: [],
+    warnings,
     isUnready: false,
     liveness: null,
     restart: null,
@@ -145,16 +147,15 @@ export async function prepareRun(
   };
 }
 
-function warnAboutCheckers(
-  spec: RunSpec,
-  { checkers }: WorkloadRun,
-  { directory, observer }: RunDependencies,
-): void {
+function warnAboutCheckers(spec: RunSpec, { checkers }: WorkloadRun, run: WarnedRun): void {
+  const { directory, observer } = run.dependencies;
   // A run with points performs one operation at a time, and ends with its last fault.
   const hasPoints = spec.exploration !== undefined || spec.plan?.some(pointOf);
   const notice = directory === null || hasPoints ? null : memoryNotice(spec, checkers);
+  // This forecast depends on the machine, and says nothing about a finished run.
   if (notice !== null) observer.warning?.(notice);
   if (spec.stopOnViolation && onlineCheckers(checkers).length === 0) {
-    observer.warning?.('--stop-on-violation has no effect: this model is checked only at the end');
+    const text = '--stop-on-violation has no effect: this model is checked only at the end';
+    warn(run, { code: 'option-ignored', text });
   }
 }

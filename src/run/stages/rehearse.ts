@@ -5,6 +5,7 @@ import { formatDuration } from '../../base/duration.ts';
 import { startError } from '../../runtime/abilities/refusals.ts';
 import { derivedLoad } from '../derived-load.ts';
 import type { LiveRun } from '../live-run.ts';
+import { warn } from '../warnings.ts';
 import type { PreparedRun } from './prepare.ts';
 import { defaultLimitMs } from './recover.ts';
 import { storeResolvedPlan } from './store.ts';
@@ -39,7 +40,7 @@ export async function rehearse(run: PreparedRun, live: LiveRun): Promise<boolean
 function deriveSettings(run: PreparedRun, live: LiveRun, concurrency: number): void {
   const { toDerive, ...spec } = run.spec;
   if (toDerive === undefined) return;
-  const { workload, observer } = run.dependencies;
+  const { workload } = run.dependencies;
   const isSequential = run.points !== null;
   const derived = derivedLoad({
     history: live.recording.recorder.history,
@@ -57,9 +58,10 @@ function deriveSettings(run: PreparedRun, live: LiveRun, concurrency: number): v
   // A sweep would repeat a warning for each of its clusters.
   if (isSequential) run.phases.enter('start', `using ${timeout}`);
   else {
-    observer.warning?.(
-      `${spec.system} responded slowly in the rehearsal, so this run uses --rate ${rate ?? 'unlimited'} ${timeout}; to choose other defaults, set load in the config`,
-    );
+    warn(run, {
+      code: 'load-adjusted',
+      text: `${spec.system} responded slowly in the rehearsal, so this run uses --rate ${rate ?? 'unlimited'} ${timeout}; to choose other defaults, set load in the config`,
+    });
   }
 }
 

@@ -7,6 +7,7 @@ import { buildCommit } from '../../base/package-root.ts';
 import { redactRecord } from '../../base/secrets/redact-json.ts';
 import { RUN_FORMAT, RunFile, type StoredTest, writeRunFile } from '../stored-run.ts';
 import type { RunResults } from '../types.ts';
+import { warn } from '../warnings.ts';
 import type { PreparedRun } from './prepare.ts';
 
 export function storeTest(run: PreparedRun, facts: JsonObject, startedAt: string): void {
@@ -48,7 +49,7 @@ export function storeResolvedPlan(run: PreparedRun): void {
       writeRunFile(directory, RunFile.test, { ...stored, spec });
     storePlan(run);
   } catch (error) {
-    run.dependencies.observer.warning?.(`the resolved plan was not saved: ${messageOf(error)}`);
+    warn(run, { code: 'not-saved', text: `the resolved plan was not saved: ${messageOf(error)}` });
   }
 }
 

@@ -129,9 +129,10 @@ it('never replaces a configured user, and names the remedy for a refusal', async
 
 it('asks only replicated servers for roles, and expects no failover of plain PostgreSQL', () => {
   expect(definitionOf('postgresql').automaticFailover).toBe(true);
-  expect(definitionOf('postgresql', PATRONI, { status: { http: '/' } }).automaticFailover).toBe(
-    true,
-  );
+  expect(
+    definitionOf('postgresql', PATRONI, { status: { http: '/', role: '$.role' } })
+      .automaticFailover,
+  ).toBe(true);
   const plain = definitionOf('postgresql', { ...PATRONI, image: 'postgres:16' });
   expect(plain).toMatchObject({ roles: ['leader', 'follower'], automaticFailover: false });
   expect(definitionOf('postgresql', { image: 'postgres:16' }).status).toBeUndefined();

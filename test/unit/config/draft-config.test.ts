@@ -29,6 +29,21 @@ async function systemFrom(folder: string) {
   return { seen: draft.seen, workloads: system?.workloads, nodes: system?.nodes.default };
 }
 
+it.each([
+  ['etcd', {}, true],
+  ['patroni', {}, true],
+  ['redis', { watch: { image: 'redis', command: 'redis-sentinel /conf' } }, true],
+  ['redis', {}, undefined],
+  ['postgres', {}, false],
+])('a cluster of %s beside %j has automaticFailover: %s', async (image, others, expected) => {
+  const services = { db: { image, deploy: { replicas: 3 } }, ...others };
+  const folder = folderWith('store', { 'compose.yaml': JSON.stringify({ services }) });
+  await systemFrom(folder);
+  const system = (await loadConfig(join(folder, 'ordeal.yaml'))).systems.get('store');
+  expect(system.recovery.automaticFailover).toBe(expected);
+  expect(system.reportsRoles).toBe(expected !== undefined);
+});
+
 it('a Compose file of a database that it knows', async () => {
   const text = 'services: { a: { image: "etcd:3" }, b: { image: "etcd:3" } }';
   const folder = folderWith('My Store', { 'docker-compose.yml': text });

@@ -2,11 +2,11 @@
 
 import { expect, it } from 'vitest';
 import { resolveRequest } from '../../../src/library/run.ts';
-import { defaultNemeses } from '../../../src/run/defaults.ts';
+import { defaultNemeses, unavailableDefaults } from '../../../src/run/defaults.ts';
 import { createSimRuntime } from '../../../src/runtime/sim/sim-runtime.ts';
 import { APPLICATION_NEMESES } from '../../../src/system/application-nemeses.ts';
 
-async function defaultsWithout(abilities, changes = {}, nodes = 3) {
+async function runWithout(abilities, changes = {}, nodes = 3) {
   const { system } = await resolveRequest({ system: 'raft-kv' });
   const lack = { available: false, reason: 'not here', remedy: '' };
   const capabilities = {
@@ -14,6 +14,11 @@ async function defaultsWithout(abilities, changes = {}, nodes = 3) {
     ...Object.fromEntries(abilities.map((ability) => [ability, lack])),
   };
   const run = { system: { ...system, ...changes }, nodes, options: {} };
+  return { capabilities, run };
+}
+
+async function defaultsWithout(abilities, changes, nodes) {
+  const { capabilities, run } = await runWithout(abilities, changes, nodes);
   const { nemeses, notes } = defaultNemeses(capabilities, run);
   return { names: nemeses.map(({ name }) => name).join(), notes };
 }
@@ -25,6 +30,16 @@ it('leaves out an unavailable default, with a note', async () => {
   });
   const { names } = await defaultsWithout(['pause'], { usualNemeses: APPLICATION_NEMESES });
   expect(names).not.toContain('pause');
+});
+
+it.each([
+  [['partition', 'kill', 'clock'], ['pause']],
+  [['partition', 'kill'], ['pause']],
+  [['kill'], []],
+])('a run with %j has limits for the unavailable defaults %j', async (nemesis, subjects) => {
+  const { capabilities, run } = await runWithout(['pause']);
+  const warnings = unavailableDefaults(capabilities, { ...run, nemesis });
+  expect(warnings.map(({ subject }) => subject)).toEqual(subjects);
 });
 
 it('keeps partitions for several nodes of a system that has one by default', async () => {

@@ -133,7 +133,7 @@ describe('a leader that is never replaced', () => {
       ...unpromised({ ...roles('a', 'b'), roles: ['leader'] }),
       'reason',
     ],
-    ['without a status', { status: undefined }, DEFAULT_LENGTH, 'warning'],
+    ['without roles', roles('node', 'node'), DEFAULT_LENGTH, 'warning'],
     ['in a short run', {}, {}, 'warning'],
     ['by design', { automaticFailover: false }, DEFAULT_LENGTH, null],
     ['beside standbys', roles('active', 'standby'), DEFAULT_LENGTH, 'reason'],
@@ -153,6 +153,19 @@ describe('a leader that is never replaced', () => {
     );
     expect(codes(doubts).includes('no-failover')).toBe(expected === 'reason');
     expect(codes(warnings).includes('no-failover')).toBe(expected === 'warning');
+  });
+
+  it.each([
+    [{}, 'valid', 'warnings'],
+    [{ automaticFailover: true }, 'unknown', 'doubts'],
+  ])('in a scenario, with %j, is %s', async (fields, verdict, list) => {
+    const set = [];
+    const operations = () => ({ add: (_, each) => void set.push(each), read: () => [...set] });
+    const steps = [{ inject: 'kill', on: 'leader' }, { await: 'failover' }];
+    const plan = [{ id: 's1', kind: 'scenario', at: 0, until: 120_000, params: { steps } }];
+    const spec = { plan, timeLimitMs: 120_000, rate: 5 };
+    const results = await run('set', () => ({ operations, ...fields }), spec);
+    expect([results.verdict, codes(results[list])]).toEqual([verdict, ['no-failover']]);
   });
 });
 

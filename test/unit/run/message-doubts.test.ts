@@ -27,5 +27,5 @@ it.each([
 ])('nodes that send to %s', (_, serviceUse, cut, codes, notes) => {
   const context = { cluster: { links: { messagesCut: () => cut } }, workload: {}, serviceUse };
   expect(doubtMessages(context).map(({ code }) => code)).toEqual(codes);
-  expect(warnOfMessages(context)).toEqual(notes);
+  expect(warnOfMessages(context).map(({ text }) => text)).toEqual(notes);
 });

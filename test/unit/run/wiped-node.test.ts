@@ -56,6 +56,10 @@ it.each([
   const { verdict, warnings = [] } = await run(state, later);
   expect(verdict).toBe(expected);
   expect(warnings).toEqual(
-    texts.map((text) => ({ code: 'node-untested', text: expect.stringMatching(text) })),
+    texts.map((text) => ({
+      code: 'node-untested',
+      subject: 'n1',
+      text: expect.stringMatching(text),
+    })),
   );
 });

@@ -1,0 +1,79 @@
+// Warns of the nemeses, moments, services and failovers that a generated plan left untested.
+
+import { untestedMoments } from '../../faults/plan/declared-moments.ts';
+import { unavailableDefaults } from '../defaults.ts';
+import type { LiveRun } from '../live-run.ts';
+import type { RunWarning, ServiceResults } from '../types.ts';
+import type { PreparedRun } from './prepare.ts';
+
+/** A written plan, one seed of a search and one run of a sweep each test only a part by design. */
+export function faultLimits(
+  run: PreparedRun,
+  live: LiveRun,
+  services: ServiceResults | undefined,
+): readonly RunWarning[] {
+  const { spec, plan, dependencies } = run;
+  const { faults, moments: occurred } = live;
+  if (spec.profile !== null || run.points !== null || run.scenarios !== null) return [];
+  if (spec.nemesis.length === 0 || faults.length === 0 || live.stopped !== null) return [];
+  // The faults of a finding or a fixed interval are in `spec.plan`.
+  if (spec.plan !== null) return unavailableNemeses(run);
+  const hasEndedEarly = Boolean(live.recovery?.failure) || dependencies.signal.aborted;
+  return [
+    ...untestedMoments(spec, dependencies.system, { plan, faults, occurred }),
+    ...unavailableNemeses(run),
+    ...(hasEndedEarly
+      ? []
+      : [...unusedNemeses(run), ...untestedNodes(services), ...unseenFailover(run, live)]),
+  ];
+}
+
+function unavailableNemeses({
+  spec,
+  capabilities,
+  dependencies,
+}: PreparedRun): readonly RunWarning[] {
+  return unavailableDefaults(capabilities, { ...spec, system: dependencies.system });
+}
+
+function unusedNemeses({
+  omittedNemeses,
+  inapplicableNemeses,
+}: PreparedRun): readonly RunWarning[] {
+  const warning = (subject: string, text: string): RunWarning => ({
+    code: 'nemesis-untested',
+    text,
+    subject,
+  });
+  return [
+    ...omittedNemeses.map((name) => warning(name, `not injected: ${name}; raise --time-limit`)),
+    ...inapplicableNemeses.map((name) =>
+      warning(
+        name,
+        `left out ${name} faults: no plain HTTP between services was seen before the first fault`,
+      ),
+    ),
+  ];
+}
+
+/** The config itself excludes the services that are not nodes. */
+function untestedNodes(services: ServiceResults | undefined): readonly RunWarning[] {
+  if (services === undefined) return [];
+  return services.all
+    .filter(({ name, isNode }) => isNode && services.withoutFault.includes(name))
+    .map(({ name }) => ({
+      code: 'service-untested',
+      text: `the service ${name} got no fault`,
+      subject: name,
+    }));
+}
+
+/** For bundled systems. `reportMissingFailover` covers the others. */
+function unseenFailover({ spec, dependencies }: PreparedRun, live: LiveRun): readonly RunWarning[] {
+  const { system, nemeses } = dependencies;
+  if (system.recovery !== undefined || spec.nodes < 2 || live.reactions.failovers !== 0) return [];
+  if (!nemeses.some(({ failover, stopsLeader }) => failover ?? stopsLeader)) return [];
+  return [
+    { code: 'no-failover', text: 'no failover seen: the faults did not test a change of leader' },
+  ];
+}

@@ -1,0 +1,41 @@
+// Adds warnings to a run's results, from which they reach every reporter.
+
+import { messageOf } from '../base/errors.ts';
+import { ANNOUNCED } from '../verdict/limits.ts';
+import type { RunDependencies } from './dependencies.ts';
+import { RunFile, writeRunFile } from './stored-run.ts';
+import type { RunObserver, RunOutcome, RunResults, RunWarning } from './types.ts';
+
+export interface WarnedRun {
+  readonly warnings: RunWarning[];
+  readonly dependencies: RunDependencies;
+}
+
+/** Ignores a repeated warning. */
+export function warn({ warnings, dependencies }: WarnedRun, warning: RunWarning): void {
+  if (warnings.some(({ text }) => text === warning.text)) return;
+  warnings.push(warning);
+  if (ANNOUNCED.has(warning.code)) dependencies.observer.warning?.(warning.text);
+}
+
+export function withWarnings(results: RunResults, added: readonly RunWarning[]): RunResults {
+  if (added.length === 0) return results;
+  return { ...results, warnings: [...(results.warnings ?? []), ...added] };
+}
+
+/** Replaces the results of a finished run. Never throws, so that it cannot hide the verdict. */
+export function updateResults(
+  outcome: RunOutcome,
+  results: RunResults,
+  observer: RunObserver | undefined,
+): RunOutcome {
+  if (results === outcome.results) return outcome;
+  try {
+    if (outcome.directory !== '') writeRunFile(outcome.directory, RunFile.results, results);
+    return { ...outcome, results };
+  } catch (error) {
+    const text = `the results of the run could not be updated: ${messageOf(error)}`;
+    observer?.warning?.(text);
+    return { ...outcome, results: withWarnings(results, [{ code: 'not-saved', text }]) };
+  }
+}
