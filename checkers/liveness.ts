@@ -26,6 +26,8 @@ export interface LivenessAttempt {
   readonly broken: Readonly<Record<string, 'down' | 'paused' | 'cut off' | 'deaf' | 'mute'>>;
   readonly from: number;
   readonly until: number;
+  /** The one-time actions, which need not succeed again. Absent if there are none. */
+  readonly spent?: readonly string[];
 }
 
 /**
@@ -66,9 +68,10 @@ export function stuckSubjects(
 export function judgeLiveness(
   history: RecordedHistory,
   attempt: LivenessAttempt,
-  required: readonly string[],
+  operations: readonly string[],
 ): CheckResult | null {
-  const { from, until, core, broken } = attempt;
+  const { from, until, core, broken, spent = [] } = attempt;
+  const required = operations.filter((f) => !spent.includes(f));
   const during = [...eventsDuring(history, from, until)].filter(
     ({ process }) => process !== 'nemesis',
   );

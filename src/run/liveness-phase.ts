@@ -51,13 +51,16 @@ export async function leaveCoreAlone(
   const { history } = recorder;
   // Reading all of a long history would block the run, and its older keys are retired anyway.
   const recent = eventsBetween(history, Math.max(0, history.length - LONG_HISTORY_EVENTS));
-  const stuck = stuckSubjects(recent, work.required);
-  await clients.interpret(untilServed(rest, work.required, stuck), LIVENESS_BOUND_MS);
+  const spent = live.recovery?.spent ?? [];
+  const required = work.required.filter((f) => !spent.includes(f));
+  const stuck = stuckSubjects(recent, required);
+  await clients.interpret(untilServed(rest, required, stuck), LIVENESS_BOUND_MS);
   const until = cluster.clock.now();
   note('heal', {});
   // What was under way when the others were broken may have made it depend on them after all.
   const isObliged = (await sufficient(core, live))(drawn.core);
-  return signals.work.aborted || !isObliged ? null : { ...drawn, from, until };
+  if (signals.work.aborted || !isObliged) return null;
+  return { ...drawn, from, until, ...(spent.length > 0 && { spent }) };
 }
 
 /** Which nodes suffice as things are now, in every configuration that may be in force. */

@@ -36,6 +36,12 @@ export class Baseline {
     return this.#failing.size > 0;
   }
 
+  /** The one-time actions on which no check depends. They need not succeed after a fault. */
+  get spent(): readonly string[] {
+    const { required, probes } = this.#work;
+    return required.filter((f) => this.#oneTime.has(f) && !probes?.isChecked(f));
+  }
+
   op(op: Op): void {
     if (this.#work.probes !== undefined)
       this.#oneTime.op(op, !this.#hasHadFault && isRegularRefusal(op, this.#operations));
@@ -69,7 +75,7 @@ export class Baseline {
       isWrite: (op) => this.#isWrite(op),
       writeName: this.#hasWrites || needsWrites ? 'write' : 'operation',
       mandatory: probes === undefined ? [] : required,
-      spent: required.filter((f) => this.#oneTime.has(f) && !probes?.isChecked(f)),
+      spent: this.spent,
       remedyFor: probes?.remedyFor,
       optional: probes === undefined ? required.filter((f) => this.#succeeded.has(f)) : [],
       replicas: this.#replicas.size > 1 ? [...this.#replicas].sort() : [],

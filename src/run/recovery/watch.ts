@@ -89,6 +89,10 @@ export class RecoveryWatch {
     return this.#parts.baseline.hasServed;
   }
 
+  get spent(): readonly string[] {
+    return this.#parts.baseline.spent;
+  }
+
   get limitMs(): number {
     return this.#parts.limitMs;
   }
