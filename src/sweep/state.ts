@@ -62,8 +62,14 @@ export class SweepState {
   readonly #injected = new Set<string>();
   /** The warnings of a run that also limit the sweep's verdict. */
   readonly #unnoted = new Set<RunWarning['code']>([
+    'action-untested',
+    'assertions-unchecked',
+    'fallback-assumed',
     'files-outside-volumes',
     'late-effect',
+    'maintenance-failed',
+    'no-failover',
+    'no-message-cut',
     'node-behind',
     'node-untested',
     'request-unanswered',
