@@ -4,6 +4,7 @@ import { type Json, objectIn } from '../base/json.ts';
 import { type OperationColumns, OUTCOME_OK } from '../history/columns.ts';
 import type { ResultShape } from '../history/replies.ts';
 import type { ShapeCheck } from '../history/result-shapes.ts';
+import { FALSE, TRUE } from '../history/value-pool.ts';
 import type { ModelChoice } from './model-names.ts';
 
 /** Other functions are updates. `any`: the model itself refuses a result of the wrong type. */
@@ -29,6 +30,8 @@ export function checkModelShapes(
   check: ShapeCheck,
 ): void {
   const { functions, values, input, input2, output, outcome, returnLine } = columns;
+  // Most large files have only small integers, and a model refuses one where it needs a list.
+  if (values.size === 0 && !output.includes(FALSE) && !output.includes(TRUE)) return;
   const results = new Map(Object.entries(RESULTS[name] ?? {}));
   const shapes = functions.map((f) => results.get(f) ?? 'update');
   const wrote = (value: Json | undefined): void => {

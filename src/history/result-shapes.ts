@@ -50,6 +50,8 @@ export class ShapeCheck {
   readonly #pieces = new Set<string>();
   /** The first result of each kind that had not been written when it was returned. */
   readonly #unwritten = new Map<string, Sighting>();
+  /** Saves a lookup in `#written` for most events. */
+  #hasNumbers = false;
 
   constructor(file: string) {
     this.#file = file;
@@ -57,7 +59,8 @@ export class ShapeCheck {
 
   /** Takes an initial value, or one that a client tried to write. */
   wrote(value: Json = null): void {
-    if (value === null) return;
+    if (value === null || (this.#hasNumbers && typeof value === 'number')) return;
+    this.#hasNumbers ||= typeof value === 'number';
     this.#written.add(kindOf(value));
     if (typeof value === 'string') this.#written.add('string');
   }
@@ -74,7 +77,7 @@ export class ShapeCheck {
 
   /** Takes one value that was read. Null, 0 and '' are usual for a key that was never written. */
   read(f: string, value: Json | undefined, line: number): void {
-    if (!value && value !== false) return;
+    if ((!value && value !== false) || (this.#hasNumbers && typeof value === 'number')) return;
     const kind = kindOf(value);
     if (this.#written.has(kind) || this.#unwritten.has(kind)) return;
     this.#unwritten.set(kind, { f, value, line });
