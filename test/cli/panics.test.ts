@@ -36,7 +36,7 @@ it.each([
   [
     "console.log('ERROR Invariant violated')",
     '{ patterns: [/invariant violated/i] }',
-    'Invariant violated',
+    'ERROR Invariant violated',
   ],
   ['panic()', '{ allow: [electionTimeout] }', undefined],
   ["{ console.log('panic: user data'); process.exit(2); }", '{}', undefined],
