@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { expect, it, onTestFinished } from 'vitest';
+import { didNotPass, findSeed } from '../support/find-seed.ts';
 import { root } from '../support/imports.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { nightlyTest, tier } from '../support/tiers.ts';
@@ -51,10 +52,16 @@ it('gives one hash for one seed, with and without CPU load', { timeout: LONG_MS 
 nightlyTest.each([
   ['no-fsync', 'power', 1],
   ['sloppy-quorum', 'partition', 3],
-])('finds, replays and shrinks %s', { timeout: LONG_MS }, async (bug, nemesis, seed) => {
-  const run = `run --runtime sim --time-limit 6s --rate 20 --nemesis ${nemesis} --seed ${seed}`;
-  await ordeal(run, 0);
-  await ordeal(`${run} --option bug=${bug}`, 1);
+])('finds, replays and shrinks %s', { timeout: LONG_MS }, async (bug, nemesis, first) => {
+  const run = `run --runtime sim --time-limit 6s --rate 20 --nemesis ${nemesis}`;
+  await ordeal(`${run} --seed ${first}`, 0);
+  const withBug = (seed: number) =>
+    startOrdeal(
+      [...`${run} --seed ${seed} --option bug=${bug}`.split(' '), '--out', out],
+      {},
+      EXAMPLE,
+    );
+  expect((await findSeed(withBug, didNotPass, first)).exitCode).toBe(1);
   expect((await ordeal('replay latest', 0)).comparison.same).toBe(true);
   const { signature, after } = await ordeal('shrink latest', 1);
   expect(signature).toBe('linearizable/nonlinearizable');

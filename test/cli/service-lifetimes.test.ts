@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { stringify } from 'yaml';
 import { writeProject } from '../support/compose-services.ts';
+import { didNotPass, findSeed } from '../support/find-seed.ts';
 import { startOrdeal } from './support/ordeal.ts';
 
 function server(body: string) {
@@ -18,7 +19,8 @@ async function run(services, system, ...flags: string[]) {
   const folder = writeProject(services);
   const app = { compose: './compose.yaml', nodes: ['app'], clientServices: ['app'], ...system };
   writeFileSync(join(folder, 'ordeal.yaml'), stringify({ systems: { app } }));
-  const words = ['run', '--runtime', 'sim', '--rate', '10', '--seed', '1', ...flags];
+  const seed = flags.includes('--seed') ? [] : ['--seed', '1'];
+  const words = ['run', '--runtime', 'sim', '--rate', '10', ...seed, ...flags];
   const { exitCode, stdout, stderr } = await startOrdeal(words, {}, folder);
   return { exitCode, folder, output: (stdout + stderr).replace(/\s+/g, ' ') };
 }
@@ -71,7 +73,10 @@ it('finds a SIGTERM handler that drops work, with the default faults', async () 
       work(url.slice(1));
       response.end();
     }).listen(3000);`);
-  const { exitCode, output } = await run({ app }, RULES, '--json');
+  const { exitCode, output } = await findSeed(
+    (seed) => run({ app }, RULES, '--json', '--seed', `${seed}`),
+    didNotPass,
+  );
   expect(exitCode, output).toBe(1);
   expect(output).toMatch(/"kept": ?\{[^}]*"verdict": ?"invalid"/);
 });

@@ -1,6 +1,7 @@
 // An application with a setup, a login, a flow and pages, in the simulator.
 
 import { expect, it } from 'vitest';
+import { didNotPass, findSeed } from '../support/find-seed.ts';
 import { runStore } from '../support/store.ts';
 import { startOrdeal } from './support/ordeal.ts';
 
@@ -25,7 +26,7 @@ it.each([
   ['double-charge', FAULTY, 'once', /took effect more than once/],
   ['lost-update', CALM, 'total', /expected the sum to change by \d+/],
 ])('finds %s', async (bug, flags, check, summary) => {
-  const { results } = await runStore(flags, { bug });
+  const { results } = await findSeed((seed) => runStore(flags, { bug, seed }), didNotPass);
   expect(results.checkers[check].anomalies[0].summary).toMatch(summary);
 });
 

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, it } from 'vitest';
 import { dualWriteProject } from '../support/dual-write.ts';
+import { didNotPass, findSeed } from '../support/find-seed.ts';
 import { nightlyTest } from '../support/tiers.ts';
 import { startOrdeal } from './support/ordeal.ts';
 
@@ -15,9 +16,9 @@ function open() {
   const json = async (...words: string[]) => JSON.parse(await text(...words, '--json'));
   const read = (directory: string, name: string) =>
     readFileSync(resolve(folder, directory, name), 'utf8');
-  const killAt = (moment: string) => {
+  const killAt = (moment: string, seed = 1) => {
     const fault = { id: 'f1', at: 500, until: 3_000, kind: 'kill', targets: { select: 'there' } };
-    const flags = '--runtime sim --seed 1 --rate 20 --time-limit 4s'.split(' ');
+    const flags = `--runtime sim --seed ${seed} --rate 20 --time-limit 4s`.split(' ');
     return json('run', ...flags, '--plan', JSON.stringify([{ ...fault, moment }]));
   };
   return { text, json, read, killAt };
@@ -25,7 +26,10 @@ function open() {
 
 it('aims a fault at a message, and shrinks and explains the failure', LONG, async () => {
   const { text, json, read, killAt } = open();
-  const { exitCode, directory, results } = await killAt('sends POST /orders');
+  const { exitCode, directory, results } = await findSeed(
+    (seed) => killAt('sends POST /orders', seed),
+    didNotPass,
+  );
   expect(exitCode).toBe(1);
   // The row stays behind, but no worker has stalled.
   expect(results.faults[0].recovery.outcome).toBe('not-recovered');

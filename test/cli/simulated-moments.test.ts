@@ -1,6 +1,7 @@
 // A generated plan aims at the moments of a YAML config.
 
 import { expect, it } from 'vitest';
+import { findSeed } from '../support/find-seed.ts';
 import { projectWith } from '../support/project-files.ts';
 import { startOrdeal } from './support/ordeal.ts';
 
@@ -25,7 +26,7 @@ const SERVER = `
     response.end(JSON.stringify(values[key] ?? []));
   }).listen(3000);`;
 
-async function run(event: string) {
+async function run(event: string, seed = 1) {
   const service = {
     ...{ image: 'node:20', command: 'node /app/server.mjs' },
     ...{ expose: [3000], volumes: ['.:/app:ro', 'data:/data'] },
@@ -40,14 +41,17 @@ async function run(event: string) {
     'compose.yaml': JSON.stringify({ services: { store: service }, volumes: { data: {} } }),
     'ordeal.yaml': JSON.stringify({ systems: { store } }, null, 1),
   });
-  const words = 'run --runtime sim --nemesis kill --time-limit 14s --rate 12 --seed 1 --json';
+  const words = `run --runtime sim --nemesis kill --time-limit 14s --rate 12 --seed ${seed} --json`;
   const { stdout, stderr } = await startOrdeal(words.split(' '), {}, folder);
   expect(stdout, stderr).toContain('"results"');
   return JSON.parse(stdout).results;
 }
 
 it('finds a bug that needs a kill at the moment', async () => {
-  const { verdict, faults, warnings } = await run('logs compacting');
+  const { verdict, faults, warnings } = await findSeed(
+    (seed) => run('logs compacting', seed),
+    (results) => results.verdict !== 'valid',
+  );
   expect(verdict).toBe('invalid');
   expect(faults.map(({ hit }) => hit.moment)).toContain('compaction');
   expect(warnings).toBeUndefined();

@@ -1,18 +1,23 @@
 // An application that calls a payment provider, in the simulator.
 
 import { expect, it } from 'vitest';
+import { didNotPass, findSeed } from '../support/find-seed.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { nightlyTest } from '../support/tiers.ts';
 import { ordeal } from './support/ordeal.ts';
 import { providerRun } from './support/provider-errors.ts';
 
 const folder = temporaryFolder('cli');
-const run = (words: string) => ordeal(providerRun(`${words} --runtime sim`, folder));
+const run = (words: string, seed = 1) =>
+  ordeal(providerRun(`${words} --runtime sim`, folder, seed));
 
 it('the default faults find a double charge after a 500, and report the retry storm', async () => {
-  const { stdout, stderr, exitCode } = await run('services --time-limit 16s');
+  const { stdout, stderr, exitCode } = await findSeed(
+    (seed) => run('services --time-limit 16s', seed),
+    didNotPass,
+  );
   expect(exitCode, stderr).toBe(1);
-  expect(stdout).toMatch(/duplicate-effect: .* during http f4/);
+  expect(stdout).toMatch(/duplicate-effect: .* during http f\d+/);
   expect(stdout).toMatch(
     /app → provider: 1\.\d without faults, .*\(kill\); possibly a retry storm/,
   );

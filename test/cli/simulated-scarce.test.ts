@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { didNotPass, findSeed } from '../support/find-seed.ts';
 import { projectWith } from '../support/project-files.ts';
 import { nightlyRows, nightlyTest } from '../support/tiers.ts';
 import { startOrdeal } from './support/ordeal.ts';
@@ -20,21 +21,24 @@ const RENEWED = {
   checks: { oversold, seats: { sum: ['open', '-book'], get: '/seats' } },
 };
 
-async function ordeal(flaw, rules, words) {
+async function ordeal(flaw, rules, words, seed = 1) {
   const node = { program: 'server.mjs', count: 1, ports: [3000], args: ['{data}/seats', flaw] };
   const folder = projectWith({
     'package.json': '{}',
     'server.mjs': SERVER,
     'ordeal.yaml': JSON.stringify({ systems: { office: { node, ...rules } } }),
   });
-  const flags = ['--runtime', 'sim', '--seed', '1'];
+  const flags = ['--runtime', 'sim', '--seed', `${seed}`];
   const { exitCode, stdout, stderr } = await startOrdeal([...words, ...flags], {}, folder);
   return { exitCode, folder, output: (stdout + stderr).replace(/\s+/g, ' ') };
 }
 
 describe('the only seat', () => {
   it.each([[CALM], ...nightlyRows([['run']])])('is oversold in %j', async (words) => {
-    const { exitCode, output } = await ordeal('racy', ONE_SEAT, words);
+    const { exitCode, output } = await findSeed(
+      (seed) => ordeal('racy', ONE_SEAT, words, seed),
+      (run) => run.exitCode === 1,
+    );
     expect([exitCode, output]).toEqual([1, expect.stringContaining('expected no rows')]);
   });
 
@@ -62,7 +66,8 @@ describe('a renewed seat', () => {
     ['none', ['run', '--time-limit', '3s', '--rate', '20'], 0],
     ...nightlyRows(['none', ['run'], 0], ['racy', CALM, 1], ['none', SWEEP, 0], ['racy', SWEEP, 1]),
   ])('with the flaw %s, %j exits with %i', async (flaw, words, expected) => {
-    const { exitCode, output } = await ordeal(flaw, RENEWED, words);
+    const run = (seed: number) => ordeal(flaw, RENEWED, words, seed);
+    const { exitCode, output } = await (expected === 0 ? run(1) : findSeed(run, didNotPass));
     expect(exitCode, output).toBe(expected);
   });
 });

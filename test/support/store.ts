@@ -8,7 +8,10 @@ import { projectWith } from './project-files.ts';
 
 const read = (path) => readFileSync(join(root, path), 'utf8');
 
-export async function runStore(flags, { bug = 'none', env = {}, edit = (text) => text } = {}) {
+export async function runStore(
+  flags,
+  { seed = 1, bug = 'none', env = {}, edit = (text) => text } = {},
+) {
   const node = `node: { program: ./server.cjs, count: 1, ports: [3000], args: [${bug}] }`;
   const [, example] = /```yaml\n(.*?)```/s.exec(read('docs/steps.md'));
   const folder = projectWith({
@@ -18,7 +21,7 @@ export async function runStore(flags, { bug = 'none', env = {}, edit = (text) =>
   });
   // In the process runtime, a server does not run as root.
   chmodSync(folder, 0o755);
-  const words = `run --seed 1 --rate 30 --json ${flags}`.split(' ');
+  const words = `run --seed ${seed} --rate 30 --json ${flags}`.split(' ');
   const { stdout, stderr, exitCode } = await startOrdeal(
     words,
     { ...env, PASSWORD: 'MARKER {id} &"pass' },

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { root } from '../../support/imports.ts';
 
 /** The arguments of `ordeal`; `words` starts with the system's name. */
-export function providerRun(words: string, out: string): string[] {
+export function providerRun(words: string, out: string, seed = 1): string[] {
   const config = join(root, 'test/fixtures/provider-errors/ordeal.yaml');
   return [
     'run',
@@ -14,7 +14,7 @@ export function providerRun(words: string, out: string): string[] {
     '--rate',
     '10',
     '--seed',
-    '1',
+    `${seed}`,
     '--out',
     out,
   ];
