@@ -12,7 +12,7 @@ import type { RunResults } from '../run/types.ts';
 import { outcomeOfSweep } from '../sweep/outcome.ts';
 import { isResumable } from '../sweep/resumable.ts';
 import type { SweepResults } from '../sweep/types.ts';
-import { endingOfCodes, isGapCode } from '../verdict/journal-codes.ts';
+import { endingOfCodes, isGapCode, sweepCodes } from '../verdict/journal-codes.ts';
 import { findingsOf, type Gap, merge, noBetterThan, type Outcome } from '../verdict/outcome.ts';
 import { nondeterminismOf } from '../verdict/run-facts.ts';
 import type { RunEnd } from './types.ts';
@@ -87,8 +87,6 @@ export function endOfSweep(results: SweepResults): RunEnd & { readonly kind: 'ju
     gaps: [gap],
     limits,
   } = outcome;
-  const doubt = gap === undefined ? 'sweep-untested' : 'sweep-inconclusive';
-  const doubts = reasons.length === 0 ? [] : [doubt];
   const warnings = limits.map(clipped);
   return {
     kind: 'judged',
@@ -97,7 +95,7 @@ export function endOfSweep(results: SweepResults): RunEnd & { readonly kind: 'ju
     ...(others.length === 0 ? {} : { others }),
     ...(findings.length === 0 ? {} : { findings }),
     text: first?.summary ?? clip(gap?.text ?? reasons[0] ?? '', TEXT_MAX),
-    doubts: isResumable(results) ? ['sweep-unfinished'] : doubts,
+    doubts: sweepCodes(outcome, isResumable(results)),
     ...storedGaps(outcome),
     ...(!outcome.isWhole && { isPartial: true }),
     ...(warnings.length === 0 ? {} : { warnings }),

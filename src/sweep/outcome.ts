@@ -43,16 +43,19 @@ function ofKind(
 /** Leaves out the untested writes, which are findings. */
 function gapsOf(results: SweepResults): readonly Gap[] {
   const { reasons, footprints } = results;
-  const code = isResumable(results) ? 'sweep-unfinished' : 'sweep-inconclusive';
+  const ofSweep = (text: string): Gap => ({
+    code: isResumable(results) ? 'sweep-unfinished' : 'sweep-inconclusive',
+    text,
+  });
   const untested = new Set(footprints?.untested.map(({ text }) => text));
   const typed: readonly Gap[] = results.gaps ?? [];
   // Before version 0.5, a sweep stored only the texts.
   const untyped = reasons.filter((text) => !typed.some((gap) => gap.text === text));
-  const gaps: readonly Gap[] = [...typed, ...untyped.map((text) => ({ code, text }))].filter(
+  const gaps: readonly Gap[] = [...typed, ...untyped.map(ofSweep)].filter(
     ({ text }) => !untested.has(text),
   );
   const isEmpty = footprints?.swept.length === 0 && gaps.every(({ signatures }) => signatures);
-  return isEmpty ? [...gaps, { code, text: 'no write was swept, so nothing was tested' }] : gaps;
+  return isEmpty ? [...gaps, ofSweep('no write was swept, so nothing was tested')] : gaps;
 }
 
 function isWhole(results: SweepResults): boolean {

@@ -47,8 +47,11 @@ export function gate(outcome: Outcome, { expect, known, today }: Policy = NOTHIN
   const { isWhole, limits, ending } = outcome;
   const entries = expect === 'valid' ? known : [];
   const findings = gateFindings(findingsOf(outcome), entries, today);
+  const accepting = entries.filter((entry) =>
+    outcome.violations.some((each) => matches(entry, each)),
+  );
   const gaps = outcome.gaps.filter(
-    (gap) => !entries.some((entry) => acceptsGap(entry, gap, today)),
+    (gap) => !accepting.some((entry) => acceptsGap(entry, gap, today)),
   );
   const unmatched = entries.filter(
     (entry) => isWhole && !findings.some((finding) => matches(entry, finding)),

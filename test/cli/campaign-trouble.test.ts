@@ -1,6 +1,6 @@
 // Campaigns whose surroundings fail: a place that takes no runs, reports that cannot be written.
 
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { temporaryFolder } from '../support/temporary-folder.ts';
@@ -30,10 +30,10 @@ describe('a campaign', () => {
   });
 
   it('keeps its violation where a report cannot be written, and writes the others', async () => {
-    mkdirSync(at('folder'));
+    // The campaign creates this directory, so the report's path is still free at the start.
     const reporter = `junit=${at('folder')},markdown=${at('after.md')},blob=${at('blob')}`;
     const { exitCode, stderr } = await ordeal([
-      ...['campaign', file('seen', 'valid'), '--reporter', reporter, '--out', at('a')],
+      ...['campaign', file('seen', 'valid'), '--reporter', reporter, '--out', at('folder')],
     ]);
     expect(stderr).toMatch(/error: reporter junit: cannot write .*folder: EISDIR/);
     expect(exitCode).toBe(1);
@@ -44,10 +44,9 @@ describe('a campaign', () => {
   });
 
   it('never exits 0 where a report is missing', async () => {
-    mkdirSync(at('other'));
     const path = file('missing', 'invalid');
     const words = ['campaign', path, '--reporter', `blob=${at('other')}`, '--exit-zero'];
-    const { exitCode } = await ordeal([...words, '--out', at('b')]);
+    const { exitCode } = await ordeal([...words, '--out', at('other')]);
     expect(exitCode).toBe(255);
   });
 

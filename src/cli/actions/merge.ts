@@ -15,7 +15,8 @@ export async function run(
   paths: readonly string[],
   options: OptionValues<typeof reportOptions>,
 ): Promise<ExitCode> {
-  const reporting = prepareGate(options);
+  // The results already exist, so a report that cannot be written must not hide them.
+  const reporting = { ...prepareGate({ known: options.known }), reporters: options.reporter };
   const merged = mergeBlobs(
     paths.flatMap((path) => readBlobs(path).map((blob) => ({ path, blob }))),
   );
