@@ -12,6 +12,7 @@ import {
   type Texts,
   trackRecordTables,
 } from './page-tables.ts';
+import { reasonTables } from './reason-tables.ts';
 import { workloadTables } from './workload-tables.ts';
 
 /**
@@ -24,6 +25,7 @@ export const generatedPages: ReadonlyMap<string, () => Texts> = new Map([
   ['docs/compose.md', composeTables],
   ['docs/configuration.md', configurationTables],
   ['docs/databases.md', findingTable],
+  ['docs/exit-codes.md', reasonTables],
   ['docs/faults.md', faultTables],
   ['docs/planted-bugs.md', plantedBugTables],
   ['docs/track-record.md', trackRecordTables],
