@@ -19,8 +19,9 @@ import { createNewFolder } from '../base/new-folder.ts';
 import { createRunDirectory, isWorthKeeping, RunFile } from '../run/stored-run.ts';
 import type { RunResults } from '../run/types.ts';
 import { isSweep } from '../sweep/find-sweep.ts';
+import type { Limit } from '../verdict/limits.ts';
 import { wasInterrupted } from '../verdict/run-facts.ts';
-import { type CarriedOver, carryOver } from './carry-over.ts';
+import { type CarriedOver, carryOver, withWarnings } from './carry-over.ts';
 import {
   Journal,
   type JournalHeader,
@@ -60,17 +61,19 @@ export interface FolderOptions {
   readonly software?: JournalHeader['software'];
 }
 
-/** The campaign of another version that a new one took its first results from. */
+/** The campaign of another version or other software, whose results a new one took over. */
 export interface Predecessor extends CarriedOver {
   readonly path: string;
   readonly version: string;
+  /** The journal lines that name the directories in which sweeps continue. */
+  readonly starts: readonly JournalLine[];
 }
 
 export class CampaignFolder implements CellStore {
   readonly path: string;
   /** Attempts of earlier sessions, by cell. */
   readonly before: ReadonlyMap<string, readonly Attempt[]>;
-  /** Set in the session that took over another version's results. */
+  /** Set in the session that took over another campaign's results. */
   readonly predecessor: Predecessor | null;
   readonly #options: FolderOptions;
   readonly #journal: Journal;
@@ -82,6 +85,7 @@ export class CampaignFolder implements CellStore {
     options: FolderOptions,
     journal: Journal,
     before: ReadonlyMap<string, readonly Attempt[]>,
+    lines: readonly JournalLine[],
     predecessor: Predecessor | null = null,
   ) {
     this.path = path;
@@ -89,7 +93,11 @@ export class CampaignFolder implements CellStore {
     this.predecessor = predecessor;
     this.#options = options;
     this.#journal = journal;
-    journal.add({ type: 'session', at: hostTimestamp(), pid: process.pid }, 'soon');
+    for (const line of lines) {
+      if (line.type === 'start') this.#started.set(line.cell, resolve(options.out, line.directory));
+    }
+    const outputs = options.software?.outputs;
+    journal.add({ type: 'session', at: hostTimestamp(), pid: process.pid, outputs }, 'soon');
   }
 
   /** Throws a `UsageError` where nothing can be written below `out`. */
@@ -120,23 +128,25 @@ export class CampaignFolder implements CellStore {
       software: options.software,
     };
     const kept = predecessor?.kept ?? new Map<string, readonly Attempt[]>();
-    const lines = [...kept].flatMap(([cell, attempts]) =>
+    const ends = [...kept].flatMap(([cell, attempts]) =>
       attempts.map((attempt): JournalLine => ({ type: 'end', cell, attempt })),
     );
+    const lines = [...(predecessor?.starts ?? []), ...ends];
     const journal = Journal.create(join(path, CampaignFileName.journal), header, lines);
-    return new CampaignFolder(path, options, journal, kept, predecessor);
+    return new CampaignFolder(path, options, journal, kept, lines, predecessor);
   }
 
   /**
-   * Continues the campaign that `findResumable` returns. If it is another version's, this starts a
-   * new folder with the results that still apply.
+   * Continues a campaign. If it is another version's, or its results get `limits` because they are
+   * of other software, this starts a new folder with the results that still apply.
    */
-  static resume(options: FolderOptions): CampaignFolder | null {
-    const found = findResumable(options);
-    if (found === null) return null;
-    const { path, header } = found;
-    if (header.planHash !== options.plan.hash)
-      return CampaignFolder.create(options, readPredecessor(path, options));
+  static resume(
+    { path, header }: StoredCampaign,
+    options: FolderOptions,
+    limits: readonly Limit[] = [],
+  ): CampaignFolder {
+    if (header.planHash !== options.plan.hash || limits.length > 0)
+      return CampaignFolder.create(options, readPredecessor(path, options, limits));
     lock(path);
     return CampaignFolder.#goOn(path, join(path, CampaignFileName.journal), options);
   }
@@ -178,12 +188,7 @@ export class CampaignFolder implements CellStore {
     const { attempts, adopted } = attemptsBefore(read, options.out);
     const journal = Journal.reopen(file, read);
     for (const { cell, attempt } of adopted) journal.add({ type: 'end', cell, attempt }, 'now');
-    const folder = new CampaignFolder(path, options, journal, attempts);
-    for (const line of read.lines) {
-      if (line.type === 'start')
-        folder.#started.set(line.cell, resolve(options.out, line.directory));
-    }
-    return folder;
+    return new CampaignFolder(path, options, journal, attempts, read.lines);
   }
 
   #createDirectory({ system, seed }: PlannedCell['spec']): string {
@@ -233,6 +238,12 @@ export function findResumable({
   return newest?.header.version === plan.version ? null : newest;
 }
 
+/** The paths to which the sessions of a campaign wrote, such as reports and redirected output. */
+export function outputsOf({ path }: StoredCampaign): readonly string[] {
+  const { lines = [] } = readJournal(join(path, CampaignFileName.journal)) ?? {};
+  return lines.flatMap((line) => (line.type === 'session' ? (line.outputs ?? []) : []));
+}
+
 /** The folder for the blobs and reports of `ordeal submit`. Throws a `UsageError`. */
 export function createSubmissionFolder(out: string, name: string): string {
   try {
@@ -252,14 +263,30 @@ function unwritable(out: string, cause: unknown): UsageError {
 }
 
 /** Leaves the folder unchanged, so that the version that wrote it can still resume it. */
-function readPredecessor(path: string, { out, plan, shard }: FolderOptions): Predecessor {
+function readPredecessor(
+  path: string,
+  { out, plan, shard }: FolderOptions,
+  limits: readonly Limit[],
+): Predecessor {
   refuseLocked(path);
   const journal = readJournal(join(path, CampaignFileName.journal));
   assert(journal !== null, 'a journal only grows');
   const earlier = readPlan(join(path, CampaignFileName.plan), journal.header.planHash);
   const { attempts } = attemptsBefore(journal, out);
   const carried = carryOver(attempts, earlier, plan, cellsOfShard(plan.cells, shard));
-  return { path, version: earlier.version, ...carried };
+  const limited = (attempt: Attempt): Attempt => ({
+    ...attempt,
+    end: withWarnings(attempt.end, limits),
+  });
+  const kept = new Map([...carried.kept].map(([cell, made]) => [cell, made.map(limited)]));
+  // Accepting changes also keeps the progress of unfinished sweeps.
+  const starts = (limits.length > 0 ? journal.lines : []).filter(
+    (line) =>
+      line.type === 'start' &&
+      (earlier.hash === plan.hash || kept.has(line.cell)) &&
+      isSweep(resolve(out, line.directory)),
+  );
+  return { path, version: earlier.version, ...carried, kept, starts };
 }
 
 /** Throws an `InputError` unless the file holds the plan with this hash. */

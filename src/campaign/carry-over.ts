@@ -1,12 +1,13 @@
-// Decides which results of a campaign that another version of Ordeal started can be kept. The plan
-// hash includes the version and so never matches; cells are compared one by one instead.
+// Decides which results of an earlier campaign a new one can keep. The plan hash includes Ordeal's
+// version, so cells are compared one by one.
 
 import { modelNamed } from '../../checkers/elle/models.ts';
+import type { Limit } from '../verdict/limits.ts';
 import { hashOf } from './plan.ts';
-import type { Attempt, CampaignPlan, PlannedCell } from './types.ts';
+import type { Attempt, CampaignPlan, PlannedCell, RunEnd } from './types.ts';
 
 export interface CarriedOver {
-  /** By cell id, each marked with the version that ran it. */
+  /** By cell id, each marked with the version that ran it if that is another. */
   readonly kept: ReadonlyMap<string, readonly Attempt[]>;
   /** Results of cells whose settings changed, or that are no longer in this plan or shard. */
   readonly dropped: ReadonlyMap<string, readonly Attempt[]>;
@@ -20,12 +21,13 @@ export function carryOver(
   cells: readonly PlannedCell[],
 ): CarriedOver {
   const wanted = new Set(cells.map((cell) => fingerprint(cell, plan)));
+  const origin = earlier.version === plan.version ? {} : { version: earlier.version };
   const kept = new Map<string, readonly Attempt[]>();
   const dropped = new Map<string, readonly Attempt[]>();
   for (const cell of earlier.cells) {
     const made = attempts.get(cell.id);
     if (made === undefined) continue;
-    const marked = made.map((attempt) => ({ version: earlier.version, ...attempt }));
+    const marked = made.map((attempt) => ({ ...origin, ...attempt }));
     (wanted.has(fingerprint(cell, earlier)) ? kept : dropped).set(cell.id, marked);
   }
   return { kept, dropped };
@@ -49,4 +51,9 @@ function fingerprint(
     sweep,
     definition: definitions?.[spec.system],
   });
+}
+
+export function withWarnings(end: RunEnd, added: readonly Limit[]): RunEnd {
+  if (end.kind !== 'judged' || added.length === 0) return end;
+  return { ...end, warnings: [...(end.warnings ?? []), ...added] };
 }

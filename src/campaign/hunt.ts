@@ -3,10 +3,9 @@
 
 import { InterruptedError } from '../base/errors.ts';
 import { Coverage } from '../coverage/coverage.ts';
-import type { Registry } from '../registry/registry.ts';
 import type { RunSpec } from '../run/types.ts';
 import { Corpus } from '../search/corpus.ts';
-import { openCorpus } from '../search/corpus-folder.ts';
+import { type CorpusContext, openCorpus } from '../search/open-corpus.ts';
 import { outcomeOfSearch, outcomeOfSeed } from '../search/outcome.ts';
 import { failureNameOf, type SeedResult } from '../search/seed-job.ts';
 import { HUNT_SEEDS_MAX, searchSeeds } from '../search/seeds.ts';
@@ -15,9 +14,7 @@ import { keysOf } from '../verdict/outcome.ts';
 import { endOfError } from './run-end.ts';
 import type { Hunt, Hunted, RunEnd } from './types.ts';
 
-export interface HuntContext {
-  readonly registry: Registry;
-  readonly version: string;
+export interface HuntContext extends CorpusContext {
   /** The folder of the corpus; null: it ends with the hunt. */
   readonly corpus: string | null;
   /** Told of the first run of each way to fail, or to show nothing, at once. */
@@ -33,17 +30,17 @@ export function firstSeedOf({ seed }: Pick<RunSpec, 'seed'>): number {
 /** Rejects with an `InterruptedError` where `signal` aborts, and with nothing else. */
 export async function hunt(
   { spec, timeMs, open }: Hunt & { readonly spec: RunSpec },
-  { registry, version, corpus, found, signal }: HuntContext,
+  { corpus, found, signal, ...context }: HuntContext,
 ): Promise<RunEnd> {
   const first = { spec, open, roughness: 'swarm' } as const;
   const names = new Set<string>();
   const coverage = new Coverage();
   let failed = 0;
   try {
-    const folder = corpus === null ? null : openCorpus(corpus, first, version, registry);
+    const folder = corpus === null ? null : await openCorpus(corpus, first, context);
     const results = await searchSeeds({
       ...first,
-      registry,
+      registry: context.registry,
       seeds: Array.from({ length: HUNT_SEEDS_MAX }, (_, place) => firstSeedOf(spec) + place),
       jobs: 1,
       corpus: new Corpus(folder),
@@ -64,7 +61,10 @@ export async function hunt(
     if (signal.aborted) throw new InterruptedError({ message: 'the hunt was interrupted' });
     const { runs } = coverage;
     const hunted = { runs, failed, coverage: coverage.toJSON(), corpus: folder?.counts ?? null };
-    return endOfHunt(hunted, outcomeOfSearch(results, 'complete').limits);
+    return endOfHunt(hunted, [
+      ...(folder?.limits ?? []),
+      ...outcomeOfSearch(results, 'complete').limits,
+    ]);
   } catch (error) {
     if (error instanceof InterruptedError) throw error;
     return endOfError(error);

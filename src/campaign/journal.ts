@@ -9,7 +9,7 @@ import { HarnessError, InputError, messageOf } from '../base/errors.ts';
 import { checkJsonSize } from '../base/input/read-json.ts';
 import { writeWhole } from '../base/line-file.ts';
 import { completeLines } from '../history/text-lines.ts';
-import type { CampaignSoftware } from './software.ts';
+import type { StoredSoftware } from '../software/types.ts';
 import { type Attempt, CAMPAIGN_FORMAT } from './types.ts';
 
 /** The first line. */
@@ -23,14 +23,20 @@ export interface JournalHeader {
   readonly shard: string | null;
   /** ISO 8601, UTC. */
   readonly startedAt: string;
-  /** Absent before version 0.4. */
-  readonly software?: CampaignSoftware | undefined;
+  /** Absent before version 0.4, and if only bundled systems are tested. */
+  readonly software?: StoredSoftware | undefined;
 }
 
 /** The others. */
 export type JournalLine =
   /** Ordeal was started, once more or for the first time. */
-  | { readonly type: 'session'; readonly at: string; readonly pid: number }
+  | {
+      readonly type: 'session';
+      readonly at: string;
+      readonly pid: number;
+      /** The paths that this session did not count as software. */
+      readonly outputs?: readonly string[] | undefined;
+    }
   /** A run begins; `directory` is its folder below `--out`. */
   | { readonly type: 'start'; readonly cell: string; readonly directory: string }
   | { readonly type: 'end'; readonly cell: string; readonly attempt: Attempt };
@@ -87,7 +93,10 @@ function parseHeader(path: string, text: string): JournalHeader {
 
 function isJournalLine(value: unknown): value is JournalLine {
   const line = value as (Partial<Record<string, unknown>> & { attempt?: unknown }) | null;
-  if (line?.['type'] === 'session') return true;
+  if (line?.['type'] === 'session') {
+    const { outputs = [] } = line;
+    return Array.isArray(outputs) && outputs.every((path) => typeof path === 'string');
+  }
   if (typeof line?.['cell'] !== 'string') return false;
   if (line['type'] === 'start') return typeof line['directory'] === 'string';
   const attempt = line.attempt as Partial<Attempt> | null | undefined;

@@ -1,20 +1,17 @@
 // A sweep as a cell of a campaign.
 
-import { mkdirSync, readdirSync, renameSync } from 'node:fs';
-import { join } from 'node:path';
-import { hostTimestamp } from '../base/clock.ts';
 import { InterruptedError } from '../base/errors.ts';
 import type { Registry } from '../registry/registry.ts';
 import type { Runtime } from '../runtime/types.ts';
+import type { SoftwareOptions } from '../software/types.ts';
 import { chooseParts } from '../spec/choose-parts.ts';
 import { wantsEvents } from '../sweep/choose-kinds.ts';
 import { isSweep } from '../sweep/find-sweep.ts';
-import { SoftwareChangedError } from '../sweep/software/check.ts';
 import { runSweep } from '../sweep/sweep.ts';
 import { endOfError, endOfSweep } from './run-end.ts';
 import type { PlannedCell, RunEnd, Sweep } from './types.ts';
 
-export interface SweepContext {
+export interface SweepContext extends SoftwareOptions {
   readonly registry: Registry;
   readonly runtime: Runtime;
   /** If it already holds a sweep, that sweep is resumed, unless the software has changed. */
@@ -44,30 +41,18 @@ export function sweepJobs(
 /** An interrupted sweep also has a result, so that its violations reach the gate. */
 export async function sweepCell(
   { timeMs, points, levels, request }: Sweep,
-  { registry, runtime, directory, signal, jobs }: SweepContext,
+  { registry, runtime, directory, signal, jobs, ignoredFiles, acceptChanges }: SweepContext,
 ): Promise<RunEnd> {
   const resume = isSweep(directory) ? directory : undefined;
-  const settings = { timeLimitMs: timeMs, points, levels, resume, jobs };
+  const settings = { timeLimitMs: timeMs, points, levels, resume, jobs, acceptChanges };
   try {
     signal.throwIfAborted();
     const chosen = chooseParts(request, registry);
-    const sweep = { chosen, runtime, settings, signal, directory };
-    const { results } = await runSweep(sweep).catch((error: unknown) => {
-      if (!(error instanceof SoftwareChangedError)) throw error;
-      setAside(directory);
-      return runSweep({ ...sweep, settings: { ...settings, resume: undefined } });
-    });
+    const sweep = { chosen, runtime, settings, signal, directory, ignoredFiles };
+    const { results } = await runSweep(sweep);
     return endOfSweep(results);
   } catch (error) {
     if (signal.aborted) throw new InterruptedError({ message: 'interrupted', cause: error });
     return endOfError(error);
   }
-}
-
-/** Moves a sweep into a subdirectory, so that its findings can still be read. */
-function setAside(directory: string): void {
-  const names = readdirSync(directory).filter((name) => !name.startsWith('outdated-'));
-  const target = join(directory, `outdated-${hostTimestamp()}`);
-  mkdirSync(target);
-  for (const name of names) renameSync(join(directory, name), join(target, name));
 }

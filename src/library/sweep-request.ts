@@ -54,6 +54,8 @@ export interface SweepRequest
   readonly shard?: { readonly index: number; readonly count: number } | undefined;
   /** The directory of a sweep to continue. */
   readonly resume?: string | undefined;
+  /** Resumes even if the software has changed or cannot be compared. `limits` then says so. */
+  readonly acceptChanges?: boolean | undefined;
   /** Parallel clusters. Default: up to 4 (events: 6), as memory allows. A simulation uses 1. */
   readonly jobs?: number | undefined;
 }

@@ -35,6 +35,7 @@ const requestSchema: JsonObject = {
       properties: { index: positive, count: positive },
     },
     resume: text,
+    acceptChanges: { type: 'boolean' },
     system: shared,
     runtime: shared,
     nodes: shared,
@@ -83,6 +84,7 @@ export async function sweepRequest(
     timeLimitMs,
     bail,
     jobs,
+    acceptChanges: request.acceptChanges,
     resume: resumed?.directory,
   };
   const { results, directory } = await runSweep(
@@ -105,6 +107,8 @@ export async function sweepRequest(
 function checkRequest(request: SweepRequest): void {
   const problem = problemIn(request, requestSchema);
   if (problem !== null) throw new UsageError({ message: `sweep(): ${withDottedPath(problem)}` });
+  if (request.acceptChanges && request.resume === undefined)
+    throw new UsageError({ message: 'sweep(): acceptChanges needs resume' });
   const { shard } = request;
   if (shard === undefined || shard.index <= shard.count) return;
   throw new UsageError({

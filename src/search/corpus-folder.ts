@@ -8,10 +8,9 @@ import { LIMITS } from '../base/input/limits.ts';
 import { readText } from '../base/input/read-file.ts';
 import { randomSeed } from '../base/random.ts';
 import { shortHash } from '../base/short-hash.ts';
-import { findSystem, type Registry } from '../registry/registry.ts';
 import type { RunSpec } from '../run/types.ts';
+import type { SoftwareLimit } from '../software/types.ts';
 import type { SeedJob } from './seed-job.ts';
-import { softwareHash } from './software-hash.ts';
 
 /** Inclusive. */
 export type SeedRange = readonly [first: number, last: number];
@@ -39,18 +38,24 @@ const ENDING = '.json';
 
 export class CorpusFolder {
   readonly path: string;
-  /** Whether the hunt has skipped a seed because it passed earlier. */
-  hasSkipped = false;
   readonly #subject: string;
   readonly #software: string | undefined;
+  readonly #acceptance: SoftwareLimit | null;
+  #hasAccepted = false;
   readonly #seen = new Set<string>();
   readonly #counts = { read: 0, written: 0, foreign: 0, damaged: 0, refused: 0 };
 
   /**
    * Creates the folder if necessary, or throws an `InputError`. Hunts with one `subject` share their
-   * failures. They share passed seeds only if their `software` is the same too.
+   * failures. They share passed seeds only if their `software` is the same too, or with an
+   * `acceptance`, which then limits the result.
    */
-  constructor(path: string, subject: string, software?: string) {
+  constructor(
+    path: string,
+    subject: string,
+    software?: string,
+    acceptance: SoftwareLimit | null = null,
+  ) {
     try {
       mkdirSync(path, { recursive: true });
     } catch (cause) {
@@ -60,16 +65,16 @@ export class CorpusFolder {
     this.path = path;
     this.#subject = subject;
     this.#software = software;
+    this.#acceptance = acceptance;
   }
 
   get counts(): FolderCounts {
     return this.#counts;
   }
 
-  /** The changes that `softwareHash` cannot detect; null if the hunt did not rely on that hash. */
-  get note(): string | null {
-    if (!this.hasSkipped || this.#software === undefined) return null;
-    return "skipped seeds that passed earlier: use a new --corpus directory if you have since edited node_modules, upgraded this machine's Redis or PostgreSQL, or changed a variable that only the client reads";
+  /** Not empty if seeds that passed on other software were read. */
+  get limits(): readonly SoftwareLimit[] {
+    return this.#hasAccepted && this.#acceptance !== null ? [this.#acceptance] : [];
   }
 
   /** What was not read before. */
@@ -108,25 +113,15 @@ export class CorpusFolder {
       return null;
     }
     const { subject, ...entry } = JSON.parse(text) as CorpusEntry & { readonly subject: string };
-    if (subject !== this.#subject || ('passed' in entry && entry.software !== this.#software)) {
+    const isOutdated = 'passed' in entry && entry.software !== this.#software;
+    if (subject !== this.#subject || (isOutdated && this.#acceptance === null)) {
       this.#counts.foreign++;
       return null;
     }
+    this.#hasAccepted ||= isOutdated;
     this.#counts.read++;
     return entry;
   }
-}
-
-/** Each system has its own folder below `path`. Throws as the constructor does. */
-export function openCorpus(
-  path: string,
-  first: SeedJob,
-  version: string,
-  registry: Registry,
-): CorpusFolder {
-  const { spec } = first;
-  const subject = subjectOf(first, version, findSystem(spec.system, registry)?.source?.sha256);
-  return new CorpusFolder(join(path, spec.system), subject, softwareHash(spec, registry, path));
 }
 
 /**

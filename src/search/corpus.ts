@@ -12,7 +12,7 @@ export class Corpus {
   readonly #failures = new Set<string>();
   readonly #retries: RunSpec[] = [];
   /** Sorted by first seed. */
-  readonly #skipped: (readonly [...SeedRange, isRetried?: boolean])[] = [];
+  readonly #skipped: SeedRange[] = [];
   readonly #unsaved: number[] = [];
   #nextSeed = Number.NEGATIVE_INFINITY;
 
@@ -24,7 +24,7 @@ export class Corpus {
       if ('failure' in entry && !this.#failures.has(entry.failure)) {
         this.#failures.add(entry.failure);
         this.#retries.push(entry.spec);
-        this.#skipped.push([entry.spec.seed, entry.spec.seed, true]);
+        this.#skipped.push([entry.spec.seed, entry.spec.seed]);
       }
     }
     this.#skipped.sort(([a], [b]) => a - b);
@@ -35,11 +35,7 @@ export class Corpus {
     const retry = this.#retries.shift();
     if (retry !== undefined) return retry;
     let seed = Math.max(this.#nextSeed, first.seed);
-    for (const [from, to, isRetried] of this.#skipped) {
-      if (seed < from || seed > to) continue;
-      seed = to + 1;
-      if (this.#folder !== null && !isRetried) this.#folder.hasSkipped = true;
-    }
+    for (const [from, to] of this.#skipped) if (seed >= from && seed <= to) seed = to + 1;
     this.#nextSeed = seed + 1;
     return { ...first, seed };
   }

@@ -5,7 +5,7 @@ import { type FootprintLimit, footprintLimits } from './footprint-limits.ts';
 import type { LevelResult, SweepResults } from './types.ts';
 
 export interface CoverageLimit {
-  readonly code: 'level-not-covered' | 'opaque-link' | FootprintLimit['code'];
+  readonly code: 'level-not-covered' | 'opaque-link' | 'software-changed' | FootprintLimit['code'];
   readonly text: string;
 }
 
@@ -22,7 +22,10 @@ export function coverageLimits(results: SweepResults): readonly CoverageLimit[] 
       text: `${link} is opaque (encrypted, or an unknown protocol), so its calls are named only by position`,
     }),
   );
-  return [...levels, ...links, ...footprintLimits(results.footprints)];
+  const changes = (results.resume?.software?.accepted ?? []).map(
+    (text): CoverageLimit => ({ code: 'software-changed', text }),
+  );
+  return [...changes, ...levels, ...links, ...footprintLimits(results.footprints)];
 }
 
 export function unfinishedLevels({ levels = [] }: SweepResults): readonly LevelResult[] {

@@ -56,6 +56,8 @@ const damage = object({
   actual: list(text),
 });
 
+const listing = object({ depth: whole, digests: record(text) });
+
 const footprints = object(
   {
     swept: list(text),
@@ -211,7 +213,17 @@ export const sweepSchema: JsonObject = {
         ...object(
           { fingerprint: text, reasons: list(text) },
           {
-            software: object({ parts: record(text), outputs: list(text) }),
+            software: object(
+              { parts: record(text), outputs: list(text) },
+              {
+                format: whole,
+                files: listing,
+                environment: record(text),
+                dependencies: listing,
+                unidentified: record(text),
+                accepted: list(text),
+              },
+            ),
             learned,
             hasEvents: flag,
             cluster,

@@ -11,7 +11,8 @@ import { EventSweep } from './events/event-sweep.ts';
 import { learnFromScenarios } from './events/learning.ts';
 import { GroupSweep } from './group-sweep.ts';
 import { lanesOf } from './lanes.ts';
-import { planSweep, type SweepRequest } from './plan-sweep.ts';
+import { planSweep } from './plan-sweep.ts';
+import type { SweepRequest } from './request.ts';
 import { SweepState } from './state.ts';
 import type { SweepObserver, SweepOutcome } from './types.ts';
 
@@ -20,7 +21,7 @@ export async function runSweep(
   request: SweepRequest,
   observer: SweepObserver = {},
 ): Promise<SweepOutcome> {
-  const sweep = await planSweep(request);
+  const sweep = await planSweep(request, observer);
   const { directory } = sweep;
   const state = new SweepState(sweep, observer);
   await performRuns(state);

@@ -13,8 +13,8 @@ import type { CallSite } from '../run/origin.ts';
 import type { SweepLevel } from '../run/points/types.ts';
 import type { DoubtCause } from '../run/types.ts';
 import type { RuntimeName } from '../runtime/types.ts';
+import type { StoredSoftware } from '../software/types.ts';
 import type { ReasonCode } from '../verdict/reasons.ts';
-import type { Software } from './software/check.ts';
 
 export type { Damage, SkippedWrite, SweepLevel, UntestedWrite };
 
@@ -34,6 +34,8 @@ export interface SweepSettings {
   readonly shard?: { readonly index: number; readonly count: number } | undefined;
   /** The directory of a sweep to continue, with its seed, `points`, `only` and `shard`. */
   readonly resume?: string | undefined;
+  /** Resumes even if the software has changed or cannot be compared. The result says so. */
+  readonly acceptChanges?: boolean | undefined;
   /** How many clusters may run at once. Default: 4 (events: 6) if memory allows. A simulation uses 1. */
   readonly jobs?: number | undefined;
 }
@@ -183,7 +185,7 @@ export interface SweepResults {
   /** Internal state for `resume`. */
   readonly resume?: {
     readonly fingerprint: string;
-    readonly software?: Software;
+    readonly software?: StoredSoftware | undefined;
     readonly learned?: object | undefined;
     readonly hasEvents?: boolean;
     readonly cluster?: object | undefined;

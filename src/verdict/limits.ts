@@ -25,6 +25,7 @@ interface Label {
 
 /** Null if the warning does not mean that something was left untested. In order of importance. */
 export const limitLabels: Readonly<Record<LimitCode, Label | null>> = {
+  'software-changed': { general: 'the current software in kept results' },
   'no-failover': { general: 'failover' },
   'action-untested': { general: 'some actions', of: (name) => `action ${name}` },
   'rule-untested': { general: 'part of a check' },

@@ -1,6 +1,6 @@
 // A campaign resumes only on the software that it has tested.
 
-import { writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { temporaryFolder } from '../support/temporary-folder.ts';
@@ -19,10 +19,11 @@ const CAMPAIGN = `name: x
 matrix: { systems: kv, nemeses: none, runtimes: sim, seeds: 1, timeLimit: 2s }
 `;
 
-const server = (stores) => `const values = {};
+const SERVER = `const mode = require('node:fs').readFileSync(__dirname + '/rules/mode.txt', 'utf8');
+const values = {};
 require('node:http').createServer(({ url }, response) => {
   const [, key, value] = url.split('/');
-  if (value && ${stores}) values[key] = Number(value);
+  if (value && mode !== 'drop') values[key] = Number(value);
   response.setHeader('content-type', 'application/json');
   response.end(JSON.stringify({ value: values[key] ?? null }));
 }).listen(3000);
@@ -32,20 +33,30 @@ it('keeps its results until the program changes', { timeout: 120_000 }, async ()
   const folder = temporaryFolder('resume');
   const write = (name, text) => writeFileSync(join(folder, name), text);
   const words = 'campaign campaign.yaml --resume --reporter junit=junit.xml,html=page.html';
-  const resume = () => startOrdeal(words.split(' '), {}, folder);
+  const resume = (...flags) => startOrdeal([...words.split(' '), '--json', ...flags], {}, folder);
   write('package.json', '{}');
   write('ordeal.yaml', CONFIG);
   write('campaign.yaml', CAMPAIGN);
-  write('server.cjs', server(true));
+  write('server.cjs', SERVER);
+  // Neither file is output, although a search writes a coverage.json, and `tee` an empty file.
+  mkdirSync(join(folder, 'rules'));
+  write('rules/coverage.json', '{ "totals": {} }');
+  write('rules/mode.txt', '');
   expect((await resume()).exitCode).toBe(0);
+
+  write('notes.md', 'A note.');
+  expect((await resume('--accept-changes')).stderr).toContain('its results for 1 of 1 cell');
 
   write('campaign.yaml', `# A comment.\n${CAMPAIGN}`);
   const unchanged = await resume();
   expect(unchanged.stderr).toContain('1 of 1 cell done');
-  expect(unchanged.stderr).not.toContain('without comparing');
+  expect(JSON.parse(unchanged.stdout).cells[0].warnings).toContainEqual({
+    code: 'software-changed',
+    text: '--accept-changes kept earlier results, although notes.md changed',
+  });
 
-  write('server.cjs', server(false));
+  write('rules/mode.txt', 'drop');
   const changed = await resume();
-  expect(changed.stderr).toMatch(/the files of n1 changed since .*; starting a new campaign/);
+  expect(changed.stderr).toContain(': rules/mode.txt changed; starting a new campaign');
   expect(changed.exitCode).toBe(1);
 });

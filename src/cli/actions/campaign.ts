@@ -14,7 +14,7 @@ import { registryFor } from '../../registry/open.ts';
 import type { Registry } from '../../registry/registry.ts';
 import { type Line, span } from '../../report/line.ts';
 import { createCellMaker } from '../campaign/cells.ts';
-import { openFolder } from '../campaign/open-folder.ts';
+import { openFolder, softwareOptions } from '../campaign/open-folder.ts';
 import type { CampaignOptions } from '../campaign/options.ts';
 import { reportCampaign, reportError } from '../campaign/report.ts';
 import { planContext } from '../campaign/spec.ts';
@@ -94,6 +94,7 @@ async function perform(
 ): Promise<ExitCode> {
   const note = (text: string): void => output.progress([span('dim', 'note  '), ` ${text}`]);
   const { corpus, clusterJobs } = options;
+  const software = softwareOptions(options, file);
   // The runtimes come first, so that no folder is created if one is missing.
   const maker = await createCellMaker(cells, {
     registry,
@@ -102,9 +103,10 @@ async function perform(
     defaulted,
     corpus,
     clusterJobs,
+    software,
   });
   const { runtimes } = maker;
-  const folder = await openFolder(plan, cells, options, { registry, runtimes, file, note });
+  const folder = await openFolder(plan, cells, options, { registry, runtimes, software, note });
   const began = hostMonotonicMs();
   const startedAt = hostTimestamp();
   const codes: ExitCode[] = [];

@@ -1,5 +1,7 @@
 // What `ordeal hunt SYSTEM` does: a search with everything that the system bears.
 
+import { resolve } from 'node:path';
+import { UsageError } from '../../base/errors.ts';
 import { randomSeed } from '../../base/random.ts';
 import { hasServers, nodeKindOf } from '../../registry/node-kind.ts';
 import { registryFor } from '../../registry/open.ts';
@@ -7,7 +9,7 @@ import { span } from '../../report/line.ts';
 import { prepareSimulation } from '../../runtime/choose-runtime.ts';
 import { versionNotes } from '../../runtime/sim/nodejs/versions.ts';
 import { storesFiles } from '../../search/applicable.ts';
-import { openCorpus } from '../../search/corpus-folder.ts';
+import { openCorpus } from '../../search/open-corpus.ts';
 import { settingNotes } from '../../spec/make-spec.ts';
 import { planHunt } from '../../spec/plan-hunt.ts';
 import type { System } from '../../system/system.ts';
@@ -21,8 +23,13 @@ import { search } from '../run/search.ts';
 export async function run(
   { output, version }: CommandContext,
   [systemName = '']: readonly string[],
-  { time: budgetMs, corpus, known, reporter, ...given }: HuntOptions,
+  { time: budgetMs, corpus, acceptChanges, known, reporter, ...given }: HuntOptions,
 ): Promise<ExitCode> {
+  if (acceptChanges && corpus === null)
+    throw new UsageError({
+      message: '--accept-changes needs --corpus',
+      hint: 'add --corpus, or omit --accept-changes',
+    });
   const registry = await registryFor([systemName], given.config);
   const reporting = prepareGate({ known, reporter }, [registry.config?.path]);
   const { chosen, first } = planHunt(requestOf(systemName, given), registry, randomSeed());
@@ -38,7 +45,9 @@ export async function run(
   const note = (text: string): void => output.progress([span('dim', 'note  '), ` ${text}`]);
   for (const text of notes) note(text);
   await prepareSimulation([nodeKindOf(system, first.spec)], note);
-  const folder = corpus === null ? null : openCorpus(corpus, first, version, registry);
+  const ignoredFiles = [resolve(given.out), ...reporting.files];
+  const context = { version, registry, note, ignoredFiles, acceptChanges };
+  const folder = corpus === null ? null : await openCorpus(corpus, first, context);
   return search(output, chosen, first, { ...given, reporting }, { budgetMs, folder });
 }
 

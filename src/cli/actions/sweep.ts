@@ -2,6 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { UsageError } from '../../base/errors.ts';
 import { isYaml } from '../../config/find-config.ts';
 import { openResumed } from '../../launch/resumed-sweep.ts';
 import { RECORDED_CONFIG } from '../../record/file-names.ts';
@@ -34,10 +35,15 @@ export async function run(
   options: SweepOptions,
   trailing: readonly string[] = [],
 ): Promise<ExitCode> {
+  if (options.acceptChanges && options.resume === undefined)
+    throw new UsageError({
+      message: '--accept-changes needs --resume',
+      hint: 'add --resume, or omit --accept-changes',
+    });
   const operands = await readOperands(named, trailing, options);
   if (operands.words.length === 0) return sweep(output, operands.named, options);
   const { record } = await import('../sweep/record.ts');
-  const { level, points, bail, only, shard, resume, jobs, ...forStack } = options;
+  const { level, points, bail, only, shard, resume, acceptChanges, jobs, ...forStack } = options;
   const { system, seed, remainingMs, ...recorded } = await record(output, operands, forStack);
   const config = recordedConfigIn(recorded.directory);
   return sweep(output, system, { ...options, config, seed, timeLimit: remainingMs }, recorded);
@@ -54,7 +60,8 @@ async function sweep(
   { known, junit, reporter, urlVariable: _, ...given }: SweepOptions,
   recorded?: RecordedSweep,
 ): Promise<ExitCode> {
-  const { level, points, timeLimit, bail, only, shard, resume, jobs, ...options } = given;
+  const { level, points, timeLimit, bail, only, shard, resume, acceptChanges, jobs, ...options } =
+    given;
   const selection = {
     points,
     only,
@@ -72,6 +79,7 @@ async function sweep(
     timeLimitMs: timeLimit ?? undefined,
     bail,
     jobs,
+    acceptChanges,
     resume: resumed?.directory,
   };
   const file = options.config ?? (resumed && recordedConfigIn(resumed.directory));

@@ -19,6 +19,7 @@ import type { RunSpec } from '../../run/types.ts';
 import { chooseRuntime } from '../../runtime/choose-runtime.ts';
 import type { Runtime, RuntimeName } from '../../runtime/types.ts';
 import type { Found } from '../../search/confirm.ts';
+import type { SoftwareOptions } from '../../software/types.ts';
 import { continueInside } from '../continue-inside.ts';
 
 export interface CellMaker {
@@ -35,6 +36,7 @@ export interface CellContext {
   readonly corpus: string | null;
   /** The user's limit of parallel clusters. */
   readonly clusterJobs?: number | null;
+  readonly software?: SoftwareOptions;
   /** See `PlannedCampaign`. */
   readonly defaulted: ReadonlySet<string>;
   readonly note: (text: string) => void;
@@ -71,7 +73,7 @@ export async function createCellMaker(
     async perform({ id, spec, hunt: planned, sweep }, directory, signal, keep) {
       const runtime = runtimes.get(spec.runtime);
       if (sweep !== undefined) {
-        const place = { registry, directory, signal };
+        const place = { ...context.software, registry, directory, signal };
         if (runtime !== undefined) {
           const jobs = sweepJobs({ spec, sweep }, { clusterJobs, clusterCells }, registry);
           return sweepCell(sweep, { ...place, runtime, jobs });
@@ -84,7 +86,10 @@ export async function createCellMaker(
           hunted.set(failed, result);
           keep(failed);
         };
-        return hunt({ ...planned, spec }, { registry, version, corpus, found, signal });
+        return hunt(
+          { ...planned, spec },
+          { ...context.software, registry, version, corpus, note, found, signal },
+        );
       }
       if (runtime === undefined)
         return pool.simulate({ spec, directory, found: hunted.get(spec) }, signal);

@@ -1,53 +1,102 @@
 // Opens the folder of a campaign: a new one, or with `--resume` the one that tested the same software.
 
 import { resolve } from 'node:path';
-import { count, sentenceList } from '../../base/text.ts';
-import { CampaignFolder, findResumable, type Predecessor } from '../../campaign/campaign-folder.ts';
+import { UsageError } from '../../base/errors.ts';
+import { count } from '../../base/text.ts';
+import {
+  CampaignFolder,
+  findResumable,
+  outputsOf,
+  type Predecessor,
+} from '../../campaign/campaign-folder.ts';
 import { isUnfinishedSweep } from '../../campaign/cell-gate.ts';
-import { compareSoftware, type SoftwareContext } from '../../campaign/software.ts';
 import type { CampaignPlan, PlannedCell } from '../../campaign/types.ts';
+import type { Registry } from '../../registry/registry.ts';
+import { partsOf } from '../../run/parts.ts';
+import type { Runtime, RuntimeName } from '../../runtime/types.ts';
+import { compareSoftware } from '../../software/compare.ts';
+import type { Setup } from '../../software/parts.ts';
+import type { SoftwareOptions } from '../../software/types.ts';
 import { shownPath } from '../shown-path.ts';
 import type { CampaignOptions } from './options.ts';
 
-export interface FolderContext extends Pick<SoftwareContext, 'registry' | 'runtimes'> {
-  /** The campaign file. The plan's hash covers all of it that affects a result. */
-  readonly file: string;
+export interface FolderContext {
+  readonly registry: Registry;
+  readonly runtimes: ReadonlyMap<RuntimeName, Runtime>;
+  readonly software: SoftwareOptions;
   readonly note: (text: string) => void;
+}
+
+/** The campaign `file` is ignored, because the plan's hash covers all of it that affects a result. */
+export function softwareOptions(
+  { out, corpus, known, reporter, resume, acceptChanges }: CampaignOptions,
+  file: string,
+): SoftwareOptions {
+  if (acceptChanges && !resume && corpus === null)
+    throw new UsageError({
+      message: '--accept-changes needs --resume or --corpus',
+      hint: 'add --resume or --corpus, or omit --accept-changes',
+    });
+  const paths = [file, out, corpus, known, ...reporter.map(({ path }) => path)];
+  return { acceptChanges, ignoredFiles: paths.flatMap((path) => (path ? resolve(path) : [])) };
 }
 
 export async function openFolder(
   plan: CampaignPlan,
   cells: readonly PlannedCell[],
-  { out, shard, keep, resume, corpus, reporter }: CampaignOptions,
-  { file, note, ...context }: FolderContext,
+  { out, shard, keep, resume }: CampaignOptions,
+  context: FolderContext,
 ): Promise<CampaignFolder> {
+  const { registry, note } = context;
+  const { acceptChanges, ignoredFiles = [] } = context.software;
   const earlier = resume ? findResumable({ out, plan, shard }) : null;
-  const ignoredFiles = [file, out, corpus, ...reporter.map(({ path }) => path)].flatMap((path) =>
-    path === null ? [] : resolve(path),
+  const { software, difference, limit } = await compareSoftware(
+    {
+      registry,
+      setups: setupsOf(cells, context),
+      salt: plan.name,
+      ignoredFiles: [...ignoredFiles, ...(earlier === null ? [] : outputsOf(earlier))],
+      acceptChanges,
+    },
+    earlier === null ? null : earlier.header.software,
   );
-  const { software, changed, unchecked } = await compareSoftware(cells, earlier?.header.software, {
-    ...context,
-    ignoredFiles,
-  });
   const place = { out, plan, shard, keepAll: keep === 'all', software };
-  if (earlier !== null && changed.length > 0) {
-    note(
-      `${sentenceList(changed)} changed since ${shownPath(earlier.path)} began; starting a new campaign`,
-    );
-    return CampaignFolder.create(place);
-  }
-  const resumed = earlier === null ? null : CampaignFolder.resume(place);
-  if (resumed === null) {
+  if (earlier === null) {
     if (resume) note('no campaign of this plan to resume; starting a new one');
     return CampaignFolder.create(place);
   }
-  for (const text of resumeNotes(resumed, cells)) note(text);
-  if (unchecked.length > 0) {
+  if (difference !== null) {
+    const folder = CampaignFolder.create(place);
+    note(`not resuming ${shownPath(earlier.path)}: ${difference.text}; starting a new campaign`);
     note(
-      `resumed without comparing ${sentenceList(unchecked)}; if the code has changed, omit --resume`,
+      `to keep the earlier results instead, stop this campaign, delete ${shownPath(folder.path)}, and add --accept-changes`,
     );
+    return folder;
   }
+  const resumed = CampaignFolder.resume(earlier, place, limit === null ? [] : [limit]);
+  for (const text of resumeNotes(resumed, cells)) note(text);
+  if (limit !== null) note(limit.text);
   return resumed;
+}
+
+/** The distinct setups, in an order that does not depend on the order of the cells. */
+function setupsOf(
+  cells: readonly PlannedCell[],
+  { registry, runtimes }: FolderContext,
+): readonly Setup[] {
+  const specs = new Map(
+    cells.map(({ spec }) => {
+      const { system, runtime, nodes, options, program } = spec;
+      return [JSON.stringify([system, runtime, nodes, options, program]), spec];
+    }),
+  );
+  return [...specs]
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([, spec]) => ({
+      ...spec,
+      system: partsOf(spec, registry).system,
+      runtime: runtimes.get(spec.runtime) as Runtime,
+    }));
 }
 
 function resumeNotes(

@@ -5,6 +5,7 @@ import type { Shard } from '../../campaign/types.ts';
 import { flagRow, type OptionValues, type Parsed, valueRow } from '../command.ts';
 import { campaignGateOptions } from '../gate/options.ts';
 import { anyText, duration, oneOf, wholeNumber } from '../option-values.ts';
+import { acceptChangesRow } from '../options/accept-changes.ts';
 import { configRow, outRow } from '../options/common.ts';
 import { corpusRow } from '../options/hunt.ts';
 
@@ -42,6 +43,7 @@ export const campaignOptions = {
     'resume the newest campaign of this plan, even from another Ordeal version',
     WHAT,
   ),
+  acceptChanges: { ...acceptChangesRow, group: WHAT },
   shard: valueRow<Shard | null>({
     group: WHAT,
     placeholder: 'k/n|auto',

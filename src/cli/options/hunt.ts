@@ -5,6 +5,7 @@ import { type OptionValues, valueRow } from '../command.ts';
 import { gateOptions } from '../gate/options.ts';
 import { anyText, duration } from '../option-values.ts';
 import { runOptions } from '../run/options.ts';
+import { acceptChangesRow } from './accept-changes.ts';
 
 const TIME_MS = 10 * 60_000;
 
@@ -31,6 +32,7 @@ export const huntOptions = {
     shown: formatDuration(TIME_MS),
   }),
   corpus: corpusRow,
+  acceptChanges: acceptChangesRow,
   nodes: { ...nodes, shown },
   workload: { ...workload, shown },
   timeLimit: { ...timeLimit, summary: 'simulated duration of the main phase of each run' },

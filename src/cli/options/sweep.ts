@@ -7,6 +7,7 @@ import { campaignOptions } from '../campaign/options.ts';
 import { flagRow, type OptionValues, type Parsed, valueRow } from '../command.ts';
 import { anyText, names, wholeNumber } from '../option-values.ts';
 import { runOptions } from '../run/options.ts';
+import { acceptChangesRow } from './accept-changes.ts';
 import { reportOptions } from './sweep-report.ts';
 
 const group = 'Sweep';
@@ -85,6 +86,7 @@ export const sweepOptions = {
     parse: anyText,
     initial: undefined,
   }),
+  acceptChanges: { ...acceptChangesRow, group },
   jobs: valueRow<number | undefined>({
     group,
     placeholder: 'n',

@@ -85,7 +85,6 @@ export async function search(
     },
     KEEPING,
   );
-  if (folder?.note) output.progress([span('dim', 'note  '), ` ${folder.note}`]);
   const { system } = spec;
   const reached = storeCoverage(out, { system, startedAt, stored, coverage });
   if (code && reached.folder && done > 0) saveCode(output, reached.folder, system, code.files);
@@ -94,7 +93,9 @@ export async function search(
     results.length < seeds &&
     groups.some(({ status }) => status !== 'known');
   const ending = isInterrupted ? 'interrupted' : hasBailed ? 'bail' : 'complete';
-  const gated = applyKnown(outcomeOfSearch(results, ending), settings.reporting);
+  const outcome = outcomeOfSearch(results, ending);
+  const limits = [...(folder?.limits ?? []), ...outcome.limits];
+  const gated = applyKnown({ ...outcome, limits }, settings.reporting);
   const wallMs = hostMonotonicMs() - began;
   const about = {
     first,

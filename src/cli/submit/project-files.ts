@@ -4,13 +4,17 @@ import { createHash } from 'node:crypto';
 import { readdirSync, type Stats } from 'node:fs';
 import { basename, isAbsolute, join, relative, sep } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
+import { LIMITS } from '../../base/input/limits.ts';
+import { readBytes } from '../../base/input/read-file.ts';
 import { formatNumber } from '../../base/text.ts';
 import { hasNestedExceptions, ignoredFiles } from '../../runtime/deployment/ignored-files.ts';
-import { addFiles, ENTRIES_MAX } from '../../search/file-hash.ts';
+import { type FileWalk, TooManyFilesError, visitChild } from '../../software/walk.ts';
 
 const DOCKERFILE = 'ordeal.Dockerfile';
 /** The lock file stands for `node_modules`. Even a hash of `.env` could reveal a weak password. */
-const UNCOMPARED = /^(\.git|\.env|node_modules|__pycache__|\.DS_Store)$|\.log$/;
+const UNCOMPARED = /^(\.env|node_modules)$/;
+/** A larger directory is almost always generated, and would delay the start of every pod. */
+const ENTRIES_MAX = 20_000;
 const NO_FILES = createHash('sha256').digest('hex');
 
 /** The path from the working directory, with forward slashes; null if it is outside. */
@@ -32,10 +36,20 @@ export function hashProject(skipped: readonly string[]): Readonly<Record<string,
   };
   const digests = readdirSync(root).map((name): [string, string] => {
     const hash = createHash('sha256');
-    const seen = new Set<string>();
-    const walk = { hash, seen, isExcluded, contentBytesMax: Number.POSITIVE_INFINITY };
-    addFiles(walk, join(root, name), name);
-    if (seen.size <= ENTRIES_MAX) return [name, hash.digest('hex')];
+    const walk: FileWalk = {
+      seen: new Set(),
+      entriesMax: ENTRIES_MAX,
+      isExcluded,
+      onFile: (path, { size }) =>
+        hash.update(`${projectPath(path)}\0${size}\0`).update(readBytes(path, LIMITS.program)),
+      onLink: (path, target) => hash.update(`${projectPath(path)}\0${projectPath(target)}\0`),
+    };
+    try {
+      visitChild(walk, root, name);
+      return [name, hash.digest('hex')];
+    } catch (error) {
+      if (!(error instanceof TooManyFilesError)) throw error;
+    }
     throw new UsageError({
       message: `cannot compare the project with its image: ${name} has more than ${formatNumber(ENTRIES_MAX)} files`,
       hint: 'list generated files in .dockerignore',

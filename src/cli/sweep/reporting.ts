@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { KNOWN_FILE } from '../../sweep/software/files.ts';
+import { KNOWN_FILE } from '../../software/own-output.ts';
 import { gateOptions } from '../gate/options.ts';
 import { prepareGate, type Reporting, requireWritable } from '../gate/prepare.ts';
 import type { ReportOptions } from '../options/sweep-report.ts';

@@ -18,7 +18,7 @@ import { CampaignFolder } from '../../../src/campaign/campaign-folder.ts';
 import { readJournal } from '../../../src/campaign/journal.ts';
 import type { PlannedCell } from '../../../src/campaign/types.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
-import { harnessFailure, judged, planOfSeeds } from './support/campaigns.ts';
+import { harnessFailure, judged, planOfSeeds, resumeNewest } from './support/campaigns.ts';
 
 const { plan } = planOfSeeds(4);
 const cells = plan.cells as readonly [PlannedCell, PlannedCell, PlannedCell, PlannedCell];
@@ -45,7 +45,7 @@ describe('a campaign goes on', () => {
     perform(folder, cells[0]);
     perform(folder, cells[1], judged('invalid'));
     folder.close();
-    const resumed = CampaignFolder.resume(place());
+    const resumed = resumeNewest(place());
     expect(resumed?.path).toBe(folder.path);
     expect([...(resumed?.before.keys() ?? [])]).toEqual([cells[0].id, cells[1].id]);
     resumed?.close();
@@ -62,7 +62,7 @@ describe('a campaign goes on', () => {
         truncateSync(journalOf(folder), length);
         const ended = whole.subarray(0, length).toString().split('\n').slice(0, -1);
         const wanted = ended.filter((line) => line.startsWith('{"type":"end"')).length;
-        const resumed = CampaignFolder.resume(place());
+        const resumed = resumeNewest(place());
         if (ended.length === 0) expect(resumed).toBeNull();
         else {
           expect(resumed?.before.size).toBe(wanted);
@@ -94,7 +94,7 @@ describe('a campaign goes on', () => {
     writeFileSync(join(directory, 'results.json'), JSON.stringify(results));
     folder.close();
     for (let time = 0; time < 2; time++) {
-      const resumed = CampaignFolder.resume(place());
+      const resumed = resumeNewest(place());
       expect(resumed?.before.get(cells[0].id)).toMatchObject([
         {
           end: { verdict: 'invalid', signature: 'linearizable/nonlinearizable' },
@@ -111,31 +111,31 @@ describe('a campaign goes on', () => {
     const doubts = [{ code: 'interrupted', text: 'the run was interrupted' }];
     writeFileSync(join(directory, 'results.json'), JSON.stringify({ doubts, durationsMs: {} }));
     folder.close();
-    expect(CampaignFolder.resume(place())?.before.size).toBe(0);
+    expect(resumeNewest(place())?.before.size).toBe(0);
   });
 
   it('with a new attempt at what failed in the harness', () => {
     const folder = CampaignFolder.create(place());
     perform(folder, cells[0], harnessFailure);
     folder.close();
-    expect(CampaignFolder.resume(place())?.before.size).toBe(0);
+    expect(resumeNewest(place())?.before.size).toBe(0);
   });
 
   it('only with the same plan and the same shard', () => {
     CampaignFolder.create(place()).close();
-    expect(CampaignFolder.resume({ ...place(), plan: planOfSeeds(5).plan })).toBeNull();
-    expect(CampaignFolder.resume({ ...place(), shard: { index: 1, total: 2 } })).toBeNull();
-    expect(CampaignFolder.resume(place())).not.toBeNull();
+    expect(resumeNewest({ ...place(), plan: planOfSeeds(5).plan })).toBeNull();
+    expect(resumeNewest({ ...place(), shard: { index: 1, total: 2 } })).toBeNull();
+    expect(resumeNewest(place())).not.toBeNull();
   });
 
   it('with one Ordeal at a time', () => {
     const folder = CampaignFolder.create(place());
     // The parent of this process is there for as long as the test is.
     writeFileSync(join(folder.path, 'lock'), String(process.ppid));
-    expect(() => CampaignFolder.resume(place())).toThrow(/is locked by process/);
+    expect(() => resumeNewest(place())).toThrow(/is locked by process/);
     // The highest pid of Linux, which nobody has.
     writeFileSync(join(folder.path, 'lock'), '4194304');
-    expect(CampaignFolder.resume(place())).not.toBeNull();
+    expect(resumeNewest(place())).not.toBeNull();
   });
 });
 
@@ -147,7 +147,7 @@ describe('a journal', () => {
     const lines = readFileSync(journalOf(folder), 'utf8').split('\n');
     lines[1] = '{"type":';
     writeFileSync(journalOf(folder), lines.join('\n'));
-    expect(() => CampaignFolder.resume(place())).toThrow(/journal\.jsonl:2: not JSON/);
+    expect(() => resumeNewest(place())).toThrow(/journal\.jsonl:2: not JSON/);
   });
 });
 
@@ -159,7 +159,7 @@ describe('runs', () => {
     const other = CampaignFolder.create({ ...place(), plan: planOfSeeds(2).plan });
     other.close();
     appendFileSync(journalOf(other), 'nonsense\n');
-    const resumed = CampaignFolder.resume(place());
+    const resumed = resumeNewest(place());
     expect(resumed?.path).toBe(mine.path);
     resumed?.close();
   });
@@ -171,13 +171,9 @@ describe('runs', () => {
     const whole = readFileSync(journalOf(folder), 'utf8');
     for (const line of ['null', '5', '[]', '{}', '{"type":"end","cell":"a"}', '{"type":"start"}']) {
       writeFileSync(journalOf(folder), `${whole}${line}\n`);
-      expect(() => CampaignFolder.resume(place()), line).toThrow(
-        /journal\.jsonl:5: invalid journal entry/,
-      );
+      expect(() => resumeNewest(place()), line).toThrow(/journal\.jsonl:5: invalid journal entry/);
       writeFileSync(journalOf(folder), `${line}\n`);
-      expect(() => CampaignFolder.resume(place()), line).toThrow(
-        /journal\.jsonl:1: not a campaign journal/,
-      );
+      expect(() => resumeNewest(place()), line).toThrow(/journal\.jsonl:1: not a campaign journal/);
     }
   });
 

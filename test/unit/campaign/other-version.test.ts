@@ -10,7 +10,7 @@ import { readCampaignFile } from '../../../src/campaign/read-file.ts';
 import { planContext } from '../../../src/cli/campaign/spec.ts';
 import { bundled } from '../../../src/registry/registry.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
-import { harnessFailure, judged, planOf } from './support/campaigns.ts';
+import { harnessFailure, judged, planOf, resumeNewest } from './support/campaigns.ts';
 
 let out = '';
 beforeEach(() => {
@@ -34,7 +34,7 @@ function store(plan, ends, shard = null) {
 }
 
 function resume(plan, shard = null) {
-  const folder = CampaignFolder.resume({ out, plan, shard, keepAll: true });
+  const folder = resumeNewest({ out, plan, shard, keepAll: true });
   folder?.close();
   return folder;
 }

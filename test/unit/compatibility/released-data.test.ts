@@ -258,13 +258,32 @@ describe.each(['stored-607d7da', 'stored-da5d940'])('the sweeps of %s', (name) =
     }
   });
 
-  it('completes the unfinished sweep', async () => {
+  async function resume(...flags: string[]) {
     const { ordeal, folder, printed } = unpack(name);
+    const directory = join(folder, printed('sweep-unfinished').directory);
+    const before = readJson(directory, 'sweep.json');
     const { json } = await ordeal(
       ...['sweep', 'till', '--config', join(folder, 'ordeal.yaml'), '--jobs', '1', '--json'],
-      ...['--resume', join(folder, printed('sweep-unfinished').directory), '--time-limit', '5m'],
+      ...['--resume', directory, ...flags],
     );
+    return { json, before, after: readJson(directory, 'sweep.json') };
+  }
+
+  it('completes the unfinished sweep with --accept-changes, and says so', async () => {
+    const { json, before, after } = await resume('--time-limit', '5m', '--accept-changes');
     expect(json).toMatchObject({ exitCode: 0, results: { counts: { passed: 14, pending: 0 } } });
+    expect(after.runs.slice(0, before.runs.length)).toEqual(before.runs);
+    expect(after.resume.software.accepted).toEqual([expect.stringContaining('cannot be compared')]);
+  });
+
+  it('otherwise starts it again, and leaves the stored sweep unchanged', async () => {
+    const { json, before, after } = await resume('--time-limit', '1ms');
+    expect(json).toMatchObject({
+      exitCode: 2,
+      results: { seed: before.seed, counts: { passed: 0 } },
+    });
+    expect(json.results.notes).toContainEqual(expect.stringContaining('this sweep starts again'));
+    expect(after).toEqual(before);
   });
 });
 

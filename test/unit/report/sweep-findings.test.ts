@@ -17,8 +17,8 @@ import { type Line, plainText } from '../../../src/report/line.ts';
 import { sweepPage } from '../../../src/report/sweep/html.ts';
 import { junitSweep } from '../../../src/report/sweep/junit.ts';
 import { terminalSweep } from '../../../src/report/sweep/terminal.ts';
+import { SoftwareFiles } from '../../../src/software/files.ts';
 import { outcomeOfSweep } from '../../../src/sweep/outcome.ts';
-import { SoftwareFiles } from '../../../src/sweep/software/files.ts';
 import type { SweepResults } from '../../../src/sweep/types.ts';
 import { footprintSweep, sampleSweep } from '../../support/sweep-results.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -169,12 +169,15 @@ describe('a known file', () => {
     const project = temporaryFolder('project');
     const [known, junit] = [join(project, 'mine.yaml'), join(project, 'reports/junit.xml')];
     writeFileSync(known, '');
-    const hash = () =>
-      new SoftwareFiles(project, prepareReporting({ known, junit }).files).hashOf(project);
+    const hash = () => {
+      const files = new SoftwareFiles(project, prepareReporting({ known, junit }).files);
+      files.add(project);
+      return files.read();
+    };
     const before = hash();
     for (const path of [known, junit, join(project, 'ordeal.known.yaml')])
       writeFileSync(path, 'known:');
-    expect(hash()).toBe(before);
+    expect(hash()).toEqual(before);
   });
 
   it('decides the exit code, and is kept for later reports', () => {

@@ -30,6 +30,7 @@ interface Manifest {
 
 interface Scan {
   readonly sha256: string;
+  readonly modules: readonly string[];
   /** The size and change time of each file that was read. */
   readonly stamps: ReadonlyMap<string, string>;
 }
@@ -37,12 +38,18 @@ interface Scan {
 /** Every node of every run asks, so a scan is repeated only if one of its files has changed. */
 const scans = new Map<string, Scan>();
 
-export function identifyProgram({
-  file,
-  env,
-  cwd = '/',
-  moved,
-}: Pick<NodeCommand, 'file'> & Partial<NodeCommand>): JsonObject {
+type Program = Pick<NodeCommand, 'file'> & Partial<NodeCommand>;
+
+export function identifyProgram(program: Program): JsonObject {
+  return { program: basename(program.file), sha256: scanOf(program).sha256 };
+}
+
+/** The file and the modules that it imports, directly or not, without installed packages. */
+export function programModules(file: string): readonly string[] {
+  return scanOf({ file }).modules;
+}
+
+function scanOf({ file, env, cwd = '/', moved }: Program): Scan {
   const flags = parseNodeOptions(env?.['NODE_OPTIONS']);
   const preloads = [...flagValues(flags, '--require'), ...flagValues(flags, '--import')];
   const key = JSON.stringify([file, preloads, cwd, moved]);
@@ -51,7 +58,7 @@ export function identifyProgram({
     scan = new ProgramScanner(moved).scan(file, preloads, cwd);
     scans.set(key, scan);
   }
-  return { program: basename(file), sha256: scan.sha256 };
+  return scan;
 }
 
 class ProgramScanner {
@@ -77,7 +84,7 @@ class ProgramScanner {
       for (const [, specifier = ''] of text.matchAll(SPECIFIER)) this.#follow(specifier, path);
     }
     hash.update([...this.#versions].sort().join('\n'));
-    return { sha256: hash.digest('hex'), stamps: this.#stamps };
+    return { sha256: hash.digest('hex'), modules: [...this.#modules], stamps: this.#stamps };
   }
 
   #follow(specifier: string, from: string): void {

@@ -2,8 +2,7 @@
 
 import type { JsonObject } from '../../../base/json.ts';
 import { packageRootOf } from '../../../base/node-package.ts';
-import { Deployment } from '../../deployment/deployment.ts';
-import type { NodeKind, ServerProcess } from '../../implementation.ts';
+import type { ServerProcess, SpeakerImplementation } from '../../implementation.ts';
 import { identifyProgram } from '../nodejs/program-hash.ts';
 import { decisions, imageKey } from '../nodejs/recognize/decisions.ts';
 import { recognize } from '../nodejs/recognize.ts';
@@ -16,14 +15,9 @@ export interface ProgramInputs {
   readonly paths: readonly string[];
 }
 
-export function programInputs(kind: NodeKind, options: JsonObject): readonly ProgramInputs[] {
-  if (kind.kind === 'program') return [];
-  if (kind.kind === 'server')
-    return new Deployment(kind, 'sim')
-      .all()
-      .flatMap(({ processes }) => processes.map(simulatedInputs));
-  const command = speakerCommand(kind, options);
-  return [{ settings: identifyProgram(command), paths: [packageRootOf(command.file)] }];
+export function speakerInputs(speaker: SpeakerImplementation, options: JsonObject): ProgramInputs {
+  const command = speakerCommand(speaker, options);
+  return { settings: identifyProgram(command), paths: [packageRootOf(command.file)] };
 }
 
 export function mountedPaths(process: ServerProcess): readonly string[] {

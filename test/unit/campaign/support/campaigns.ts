@@ -2,6 +2,11 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import {
+  CampaignFolder,
+  type FolderOptions,
+  findResumable,
+} from '../../../../src/campaign/campaign-folder.ts';
 import { type PlannedCampaign, planCampaign } from '../../../../src/campaign/plan.ts';
 import { readCampaignFile } from '../../../../src/campaign/read-file.ts';
 import { type CampaignSummary, summarize } from '../../../../src/campaign/summary.ts';
@@ -80,4 +85,9 @@ export function summaryOf(
     repeatOf: ({ id }) => `npx ordeal run ${id}`,
     exitCodeOf: (gates) => worstExitCode(gates.map(exitCodeOfStatus)),
   });
+}
+
+export function resumeNewest(options: FolderOptions): CampaignFolder | null {
+  const found = findResumable(options);
+  return found && CampaignFolder.resume(found, options);
 }

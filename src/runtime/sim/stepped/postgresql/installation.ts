@@ -22,12 +22,17 @@ const packagedIn = (major: number): string[] => [
 ];
 
 /** Prefers the distribution's package of the image's major version, then PATH, then the newest. */
-export async function findInstallation(image: string): Promise<Installation> {
+export function findPostgres(image: string): string | null {
   const wanted = Number(/postgres:(\d+)/.exec(image)?.[1]);
-  const program =
+  return (
     packagedIn(wanted)
       .map((directory) => `${directory}/postgres`)
-      .find(isExecutable) ?? findBinary('postgres', MAJORS.flatMap(packagedIn));
+      .find(isExecutable) ?? findBinary('postgres', MAJORS.flatMap(packagedIn))
+  );
+}
+
+export async function findInstallation(image: string): Promise<Installation> {
+  const program = findPostgres(image);
   const expected = `simulating ${image} needs PostgreSQL ${MAJORS.at(-1)} to ${MAJORS[0]} on this machine`;
   const hint = 'install it (Debian: apt-get install postgresql), or use --runtime docker';
   if (program === null) throw new CapabilityError({ message: expected, hint });

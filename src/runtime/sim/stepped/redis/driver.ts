@@ -56,7 +56,7 @@ function createLauncher(home: ServerHome, node: NodeId, version: string): Launch
 }
 
 /** `--binary` puts its directory into the PATH of the process. */
-function findRedis(program: string, { env }: ServerProcess): string {
+export function findRedis(program: string, { env }: ServerProcess): string {
   const paths = env['PATH']?.split(delimiter).map((directory) => join(directory, program));
   const found = paths?.find(isExecutable) ?? findBinary(program);
   if (found !== null) return found;

@@ -5,7 +5,8 @@ import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
 import { registryFor } from '../../../src/registry/open.ts';
 import { Corpus } from '../../../src/search/corpus.ts';
-import { CorpusFolder, openCorpus } from '../../../src/search/corpus-folder.ts';
+import { CorpusFolder } from '../../../src/search/corpus-folder.ts';
+import { openCorpus } from '../../../src/search/open-corpus.ts';
 import { projectWith } from '../../support/project-files.ts';
 import { runSpec } from '../../support/run-spec.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -31,23 +32,25 @@ function hunt(corpus: Corpus): void {
   corpus.flush();
 }
 
+async function corpusIn(folder: string, options = {}): Promise<CorpusFolder> {
+  const registry = await registryFor(['shop'], join(folder, 'ordeal.yaml'));
+  const context = { version: '1', registry, ...options };
+  return openCorpus(join(folder, 'corpus'), { spec, roughness: 'swarm' }, context);
+}
+
 const firstSeeds = (corpus: Corpus): number[] => [corpus.next(spec).seed, corpus.next(spec).seed];
 
 it.each([
-  ['out/1/history.jsonl', [2, 3], ''],
+  ['hunt.log', [2, 3], ''],
   ['app/a.js', [2, 1], ''],
   ['app/migrations/1.sql', [2, 1], ''],
   ['app/node_modules/store/package.json', [2, 1], '{"version": "2"}'],
   ['compose.yaml', [2, 1], compose('fast')],
+  ['app/node_modules/store/index.js', [2, 1], ''],
   ['client.js', [2, 1], ''],
 ])('after a change of %s, a hunt begins with the seeds %j', async (name, seeds, text) => {
   const folder = projectWith(FILES);
-  const open = async (): Promise<Corpus> => {
-    const registry = await registryFor(['shop'], join(folder, 'ordeal.yaml'));
-    return new Corpus(
-      openCorpus(join(folder, 'corpus'), { spec, roughness: 'swarm' }, '1', registry),
-    );
-  };
+  const open = async (): Promise<Corpus> => new Corpus(await corpusIn(folder));
   hunt(await open());
   mkdirSync(dirname(join(folder, name)), { recursive: true });
   writeFileSync(join(folder, name), text);
@@ -60,16 +63,14 @@ it('takes only the failures from a corpus that did not record the software', () 
   expect(firstSeeds(new Corpus(new CorpusFolder(path, 'a', 'hash')))).toEqual([2, 1]);
 });
 
-it.each([
-  ["a user's program", 'hash', 1, true],
-  ['a bundled system', undefined, 1, false],
-  ['a retried failure', 'hash', 2, false],
-  ['other seeds', 'hash', 9, false],
-])('notes the undetectable changes only if they matter: %s', (_, software, seed, isNoted) => {
-  const path = temporaryFolder('corpus');
-  hunt(new Corpus(new CorpusFolder(path, 'a', software)));
-  const folder = new CorpusFolder(path, 'a', software);
-  const corpus = new Corpus(folder);
-  for (let run = 0; run < 2; run++) corpus.next({ ...spec, seed });
-  expect(folder.note).toEqual(isNoted ? expect.stringContaining('node_modules') : null);
+it('names a change, and skips the seeds only as long as it is accepted', async () => {
+  const folder = projectWith(FILES);
+  hunt(new Corpus(await corpusIn(folder)));
+  writeFileSync(join(folder, 'notes.md'), '');
+  const accepted = await corpusIn(folder, { acceptChanges: true });
+  expect(firstSeeds(new Corpus(accepted))).toEqual([2, 3]);
+  expect(accepted.limits).toEqual([
+    { code: 'software-changed', text: expect.stringContaining('notes.md changed') },
+  ]);
+  expect(firstSeeds(new Corpus(await corpusIn(folder)))).toEqual([2, 1]);
 });

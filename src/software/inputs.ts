@@ -1,27 +1,31 @@
 // Lists the settings, files and images that decide what a service runs in each runtime.
 
 import { dirname, isAbsolute, resolve } from 'node:path';
-import { assert, CapabilityError } from '../../base/errors.ts';
-import type { JsonObject } from '../../base/json.ts';
-import { isFile, packageRootOf } from '../../base/node-package.ts';
-import { findCommand } from '../../runtime/host/host-tools.ts';
+import { assert, CapabilityError } from '../base/errors.ts';
+import type { JsonObject } from '../base/json.ts';
+import { isFile, packageRootOf } from '../base/node-package.ts';
+import { findCommand } from '../runtime/host/host-tools.ts';
 import type {
   ServerProcess,
   ServerSource,
   SpeakerImplementation,
-} from '../../runtime/implementation.ts';
-import { findProgram, nodeProgramOf } from '../../runtime/process/commands.ts';
-import { identifyProgram } from '../../runtime/sim/nodejs/program-hash.ts';
-import { readDockerfile } from '../../runtime/sim/nodejs/recognize/dockerfile.ts';
+} from '../runtime/implementation.ts';
+import { findProgram, nodeProgramOf } from '../runtime/process/commands.ts';
+import { identifyProgram } from '../runtime/sim/nodejs/program-hash.ts';
+import { readDockerfile } from '../runtime/sim/nodejs/recognize/dockerfile.ts';
 import {
   mountedPaths,
   type ProgramInputs,
-  programInputs,
   simulatedInputs,
-} from '../../runtime/sim/os/program-inputs.ts';
-import type { Runtime } from '../../runtime/types.ts';
+  speakerInputs,
+} from '../runtime/sim/os/program-inputs.ts';
+import { findPostgres } from '../runtime/sim/stepped/postgresql/installation.ts';
+import { imageOf } from '../runtime/sim/stepped/postgresql/settings.ts';
+import { findRedis, redisDriver } from '../runtime/sim/stepped/redis/driver.ts';
+import { redisSettingsOf } from '../runtime/sim/stepped/redis/settings.ts';
+import type { Runtime } from '../runtime/types.ts';
 
-export function inputsOf(process: ServerProcess, { name }: Runtime): ProgramInputs {
+export function inputsOf(process: ServerProcess, { name }: Pick<Runtime, 'name'>): ProgramInputs {
   if (name === 'sim') return simulatedInputs(process);
   const { settings, paths } = name === 'process' ? localInputs(process) : imageInputs(process);
   return { settings, paths: [...paths, ...mountedPaths(process)] };
@@ -30,7 +34,7 @@ export function inputsOf(process: ServerProcess, { name }: Runtime): ProgramInpu
 /** A build counts by its bases and files, because a log in its context would change its own id. */
 export async function imagesOf(
   process: ServerProcess,
-  { images }: Runtime,
+  { images }: Pick<Runtime, 'images'>,
 ): Promise<readonly (string | null)[]> {
   assert(images !== undefined, 'the runtime has images');
   const id = await images.prepare(process);
@@ -44,7 +48,7 @@ export function maelstromInputs(
   options: JsonObject,
 ): readonly ProgramInputs[] {
   try {
-    return programInputs(speaker, options);
+    return [speakerInputs(speaker, options)];
   } catch (error) {
     const program = speaker.program && findCommand(speaker.program);
     if (!program || !(error instanceof CapabilityError)) throw error;
@@ -55,6 +59,14 @@ export function maelstromInputs(
       .filter(isScript);
     return [{ settings: null, paths: [program, ...scripts] }];
   }
+}
+
+/** The Redis or PostgreSQL server of this machine that a simulation runs for the process. */
+export function databaseBinary(process: ServerProcess, node: string): string | null {
+  if (redisDriver.matches(process))
+    return findRedis(redisSettingsOf(process, node).program, process);
+  const image = imageOf(process);
+  return image === null ? null : findPostgres(image);
 }
 
 function isScript(word: string): boolean {

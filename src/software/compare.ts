@@ -1,0 +1,106 @@
+// Decides whether stored results still apply to the software, for every `--resume` and corpus.
+
+import { formatNumber, sentenceList } from '../base/text.ts';
+import { wholeListing } from './files.ts';
+import { identifySoftware, type SoftwareSource } from './identify.ts';
+import { hasSoftware } from './parts.ts';
+import {
+  type Digests,
+  SOFTWARE_FORMAT,
+  type Software,
+  type SoftwareLimit,
+  type SoftwareOptions,
+  type StoredSoftware,
+} from './types.ts';
+
+/** A message must stay readable after a change of branch. */
+const NAMES_SHOWN = 8;
+
+export interface Difference {
+  /** A clause such as "notes.md changed". */
+  readonly text: string;
+  /** False if only dependencies or the environment changed, or if something was not comparable. */
+  readonly isInProject: boolean;
+}
+
+export interface Comparison {
+  /** The record to store. Undefined if only bundled systems are tested. */
+  readonly software: Software | undefined;
+  /** Why the earlier results must not be kept. Null if they may be. */
+  readonly difference: Difference | null;
+  /** Set if they may be kept only because of `acceptChanges`. */
+  readonly limit: SoftwareLimit | null;
+}
+
+/** `earlier` is null if there are no results yet, and undefined if they have no record. */
+export async function compareSoftware(
+  source: SoftwareSource & SoftwareOptions,
+  earlier: StoredSoftware | null | undefined,
+): Promise<Comparison> {
+  const setups = source.setups.filter((setup) => hasSoftware(setup, source.registry));
+  if (setups.length === 0) return { software: undefined, difference: null, limit: null };
+  const before = isComparable(earlier) ? earlier : null;
+  const outputs = isTexts(earlier?.outputs) ? earlier.outputs : [];
+  const ignoredFiles = [...(source.ignoredFiles ?? []), ...outputs];
+  const software = await identifySoftware({ ...source, setups, ignoredFiles }, before);
+  const difference = earlier === null ? null : differenceOf(before, software);
+  if (difference !== null && !source.acceptChanges) return { software, difference, limit: null };
+  const limit: SoftwareLimit | null = difference && {
+    code: 'software-changed',
+    text: `--accept-changes kept earlier results, although ${difference.text}`,
+  };
+  const accepted = [...new Set([...(before?.accepted ?? []), ...(limit ? [limit.text] : [])])];
+  return { software: { ...software, accepted }, difference: null, limit };
+}
+
+/** A stored record may have any shape. */
+function isComparable(stored: StoredSoftware | null | undefined): stored is Software {
+  if (stored?.format !== SOFTWARE_FORMAT) return false;
+  const { parts, environment, unidentified, files, dependencies, accepted } = stored;
+  const tables = [parts, environment, unidentified, files?.digests, dependencies?.digests];
+  return (
+    tables.every((table) => table && isTexts(Object.values(table))) &&
+    [files?.depth, dependencies?.depth].every(Number.isInteger) &&
+    isTexts(accepted)
+  );
+}
+
+function isTexts(value: unknown): value is readonly string[] {
+  return Array.isArray(value) && value.every((each) => typeof each === 'string');
+}
+
+function differenceOf(before: Software | null, now: Software): Difference | null {
+  if (before === null) {
+    const text = 'the software cannot be compared (not recorded by this version of Ordeal)';
+    return { text, isInProject: false };
+  }
+  const unidentified = { ...before.unidentified, ...now.unidentified };
+  // A file may have become an output since, for example as the argument of --known.
+  const skipped = [...Object.keys(unidentified), ...now.outputs];
+  const isSkipped = (name: string): boolean =>
+    skipped.some((each) => name === each || name.startsWith(`${each}/`));
+  const changedIn = (old: Digests, current: Digests): readonly string[] =>
+    Object.keys({ ...old, ...current }).filter((name) => {
+      const isInBoth = Object.hasOwn(old, name) && Object.hasOwn(current, name);
+      return isInBoth ? old[name] !== current[name] : !isSkipped(name);
+    });
+  const changedFiles = (kind: 'files' | 'dependencies'): readonly string[] =>
+    wholeListing(kind) in unidentified ? [] : changedIn(before[kind].digests, now[kind].digests);
+  const inProject = [...changedFiles('files'), ...changedIn(before.parts, now.parts)];
+  const changed = [
+    ...inProject,
+    ...changedIn(before.environment, now.environment),
+    ...changedFiles('dependencies'),
+  ];
+  const unknown = Object.entries(unidentified).map(([name, reason]) => `${name} (${reason})`);
+  const clauses = [...clause(changed, 'changed'), ...clause(unknown, 'cannot be compared')];
+  if (clauses.length === 0) return null;
+  return { text: clauses.join(', and '), isInProject: inProject.length > 0 };
+}
+
+function clause(names: readonly string[], predicate: string): readonly string[] {
+  const hidden = names.length - NAMES_SHOWN;
+  const shown =
+    hidden > 1 ? [...names.slice(0, NAMES_SHOWN), `${formatNumber(hidden)} more`] : names;
+  return names.length === 0 ? [] : [`${sentenceList(shown)} ${predicate}`];
+}

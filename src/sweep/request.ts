@@ -1,0 +1,20 @@
+// The argument of a sweep, from the command line, the library or a campaign.
+
+import type { Runtime } from '../runtime/types.ts';
+import type { Chosen } from '../spec/choose-parts.ts';
+import type { SkippedWrite, SweepSettings, UntestedWrite } from './types.ts';
+
+export interface SweepRequest {
+  readonly chosen: Chosen;
+  readonly runtime: Runtime;
+  readonly settings: SweepSettings;
+  readonly signal: AbortSignal;
+  /** The absolute paths of files that may change before a resume. */
+  readonly ignoredFiles?: readonly string[] | undefined;
+  /** An existing directory to use instead of a new one. */
+  readonly directory?: string | undefined;
+  /** The recorded write routes for which there is no action. */
+  readonly untested?: readonly UntestedWrite[] | undefined;
+  /** The writes of recorded reads that count as bookkeeping. */
+  readonly skipped?: readonly SkippedWrite[] | undefined;
+}

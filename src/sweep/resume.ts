@@ -1,0 +1,123 @@
+// Decides whether a stored sweep continues, is refused, or is replaced by a new sweep.
+
+import { copyFileSync, existsSync, mkdirSync, readdirSync, renameSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
+import { hostTimestamp } from '../base/clock.ts';
+import { InterruptedError, UsageError } from '../base/errors.ts';
+import { canonicalJson, type Json } from '../base/json.ts';
+import { shortHash } from '../base/short-hash.ts';
+import { count } from '../base/text.ts';
+import { RECORDED_CONFIG } from '../record/file-names.ts';
+import { runDefaults } from '../run/defaults.ts';
+import { createRunDirectory, RunFile, readStoredTest } from '../run/stored-run.ts';
+import type { RunSpec } from '../run/types.ts';
+import { compareSoftware } from '../software/compare.ts';
+import type { Software } from '../software/types.ts';
+import type { SweepRequest } from './request.ts';
+import type { SweepOutcome, SweepResults } from './types.ts';
+
+export interface OpenedSweep {
+  readonly directory: string;
+  /** A hash of the settings and the config with which the sweep began. */
+  readonly fingerprint: string;
+  readonly software: Software | undefined;
+  /** Set if earlier results are kept. */
+  readonly stored: SweepResults | null;
+  /** Why they are not kept, if the request was to resume. */
+  readonly notes: readonly string[];
+}
+
+/** Throws a `UsageError` if the stored sweep had other settings. */
+export function requireSameSettings(
+  request: SweepRequest,
+  spec: RunSpec,
+  { directory, results }: SweepOutcome,
+): void {
+  const stored = results.resume?.fingerprint;
+  if (stored === fingerprintOf(request, spec)) return;
+  // An edited config or an upgraded suite is a change of the software, which can be accepted.
+  const first = join(directory, results.runs[0]?.directory ?? '');
+  const source = existsSync(join(first, RunFile.test)) ? readStoredTest(first).source : undefined;
+  if (stored === fingerprintOf(request, spec, source?.sha256)) return;
+  throw new UsageError({
+    message: `--resume: the sweep in ${directory} had another config or other settings`,
+    hint: 'use the command that it printed, or start a new sweep',
+  });
+}
+
+function fingerprintOf(
+  { chosen }: SweepRequest,
+  // Sweeps of earlier versions lack these fields, and can still be resumed.
+  { toDerive, rehearsalTimeoutMs, ...compared }: RunSpec,
+  source: string = chosen.system.source?.sha256 ?? '',
+): string {
+  return shortHash(canonicalJson([compared, source, ...(chosen.request.nemesis ?? [])] as Json));
+}
+
+/** Rejects with a `UsageError` if the user has changed the project since `earlier`. */
+export async function openSweep(
+  request: SweepRequest,
+  spec: RunSpec,
+  earlier: SweepOutcome | null,
+): Promise<OpenedSweep> {
+  const { chosen, runtime, signal, settings, ignoredFiles = [] } = request;
+  const written = [chosen.request.out, earlier?.directory, request.directory];
+  const { software, difference } = await compareSoftware(
+    {
+      registry: chosen.registry,
+      setups: [{ ...chosen, runtime }],
+      salt: `${spec.system} ${spec.seed}`,
+      signal,
+      ignoredFiles: [...ignoredFiles, ...written.flatMap((path) => (path ? resolve(path) : []))],
+      acceptChanges: settings.acceptChanges,
+    },
+    earlier === null ? null : earlier.results.resume?.software,
+  );
+  const fresh = { fingerprint: fingerprintOf(request, spec), software, stored: null, notes: [] };
+  if (earlier === null)
+    return { ...fresh, directory: request.directory ?? createDirectory(spec, chosen.request.out) };
+  const { directory, results } = earlier;
+  if (signal.aborted && Object.keys(software?.unidentified ?? {}).length > 0)
+    throw new InterruptedError({ message: 'interrupted before the sweep was resumed' });
+  if (difference === null) {
+    const { fingerprint } = results.resume ?? fresh;
+    return { ...fresh, directory, fingerprint, stored: results };
+  }
+  const { length } = results.violations;
+  const found = length === 0 ? '' : `, which found ${count(length, 'violation')}`;
+  const note = (path: string): string =>
+    `${difference.text}, so this sweep starts again; to continue the earlier one${found}, use --resume ${path} --accept-changes`;
+  // The cell of a campaign keeps its directory.
+  if (request.directory !== undefined)
+    return { ...fresh, directory, notes: [note(setAside(directory))] };
+  if (difference.isInProject) {
+    throw new UsageError({
+      message: `--resume: since the sweep in ${directory} began, ${difference.text}`,
+      hint: 'start a new sweep without --resume, or add --accept-changes to continue and keep its results',
+    });
+  }
+  const successor = createSuccessor(directory, spec, chosen.request.out);
+  return { ...fresh, directory: successor, notes: [note(directory)] };
+}
+
+function createDirectory({ system, seed }: RunSpec, out: string = runDefaults.out): string {
+  return createRunDirectory(out, system, `sweep-${hostTimestamp()}`, seed);
+}
+
+/** Beside the earlier sweep unless that was moved, because a recorded config has a relative path. */
+function createSuccessor(earlier: string, spec: RunSpec, out: string | undefined): string {
+  const parent = dirname(resolve(earlier));
+  const directory = createDirectory(spec, basename(parent) === spec.system ? dirname(parent) : out);
+  const recorded = join(earlier, RECORDED_CONFIG);
+  if (existsSync(recorded)) copyFileSync(recorded, join(directory, RECORDED_CONFIG));
+  return directory;
+}
+
+/** Moves a sweep into a subdirectory, so that its findings can still be read. */
+function setAside(directory: string): string {
+  const names = readdirSync(directory).filter((name) => !name.startsWith('outdated-'));
+  const target = join(directory, `outdated-${hostTimestamp().replaceAll(':', '')}`);
+  mkdirSync(target);
+  for (const name of names) renameSync(join(directory, name), join(target, name));
+  return target;
+}
