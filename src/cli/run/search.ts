@@ -7,7 +7,6 @@ import { DRAWN } from '../../campaign/drafts.ts';
 import { LineCounts } from '../../coverage/code/line-counts.ts';
 import { Coverage } from '../../coverage/coverage.ts';
 import { runSearch, storeSeed } from '../../launch/search.ts';
-import { span } from '../../report/line.ts';
 import { commandLine, huntCommand } from '../../report/repeat-command.ts';
 import { runDefaults } from '../../run/defaults.ts';
 import type { CorpusFolder } from '../../search/corpus-folder.ts';
