@@ -7,11 +7,10 @@ import { startLimitMs } from '../run/points/start-watch.ts';
 import type { Suspicion } from '../run/points/types.ts';
 import type { RunSpec } from '../run/types.ts';
 import { STEP_POLICY } from '../verdict/assess/policy.ts';
-import type { Investigation } from '../verdict/assess/types.ts';
+import { INCONCLUSIVE, type Investigation } from '../verdict/assess/types.ts';
 import { unansweredIn, whyInconclusive } from '../verdict/assess/unanswered.ts';
 import { assess } from '../verdict/assess.ts';
 import type { SweepState } from './state.ts';
-import { INCONCLUSIVE } from './suspicions.ts';
 import type { FinishedRun } from './sweep-runs.ts';
 import { areRelated } from './violations.ts';
 
@@ -179,7 +178,7 @@ export class Confirmer {
       results: { verdict },
     } = run;
     const decisions = assess(
-      { ...run, kind: 'confirmation', fault: key },
+      { ...run, kind: 'confirmation', fault: key, isLast: state.isLate },
       state.decisions.earlier,
       STEP_POLICY,
     );
@@ -188,9 +187,10 @@ export class Confirmer {
       return [];
     }
     if (verdict === 'unknown') {
+      state.decisions.apply(decisions, run);
+      if (decisions.some(({ kind }) => kind === 'retry')) return this.#run(key);
       const { point } = this.#faultOf(key);
       for (const { check } of unansweredIn(run.results)) this.#unanswered.push({ check, point });
-      state.decisions.apply(decisions, run);
       return [INCONCLUSIVE];
     }
     const isNew = signatures.some((signature) => !this.#isKnown(signature, key));

@@ -25,8 +25,11 @@ export class Gaps {
     return [...this.#lasting.values()];
   }
 
+  /** Where both have a code, the gap that names a fault stands for those that name only a run. */
   get all(): readonly SweepGap[] {
-    return [...this.#ofFaults.values(), this.lasting].flat();
+    const ofFaults = [...this.#ofFaults.values()].flat();
+    const codes = new Set(ofFaults.flatMap(({ code, run }) => (run === undefined ? [] : code)));
+    return [...ofFaults, ...this.lasting.filter(({ code }) => !codes.has(code))];
   }
 }
 

@@ -362,7 +362,7 @@ export class SweepState {
       (flag) => `this shard saw no point that matches ${flag}; check its spelling`,
     );
     return {
-      verdict: violations.length > 0 ? 'invalid' : reasons.length > 0 ? 'unknown' : 'valid',
+      verdict: violations.length > 0 ? 'invalid' : gaps.length > 0 ? 'unknown' : 'valid',
       ...{ system, runtime, seed, selection, ending, reasons, gaps, violations },
       notes: [...new Set([...this.notes, ...unmatched])],
       ...(footprints && { footprints }),

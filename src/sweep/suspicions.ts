@@ -2,9 +2,7 @@
 
 import type { Explored, Suspicion } from '../run/points/types.ts';
 import type { RunResults } from '../run/types.ts';
-
-/** Stands for the signature of a run that is `unknown`. */
-export const INCONCLUSIVE = 'inconclusive';
+import { INCONCLUSIVE } from '../verdict/assess/types.ts';
 
 /** The violations that the run saw right after their faults: those of rules, and crashes. */
 export function directSuspicions(

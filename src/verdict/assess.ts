@@ -2,13 +2,25 @@
 // applies these decisions.
 
 import { assessConfirmation } from './assess/confirmation.ts';
-import { assessExploration } from './assess/exploration.ts';
+import { assessExploration, signaturesOfFaults } from './assess/exploration.ts';
 import type { TrialPolicy } from './assess/policy.ts';
+import { keepGaps } from './assess/replacement.ts';
 import { assessScenarios } from './assess/scenarios.ts';
 import type { AssessedRun, Decision, FaultHistory } from './assess/types.ts';
 
 /** A fault without a decision stays pending, so a later run tries it again. */
 export function assess(
+  run: AssessedRun,
+  earlier: FaultHistory,
+  policy: TrialPolicy,
+): readonly Decision[] {
+  const decisions = assessFaults(run, earlier, policy);
+  if (decisions.some(({ kind }) => kind === 'find-cause')) return decisions;
+  const signatures = run.kind === 'exploration' ? signaturesOfFaults(run) : run.signatures;
+  return [...decisions, ...keepGaps({ ...run, signatures }, policy)];
+}
+
+function assessFaults(
   run: AssessedRun,
   earlier: FaultHistory,
   policy: TrialPolicy,

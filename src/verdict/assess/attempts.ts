@@ -1,19 +1,37 @@
-// Decides whether a fault gets another attempt. These rules are the same for every kind of point.
+// Decides whether a fault gets another attempt.
 
 import type { SweepGap } from '../../sweep/types.ts';
 import { sweepGap } from './gaps.ts';
 import type { TrialPolicy } from './policy.ts';
-import type { Decision, FaultHistory } from './types.ts';
+import { isReplaceable } from './replacement.ts';
+import type { ConfirmingRun, Decision, ExploringRun, FaultHistory } from './types.ts';
+import { whyInconclusive } from './unanswered.ts';
+
+/** One inconclusive run of a single fault may be chance, but a second one is unlikely to be. */
+const INCONCLUSIVE_MAX = 2;
 
 export function afterInconclusive(
   fault: string,
   gaps: readonly SweepGap[],
   earlier: FaultHistory,
-  policy: TrialPolicy,
 ): Decision {
-  return earlier(fault).retries('inconclusive') + 1 < policy.inconclusiveMax
+  return earlier(fault).retries('inconclusive') + 1 < INCONCLUSIVE_MAX
     ? { kind: 'retry', fault, cause: 'inconclusive' }
     : { kind: 'inconclusive', fault, gaps };
+}
+
+/** A fault at a call or file operation is repeated only if that can replace all reasons of its run. */
+export function afterInconclusiveStep(
+  run: ConfirmingRun | ExploringRun,
+  fault: string,
+  earlier: FaultHistory,
+  policy: TrialPolicy,
+): readonly Decision[] {
+  const { results, isLast } = run;
+  const gaps = whyInconclusive(run);
+  return !isLast && results.doubts.every((doubt) => isReplaceable(doubt, results, policy))
+    ? [{ kind: 'suspect', fault }, afterInconclusive(fault, gaps, earlier)]
+    : [{ kind: 'inconclusive', fault, gaps }];
 }
 
 /** Missing its point does not clear a suspect, which becomes inconclusive with the text `ifSuspect`. */

@@ -1,9 +1,8 @@
 // Assesses a run that injected one suspected fault at a call or file operation.
 
-import { afterInconclusive } from './attempts.ts';
+import { afterInconclusiveStep } from './attempts.ts';
 import type { TrialPolicy } from './policy.ts';
 import type { ConfirmingRun, Decision, FaultHistory } from './types.ts';
-import { whyInconclusive } from './unanswered.ts';
 
 /** A valid run only clears the suspicion. The fault passes with an exploring run. */
 export function assessConfirmation(
@@ -14,5 +13,5 @@ export function assessConfirmation(
   const { fault, results } = run;
   if (results.verdict === 'valid') return [];
   if (results.verdict === 'invalid') return [{ kind: 'violated', fault }];
-  return [afterInconclusive(fault, whyInconclusive(run), earlier, policy)];
+  return afterInconclusiveStep(run, fault, earlier, policy);
 }

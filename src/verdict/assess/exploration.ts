@@ -1,13 +1,13 @@
 // Assesses a run that tried many faults at calls or file operations. The faults that were followed by
 // a symptom have already been tried alone.
 
-import type { Doubt } from '../../run/types.ts';
-import { afterInconclusive, afterMiss } from './attempts.ts';
+import { reasonOf } from '../reasons.ts';
+import { afterInconclusiveStep, afterMiss } from './attempts.ts';
 import { hasCause, isDeferred, wasHurried, wasOverloaded } from './causes.ts';
 import { sweepGap } from './gaps.ts';
 import type { TrialPolicy } from './policy.ts';
-import { isReplaceable, keepGaps } from './replacement.ts';
-import type { Decision, ExploringRun, FaultHistory } from './types.ts';
+import { isReplaceable, requireRetest } from './replacement.ts';
+import { type Decision, type ExploringRun, type FaultHistory, INCONCLUSIVE } from './types.ts';
 import { whyInconclusive } from './unanswered.ts';
 
 const SUSPECT_MISSED = 'a check did not pass after it, but a fresh cluster did not reach its point';
@@ -22,9 +22,19 @@ export function assessExploration(
   const likeliest = open.flatMap(({ faults }) => faults.slice(0, 1));
   const suspects = decide('suspect', without(likeliest, cleared));
   if (wasHurried(run.results) && (open.length > 0 || explained.size === 0))
-    return [...suspects, ...ofHurriedRun(run)];
+    return [...suspects, ...ofHurriedRun(run, policy)];
   if (isConclusive(run)) return [...suspects, ...ofConclusiveRun(run, earlier)];
   return [...suspects, ...ofFailedRun(run, earlier, policy)];
+}
+
+/** The violations of the run, and those that its faults gave alone. */
+export function signaturesOfFaults({
+  signatures,
+  symptoms,
+  guesses,
+}: ExploringRun): readonly string[] {
+  const all = new Set([...signatures, ...symptoms.explained, ...(guesses?.explained ?? [])]);
+  return without([...all], [INCONCLUSIVE]);
 }
 
 /** Whether single faults have reproduced all of its violations. */
@@ -62,18 +72,15 @@ function ofConclusiveRun(run: ExploringRun, earlier: FaultHistory): readonly Dec
 }
 
 /** The run did not wait for some effects, so only the faults before all suspects can pass. */
-function ofHurriedRun(run: ExploringRun): readonly Decision[] {
+function ofHurriedRun(run: ExploringRun, policy: TrialPolicy): readonly Decision[] {
   const { results, symptoms, explored } = run;
   const tried = triedIn(run);
   const first = tried.findIndex((fault) =>
     symptoms.open.some(({ faults }) => faults.includes(fault)),
   );
   const passed = isConclusive(run) ? tried.slice(0, Math.max(0, first)) : [];
-  // Otherwise an optional level would be dropped together with its failure.
-  const isDown = (doubt: Doubt): boolean =>
-    hasCause(doubt, 'observation-failed') ||
-    (doubt.code === 'no-recovery' && !hasCause(doubt, 'cut-short', 'all-refused'));
-  const hasFailed = results.doubts.some(isDown) && !wasOverloaded(results);
+  // The run ended with the fault after which the system failed.
+  const hasFailed = !results.doubts.every((doubt) => isReplaceable(doubt, results, policy));
   return [
     ...decide('pass', without(passed, explored.hidden)),
     ...decide('suspect', hasFailed ? tried.slice(-1) : []),
@@ -108,12 +115,16 @@ function ofUnexplainedRun(
   earlier: FaultHistory,
   policy: TrialPolicy,
 ): readonly Decision[] {
-  const [fault, ...others] = triedIn(run) as [string, ...string[]];
+  const tried = triedIn(run);
+  const [fault] = tried as [string];
   const fewer: Decision = { kind: 'fewer-faults' };
-  if (others.length > 0 || wasOverloaded(run.results))
-    return [fewer, ...noteReplaceable(run, policy), ...keepGaps(run, policy)];
+  if (tried.length > 1 || wasOverloaded(run.results)) {
+    // The time limit may have made the last run too short for a check. Its level stays incomplete.
+    const suspects = run.isLast ? [] : requireRetest(run, tried, policy);
+    return [fewer, ...suspects, ...noteReplaceable(run, policy)];
+  }
   if (run.results.verdict === 'invalid') return [fewer, { kind: 'violated', fault }];
-  return [fewer, afterInconclusive(fault, whyInconclusive(run), earlier, policy)];
+  return [fewer, ...afterInconclusiveStep(run, fault, earlier, policy)];
 }
 
 /** Other faults may use up what a point needs, so only a run without any gives a point up. */
@@ -126,8 +137,9 @@ function ofEmptyRun(
   if (wasHurried(results)) return [];
   if (results.phasesNs.main === undefined)
     return [{ kind: 'keep-gaps', gaps: whyInconclusive(run) }, { kind: 'give-up' }];
-  const notes = [...noteReplaceable(run, policy), ...keepGaps(run, policy)];
-  if (wasOverloaded(results)) return notes;
+  const notes = noteReplaceable(run, policy);
+  const hasTestedLess = results.doubts.some(({ code }) => reasonOf(code).kind === 'untested');
+  if (hasTestedLess || wasOverloaded(results)) return notes;
   // A fault that twice had no effect is impossible at its point.
   const ineffective = run.isLast || results.verdict !== 'valid' ? [] : run.begun;
   const impossible = ineffective.filter((fault) => earlier(fault).retries('no-effect') > 0);

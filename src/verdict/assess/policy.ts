@@ -5,24 +5,23 @@ export interface TrialPolicy {
   readonly confirmations: number;
   /** A fault is given up after this many runs that missed its point. */
   readonly missesMax: number;
-  /** Temporary: a fault is given up after this many inconclusive runs of its own. */
-  readonly inconclusiveMax: number;
-  /** Temporary: whether a gap's kind or its causes decide if a later run can replace it. */
-  readonly replacesBy: 'kind' | 'causes';
+  /**
+   * Whether a system that refuses every request may only have sold out, which a shorter run avoids.
+   * Otherwise that is an outage.
+   */
+  readonly mayRunOutOfStock: boolean;
 }
 
 /** These runs send one request at a time, so the same fault has the same effect. */
 export const STEP_POLICY: TrialPolicy = {
   confirmations: 1,
   missesMax: 1,
-  inconclusiveMax: 1,
-  replacesBy: 'causes',
+  mayRunOutOfStock: true,
 };
 
 /** Elections and concurrent clients make each of these runs different. */
 export const EVENT_POLICY: TrialPolicy = {
   confirmations: 3,
   missesMax: 2,
-  inconclusiveMax: 2,
-  replacesBy: 'kind',
+  mayRunOutOfStock: false,
 };

@@ -1,25 +1,53 @@
-// Decides which reasons of a run a later run can replace, and which stay as gaps of the sweep.
+// Decides which reasons of a run a later run can replace, and which stay as gaps of the sweep. A system
+// that once did not recover is not `valid`, even if it recovers from the same faults later.
 
 import type { Doubt, RunResults } from '../../run/types.ts';
-import { reasonOf } from '../reasons.ts';
-import { hasCause, wasOverloaded } from './causes.ts';
+import { type ReasonKind, reasonOf } from '../reasons.ts';
+import { hasCause, isDeferred, wasHurried, wasOverloaded } from './causes.ts';
 import { gapOfRun, listingFirst } from './gaps.ts';
 import type { TrialPolicy } from './policy.ts';
 import type { Decision, NamedRun } from './types.ts';
 
-export function isReplaceable(doubt: Doubt, results: RunResults, policy: TrialPolicy): boolean {
-  const { kind } = reasonOf(doubt.code);
-  if (policy.replacesBy === 'kind')
-    return wasOverloaded(results) || kind === 'untested' || kind === 'undecided';
-  if (hasCause(doubt, 'untraced')) return false;
-  if (wasOverloaded(results) || hasCause(doubt, 'all-refused')) return true;
-  return kind === 'undecided' && !hasCause(doubt, 'observation-failed');
+/** The kind in the table of reasons, unless a cause shows that something else is responsible. */
+function kindOf(doubt: Doubt, results: RunResults, policy: TrialPolicy): ReasonKind {
+  // A check found a violation, which no run with this setup can confirm.
+  if (hasCause(doubt, 'untraced')) return 'setup';
+  if (wasOverloaded(results) || isDueToHurry(doubt, results)) return 'untested';
+  if (hasCause(doubt, 'all-refused') && policy.mayRunOutOfStock) return 'untested';
+  if (hasCause(doubt, 'observation-failed')) return 'system';
+  return reasonOf(doubt.code).kind;
 }
 
-export function keepGaps({ name, results }: NamedRun, policy: TrialPolicy): readonly Decision[] {
+/** Whether the run has this reason only because the sweep did not let it finish. */
+function isDueToHurry(doubt: Doubt, results: RunResults): boolean {
+  return isDeferred(doubt) || (wasHurried(results) && doubt.code === 'required-operation-missing');
+}
+
+export function isReplaceable(doubt: Doubt, results: RunResults, policy: TrialPolicy): boolean {
+  const kind = kindOf(doubt, results, policy);
+  return kind === 'untested' || kind === 'undecided';
+}
+
+/**
+ * Only a test of the same faults replaces an undecided check. As suspects, these faults are cleared
+ * neither by a missed point nor by the end of an optional level.
+ */
+export function requireRetest(
+  { results }: NamedRun,
+  faults: readonly string[],
+  policy: TrialPolicy,
+): readonly Decision[] {
+  const isOpen = results.doubts.some((doubt) => kindOf(doubt, results, policy) !== 'untested');
+  return isOpen ? faults.map((fault) => ({ kind: 'suspect', fault })) : [];
+}
+
+/** `signatures` are the violations that the run had, or that its faults gave alone. */
+export function keepGaps(
+  { name, results, signatures }: NamedRun,
+  policy: TrialPolicy,
+): readonly Decision[] {
   const gaps = results.doubts
-    .filter((doubt) => results.verdict === 'unknown' && !isReplaceable(doubt, results, policy))
+    .filter((doubt) => signatures.length === 0 && !isReplaceable(doubt, results, policy))
     .map((doubt) => gapOfRun(name, doubt));
-  if (gaps.length === 0) return [];
-  return [{ kind: 'keep-gaps', gaps: policy.replacesBy === 'kind' ? listingFirst(gaps) : gaps }];
+  return gaps.length === 0 ? [] : [{ kind: 'keep-gaps', gaps: listingFirst(gaps) }];
 }

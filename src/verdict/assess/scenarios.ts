@@ -5,10 +5,9 @@ import type { ScenarioRecord } from '../../faults/vocabulary/scenario.ts';
 import type { RunResults } from '../../run/types.ts';
 import { reasonOf } from '../reasons.ts';
 import { afterImpossible, afterInconclusive, afterMiss } from './attempts.ts';
-import { wasOverloaded } from './causes.ts';
 import { sweepGap } from './gaps.ts';
 import type { TrialPolicy } from './policy.ts';
-import { keepGaps } from './replacement.ts';
+import { requireRetest } from './replacement.ts';
 import type { Decision, FaultHistory, PlannedScenario, ScenarioRun } from './types.ts';
 import { whyInconclusive } from './unanswered.ts';
 
@@ -49,7 +48,7 @@ function ofInvalidRun(
   const [cause] = injected;
   if (cause === undefined) {
     const gap = sweepGap(`a check failed before the scenario began (${name})`);
-    return [afterInconclusive(only.fault, [gap], earlier, policy)];
+    return [afterInconclusive(only.fault, [gap], earlier)];
   }
   // If the event did not occur, the scenario alone is the cause.
   const missed = cause === only.fault ? [] : [ofMissedEvent(only, earlier, policy)];
@@ -64,23 +63,15 @@ function ofInconclusiveRun(
   const { planned, injected, results } = run;
   const { scenarios = [], doubts } = results;
   const isOnlyUntested = doubts.every(({ code }) => reasonOf(code).kind === 'untested');
-  // Neither a missed event nor the end of an optional level may clear these faults.
-  const suspects = (isOnlyUntested || wasOverloaded(results) ? [] : injected).map(
-    (fault): Decision => ({ kind: 'suspect', fault }),
-  );
+  const suspects = requireRetest(run, injected, policy);
   if (scenarios.length > 1) {
     const begun = planned.slice(0, scenarios.length);
-    return [
-      ...suspects,
-      ...begun.map(({ fault }): Decision => ({ kind: 'try-alone', fault })),
-      ...keepGaps(run, policy),
-    ];
+    return [...suspects, ...begun.map(({ fault }): Decision => ({ kind: 'try-alone', fault }))];
   }
   if (isOnlyUntested && scenarios.some(({ outcome }) => outcome !== 'performed'))
     return [ofScenario(run, 0, earlier, policy)];
   const [{ fault }] = planned as [PlannedScenario];
-  const decision = afterInconclusive(fault, whyInconclusive(run), earlier, policy);
-  return [...suspects, decision, ...(decision.kind === 'retry' ? keepGaps(run, policy) : [])];
+  return [...suspects, afterInconclusive(fault, whyInconclusive(run), earlier)];
 }
 
 /** For a run whose checks all held. */
@@ -94,7 +85,7 @@ function ofScenario(
   const record = run.results.scenarios?.[index] as ScenarioRecord;
   const { fault } = planned;
   if (run.expectsLeader && !record.hasLeader)
-    return afterInconclusive(fault, [sweepGap(`${NO_LEADER} (${run.name})`)], earlier, policy);
+    return afterInconclusive(fault, [sweepGap(`${NO_LEADER} (${run.name})`)], earlier);
   switch (record.outcome) {
     case 'performed':
       return ofPerformed(planned, earlier, policy);
@@ -103,7 +94,7 @@ function ofScenario(
     case 'impossible':
       return afterImpossible(fault, record.reason ?? '', run.isRequested);
     case 'unfinished':
-      return afterInconclusive(fault, whyInconclusive(run), earlier, policy);
+      return afterInconclusive(fault, whyInconclusive(run), earlier);
   }
 }
 

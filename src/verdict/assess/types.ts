@@ -11,6 +11,9 @@ export interface NamedRun {
   readonly signatures: readonly string[];
 }
 
+/** Stands for the signature of a run that is `unknown`. */
+export const INCONCLUSIVE = 'inconclusive';
+
 /** The result of trying suspected faults alone. */
 export interface Investigation {
   /** The signatures that single faults reproduce. */
@@ -41,6 +44,8 @@ export interface ExploringRun extends NamedRun {
 export interface ConfirmingRun extends NamedRun {
   readonly kind: 'confirmation';
   readonly fault: string;
+  /** Whether the sweep has no time to repeat it. */
+  readonly isLast: boolean;
 }
 
 export interface PlannedScenario {

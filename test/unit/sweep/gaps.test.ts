@@ -1,8 +1,8 @@
 // The typed gaps of a sweep, given scripted results of its runs.
 
 import { describe, expect, it } from 'vitest';
-import { once, sweepEvents } from './scripted-events.ts';
-import { sweep } from './scripted-sweep.ts';
+import { doubt, once, sweepEvents } from './scripted-events.ts';
+import { suspecting, sweep } from './scripted-sweep.ts';
 
 const OUTAGE = {
   verdict: 'unknown',
@@ -38,5 +38,41 @@ describe('the gaps of a sweep', () => {
     expect((await sweepEvents({ stored: older })).gaps).toEqual([
       { code: 'sweep-inconclusive', text: 'down (run-3)' },
     ]);
+  });
+});
+
+describe('a later run of the same faults', () => {
+  it.each([
+    ['fault-without-evidence', [], 'valid'],
+    ['checker-undecided', [], 'valid'],
+    ['no-recovery', ['overloaded'], 'valid'],
+    ['checker-undecided', ['observation-failed'], 'unknown'],
+    ['no-recovery', [], 'unknown'],
+    ['client-misspoke', [], 'unknown'],
+    ['record-lost', [], 'unknown'],
+  ])('after %s %j gives %s, for calls and events', async (code, causes, verdict) => {
+    const results = { verdict: 'unknown', doubts: [{ code, causes, text: code }] };
+    const outcome = (_, { number }) => number === 2 && results;
+    const confirming = { 2: { suspicions: suspecting('a') }, 3: results };
+    const sweeps = [
+      await sweep({ outcome }),
+      await sweep({ outcome, reached: () => ['a'] }),
+      await sweep({ outcome: (_, { number }) => confirming[number] }),
+      await sweep({ stored: await sweep({ outcome: (ids) => ids.includes('c') && results }) }),
+      await sweepEvents({
+        result: once(results),
+        selection: { only: ['bridge', 'leader-killed'] },
+      }),
+    ];
+    expect(sweeps.map((each) => each.verdict)).toEqual(sweeps.map(() => verdict));
+  });
+
+  it('is needed after an undecided check, even if their step passes on another path', async () => {
+    const results = await sweep({
+      traits: { a: { step: 's' }, b: { step: 's' } },
+      reached: (number) => (number <= 2 ? ['a', 'b'] : ['a']),
+      outcome: (_, { number }) => number === 2 && doubt('checker-undecided'),
+    });
+    expect(results).toMatchObject({ verdict: 'unknown', b: 'inconclusive' });
   });
 });

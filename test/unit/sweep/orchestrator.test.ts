@@ -202,12 +202,12 @@ describe('a check whose observation fails', () => {
     expect(runs.filter(({ purpose }) => purpose === 'confirm')).toHaveLength(1);
   });
 
-  it.each([
-    ['valid', ['a', 'b', 'c']],
-    ['unknown', ['a', 'b']],
-  ])('is %s after a resumed sweep has passed %j', async (verdict, ids) => {
-    const results = await sweep({ stored: await sweep({ outcome }), reached: () => ids });
-    expect(results).toMatchObject({ verdict, checkers: { list: verdict, recovery: verdict } });
+  it('stays unknown after a resumed sweep has passed the same fault', async () => {
+    expect(await sweep({ stored: await sweep({ outcome }) })).toMatchObject({
+      verdict: 'unknown',
+      c: 'passed',
+      checkers: { list: 'unknown', recovery: 'unknown' },
+    });
   });
 
   it('does not keep a resumed sweep from its other faults', async () => {
