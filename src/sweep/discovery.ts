@@ -9,6 +9,8 @@ import type { NodeId } from '../node/types.ts';
 import type { Explored } from '../run/points/types.ts';
 import type { RunObserver } from '../run/types.ts';
 import { sweepGap } from '../verdict/assess/gaps.ts';
+import { STEP_POLICY } from '../verdict/assess/policy.ts';
+import { keepGaps } from '../verdict/assess/replacement.ts';
 import { discoverCluster } from './events/discover-cluster.ts';
 import type { SweepState } from './state.ts';
 import type { FinishedRun } from './sweep-runs.ts';
@@ -107,6 +109,8 @@ export async function discoverRest(state: SweepState): Promise<void> {
     })
     .catch(messageOf);
   if (run === null) return;
+  if (typeof run !== 'string' && run.results.verdict === 'invalid')
+    state.decisions.apply(keepGaps(run, STEP_POLICY), run);
   if (typeof run === 'string' || run.results.verdict !== 'valid')
     state.notes.add(
       `the search for the points of ${levels.unsearched.join(' and ')} failed: ${problemOf(run)}`,

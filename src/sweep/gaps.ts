@@ -14,7 +14,11 @@ export class Gaps {
 
   /** No later run removes these gaps. */
   add(...gaps: readonly SweepGap[]): void {
-    for (const gap of gaps) this.#lasting.set(`${gap.code} ${gap.text}`, gap);
+    for (const gap of gaps) {
+      // Every run with one violation tends to have the same gaps, so one example is enough.
+      const key = JSON.stringify([gap.code, gap.signatures?.toSorted() ?? gap.text]);
+      if (!this.#lasting.has(key)) this.#lasting.set(key, gap);
+    }
   }
 
   setOfFault(key: string, gaps: readonly SweepGap[]): void {

@@ -20,9 +20,14 @@ export function outcomeOfSweep(results: SweepResults): Outcome {
   });
 }
 
-export function findingsOfSweep({ violations, footprints }: SweepResults): readonly SweepFinding[] {
+export function findingsOfSweep({
+  violations,
+  otherViolations,
+  footprints,
+}: SweepResults): readonly SweepFinding[] {
   return [
     ...ofKind('violation', violations),
+    ...ofKind('violation', otherViolations),
     ...ofKind('review', footprints?.review),
     ...ofKind('untested', footprints?.untested),
   ];

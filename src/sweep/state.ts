@@ -111,7 +111,7 @@ export class SweepState {
       faults === null ? level : [],
     );
     this.checkers = new CheckerVerdicts(this.ledger, stored);
-    this.violations = new Violations(stored?.violations ?? [], this.ledger, () => this.#elapsedMs);
+    this.violations = new Violations(stored, this.ledger, () => this.#elapsedMs);
     this.#footprints = sweep.hasFootprints ? new FootprintFindings(this.ledger, sweep) : undefined;
     this.runs = new SweepRuns(
       {
@@ -348,11 +348,11 @@ export class SweepState {
     const { planned, selection, fingerprint } = this.sweep;
     const { system, runtime, seed } = planned.spec;
     const { ledger, runs, learned } = this;
-    const violations = this.violations.all;
+    const { all: violations, others } = this.violations;
     const footprints = this.#footprints?.results;
     const gaps = [
       ...this.#endingGaps(ending),
-      ...this.gaps.all,
+      ...this.gaps.all.map((gap) => this.violations.withListedSignatures(gap)),
       ...(footprints?.untested ?? []).map(
         ({ text }): SweepGap => ({ code: 'sweep-untested', text }),
       ),
@@ -365,6 +365,7 @@ export class SweepState {
       verdict: violations.length > 0 ? 'invalid' : gaps.length > 0 ? 'unknown' : 'valid',
       ...{ system, runtime, seed, selection, ending, reasons, gaps, violations },
       notes: [...new Set([...this.notes, ...unmatched])],
+      ...(others.length > 0 && { otherViolations: others }),
       ...(footprints && { footprints }),
       levels: this.levels.results,
       opaqueLinks: learned?.opaque ?? [],
@@ -400,12 +401,10 @@ export class SweepState {
   }
 
   #endingGaps(ending: SweepResults['ending']): readonly SweepGap[] {
+    if (this.obstacles.length > 0) return this.obstacles;
     const { counts } = this.ledger;
     const code = isResumable({ ending, counts }) ? 'sweep-unfinished' : 'sweep-inconclusive';
-    const gaps = this.#shortfalls(ending).map((text): SweepGap => ({ code, text }));
-    if (this.obstacles.length === 0) return gaps;
-    // A known entry may accept an obstacle's code, but the faults have still not been tried.
-    return [...this.obstacles, ...gaps.map((gap): SweepGap => ({ ...gap, isExtra: true }))];
+    return this.#shortfalls(ending).map((text) => ({ code, text }));
   }
 
   #shortfalls(ending: SweepResults['ending']): readonly string[] {

@@ -205,6 +205,7 @@ export const sweepSchema: JsonObject = {
         }),
       ),
       gaps: list(gap),
+      otherViolations: list(object({ signature: text, text })),
       footprints,
       opaqueLinks: list(text),
       suspects: list(text),

@@ -101,6 +101,8 @@ export interface SweepViolation {
   readonly foundAfterMs: number;
 }
 
+export type OtherViolation = Pick<SweepViolation, 'signature' | 'text'>;
+
 /** A difference from a request's footprint that may be intended. It does not affect the verdict. */
 export type ReviewFinding = Pick<
   SweepViolation,
@@ -175,6 +177,8 @@ export interface SweepResults {
   /** The worst verdict of each checker. */
   readonly checkers: Readonly<Record<string, Verdict>>;
   readonly violations: readonly SweepViolation[];
+  /** One for each further check that failed in the same runs of scenarios. Absent if there are none. */
+  readonly otherViolations?: readonly OtherViolation[];
   /** Only in a sweep without checks. */
   readonly footprints?: FootprintResults;
   readonly points: readonly SweptPoint[];

@@ -23,7 +23,13 @@ import { faultsOfScenario } from './events/scenario-points.ts';
 import { mainViolationOf, symptomOf } from './events/symptoms.ts';
 import type { Ledger } from './ledger.ts';
 import type { FinishedRun } from './sweep-runs.ts';
-import type { Recurrence, SweepViolation } from './types.ts';
+import type {
+  OtherViolation,
+  Recurrence,
+  SweepGap,
+  SweepResults,
+  SweepViolation,
+} from './types.ts';
 
 /** A service that lacks an error handler crashes at every call of a link. */
 const CRASHED = 'recovery/crashed';
@@ -33,10 +39,15 @@ export class Violations {
   readonly #confirmed: SweepViolation[];
   /** By signature, the invalid run with the fewest faults. */
   readonly #observed = new Map<string, { violation: SweepViolation; faults: number }>();
+  /** By check, its first violation in a run of scenarios. */
+  readonly #ofChecks = new Map<string, OtherViolation>();
   readonly #elapsedMs: () => number;
   readonly #ledger: Ledger;
 
-  constructor(stored: readonly SweepViolation[], ledger: Ledger, elapsedMs: () => number) {
+  constructor(resumed: SweepResults | null, ledger: Ledger, elapsedMs: () => number) {
+    const stored = resumed?.violations ?? [];
+    for (const other of resumed?.otherViolations ?? [])
+      this.#ofChecks.set(checkOf(other.signature), other);
     this.#ledger = ledger;
     this.#elapsedMs = elapsedMs;
     this.#confirmed = stored.filter(({ isConfirmed }) => isConfirmed);
@@ -57,7 +68,31 @@ export class Violations {
     return [...this.#confirmed, ...unexplained.map(([, { violation }]) => violation)];
   }
 
+  /** A run of scenarios is reported by one violation, but accepting it must not hide its other checks. */
+  get others(): readonly OtherViolation[] {
+    const listed = new Set(this.all.map(({ signature }) => checkOf(signature)));
+    return [...this.#ofChecks].flatMap(([check, other]) => (listed.has(check) ? [] : other));
+  }
+
+  /** Adds the signatures under which the gap's violations are listed, which known entries refer to. */
+  withListedSignatures(gap: SweepGap): SweepGap {
+    const { signatures } = gap;
+    if (signatures === undefined) return gap;
+    const listed = this.#confirmed.flatMap((known) =>
+      signatures.some((each) => isLike(known, each)) ? known.signature : [],
+    );
+    return { ...gap, signatures: [...new Set([...signatures, ...listed])] };
+  }
+
   observe(run: FinishedRun): void {
+    for (const { signature, summary } of run.results.scenarios ? violationsOf(run.results) : []) {
+      const check = checkOf(signature);
+      if (!this.#ofChecks.has(check))
+        this.#ofChecks.set(check, {
+          signature,
+          text: `\`${check}\` fails too: ${summary} (${run.name})`,
+        });
+    }
     const faults = faultsOf(run);
     const condition =
       faults.length === 0

@@ -17,7 +17,8 @@ export function assess(
   const decisions = assessFaults(run, earlier, policy);
   if (decisions.some(({ kind }) => kind === 'find-cause')) return decisions;
   const signatures = run.kind === 'exploration' ? signaturesOfFaults(run) : run.signatures;
-  return [...decisions, ...keepGaps({ ...run, signatures }, policy)];
+  const isFinal = decisions.some(({ kind }) => kind === 'violated');
+  return [...decisions, ...keepGaps({ ...run, signatures }, policy, isFinal)];
 }
 
 function assessFaults(

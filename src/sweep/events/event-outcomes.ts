@@ -5,6 +5,7 @@ import { type ScenarioRecord, splitEvent } from '../../faults/vocabulary/scenari
 import { keyOf } from '../../run/points/selection.ts';
 import { afterImpossible } from '../../verdict/assess/attempts.ts';
 import { EVENT_POLICY } from '../../verdict/assess/policy.ts';
+import { keepGaps } from '../../verdict/assess/replacement.ts';
 import type { Decision, ScenarioRun } from '../../verdict/assess/types.ts';
 import { assess } from '../../verdict/assess.ts';
 import type { SweepState } from '../state.ts';
@@ -149,6 +150,8 @@ export class EventOutcomes {
     );
     for (const again of await Promise.all(repetitions)) {
       if (again === null) continue;
+      const { signatures } = again.results.verdict === 'invalid' ? again : run;
+      state.decisions.apply(keepGaps({ ...again, signatures }, EVENT_POLICY), again);
       recurrence.clusters++;
       if (again.results.verdict === 'invalid') recurrence.failed++;
     }

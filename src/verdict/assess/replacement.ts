@@ -3,6 +3,7 @@
 
 import type { Doubt, RunResults } from '../../run/types.ts';
 import { type ReasonKind, reasonOf } from '../reasons.ts';
+import { wasInterrupted } from '../run-facts.ts';
 import { hasCause, isDeferred, wasHurried, wasOverloaded } from './causes.ts';
 import { gapOfRun, listingFirst } from './gaps.ts';
 import type { TrialPolicy } from './policy.ts';
@@ -20,6 +21,9 @@ function kindOf(doubt: Doubt, results: RunResults, policy: TrialPolicy): ReasonK
 
 /** Whether the run has this reason only because the sweep did not let it finish. */
 function isDueToHurry(doubt: Doubt, results: RunResults): boolean {
+  // An interrupted run is assessed only for its violation, and for an outage before the interruption.
+  if (results.verdict === 'invalid' && wasInterrupted(results) && doubt.code !== 'no-recovery')
+    return true;
   return isDeferred(doubt) || (wasHurried(results) && doubt.code === 'required-operation-missing');
 }
 
@@ -41,13 +45,33 @@ export function requireRetest(
   return isOpen ? faults.map((fault) => ({ kind: 'suspect', fault })) : [];
 }
 
-/** `signatures` are the violations that the run had, or that its faults gave alone. */
+/**
+ * `signatures` are the violations that the run had, or that its faults gave alone. Accepting them must
+ * not hide its gaps. With `isFinal`, no later run tests its fault, so undecided checks stay as well.
+ */
 export function keepGaps(
   { name, results, signatures }: NamedRun,
   policy: TrialPolicy,
+  isFinal = false,
 ): readonly Decision[] {
-  const gaps = results.doubts
-    .filter((doubt) => signatures.length === 0 && !isReplaceable(doubt, results, policy))
-    .map((doubt) => gapOfRun(name, doubt));
-  return gaps.length === 0 ? [] : [{ kind: 'keep-gaps', gaps: listingFirst(gaps) }];
+  const doubts = isFinal
+    ? undecidedIn(results)
+    : results.doubts.filter((doubt) => !isReplaceable(doubt, results, policy));
+  const gaps = doubts.map((doubt) => gapOfRun(name, doubt));
+  if (gaps.length === 0) return [];
+  if (signatures.length === 0) return [{ kind: 'keep-gaps', gaps: listingFirst(gaps) }];
+  return [{ kind: 'keep-gaps', gaps: gaps.map((gap) => ({ ...gap, signatures, isExtra: true })) }];
+}
+
+/** A run ends at its violation, so it is expected to have tested less than planned. */
+function undecidedIn(results: RunResults): readonly Doubt[] {
+  const unconfirmed = (results.unconfirmed ?? []).map(
+    ({ summary }): Doubt => ({
+      code: 'checker-undecided',
+      text: `the run ended before this could be confirmed: ${summary}`,
+    }),
+  );
+  return [...results.doubts, ...unconfirmed].filter(
+    (doubt) => reasonOf(doubt.code).kind !== 'untested' && !isDueToHurry(doubt, results),
+  );
 }

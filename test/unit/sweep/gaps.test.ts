@@ -1,8 +1,10 @@
 // The typed gaps of a sweep, given scripted results of its runs.
 
 import { describe, expect, it } from 'vitest';
-import { doubt, once, sweepEvents } from './scripted-events.ts';
-import { suspecting, sweep } from './scripted-sweep.ts';
+import { outcomeOfSweep } from '../../../src/sweep/outcome.ts';
+import { gate } from '../../../src/verdict/gate.ts';
+import { doubt, LOST, once, sweepEvents } from './scripted-events.ts';
+import { INVALID, suspecting, sweep } from './scripted-sweep.ts';
 
 const OUTAGE = {
   verdict: 'unknown',
@@ -26,9 +28,9 @@ describe('the gaps of a sweep', () => {
     expect(reasons).toHaveLength(1);
   });
 
-  it('say that the sweep did not finish, apart from the reasons of a failed control', async () => {
+  it('have the reasons of a failed control', async () => {
     const results = await sweep({ outcome: () => OUTAGE });
-    expect(codesOf(results)).toEqual(['no-recovery', 'final-reads-failed', 'sweep-unfinished']);
+    expect(codesOf(results)).toEqual(['no-recovery', 'final-reads-failed']);
   });
 
   it('are kept on resuming, also from a release that stored only their texts', async () => {
@@ -74,5 +76,53 @@ describe('a later run of the same faults', () => {
       outcome: (_, { number }) => number === 2 && doubt('checker-undecided'),
     });
     expect(results).toMatchObject({ verdict: 'unknown', b: 'inconclusive' });
+  });
+});
+
+describe.each([
+  [
+    'calls',
+    'rule/bad',
+    INVALID,
+    (results, stored) => sweep({ stored, outcome: (ids) => ids.includes('c') && results }),
+  ],
+  [
+    'events',
+    'set/lost-element',
+    LOST,
+    (results, stored) =>
+      sweepEvents({
+        stored,
+        selection: { only: ['bridge'] },
+        result: ([first]) => first?.name === 'bridge' && results,
+      }),
+  ],
+])('an accepted violation in a sweep of %s', (_, signature, violation, run) => {
+  async function statusOf(changes, reasons = []) {
+    const results = { ...violation, ...changes };
+    const resumed = await run(results, await run(results, null));
+    const known = [{ signature, reasons, expires: '2099-01-01' }];
+    return gate(outcomeOfSweep(resumed), { expect: 'valid', known, today: '2026-01-01' }).status;
+  }
+
+  it.each([
+    [['no-recovery', 'final-reads-failed'], ['no-recovery'], 'unknown'],
+    [['no-recovery'], ['no-recovery'], 'known'],
+    [['checker-undecided'], [], 'unknown'],
+    [['checker-undecided/cut-short', 'fault-not-carried-out'], [], 'known'],
+    [['interrupted', 'final-reads-failed'], [], 'known'],
+  ])('with the reasons %j, of which %j are accepted, is %s', async (names, reasons, status) => {
+    const doubts = names.map((text) => {
+      const [code, ...causes] = text.split('/');
+      return { code, causes, text };
+    });
+    const suspicions = suspecting('c');
+    expect(await statusOf({ doubts, suspicions }, reasons)).toBe(status);
+  });
+
+  it('does not hide the violation of another check', async () => {
+    const anomalies = [{ kind: 'not-recovered', summary: '', ops: [] }];
+    const checkers = { ...violation.checkers, recovery: { verdict: 'invalid', anomalies } };
+    expect(await statusOf({ checkers })).toBe('invalid');
   });
 });

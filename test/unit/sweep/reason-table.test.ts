@@ -127,13 +127,15 @@ const CONSUMERS = {
     events(ONE, (run) => run === 3, violating(results, LOST)),
 };
 
-function summaryOf({ verdict, ending, counts, runs, reasons, checkers }): string {
+function summaryOf({ verdict, ending, counts, runs, reasons, gaps, checkers }): string {
   const statuses = Object.entries(counts).flatMap(([name, n]) => (n > 0 ? `${n} ${name}` : []));
   const undecided = Object.keys(checkers).filter((name) => checkers[name] === 'unknown');
+  const { length } = gaps.filter(({ signatures }) => signatures);
   const facts = [
     ending,
     `${runs.length} runs`,
     ...statuses,
+    ...(length > 0 ? [`gaps beside the violation: ${length}`] : []),
     ...undecided.map((name) => `${name} undecided`),
   ];
   return [`=> ${verdict}: ${facts.join(', ')}`, ...reasons.map((text) => `   ${text}`)].join('\n');
