@@ -2,11 +2,18 @@
 
 import { count, formatNumber } from '../base/text.ts';
 import { type FootprintLimit, footprintLimits } from './footprint-limits.ts';
-import type { LevelResult, SweepResults } from './types.ts';
+import type { LevelResult, SweepResults, SweepWarning } from './types.ts';
 
 export interface CoverageLimit {
-  readonly code: 'level-not-covered' | 'opaque-link' | 'software-changed' | FootprintLimit['code'];
+  readonly code:
+    | 'level-not-covered'
+    | 'opaque-link'
+    | 'point-not-reached'
+    | SweepWarning['code']
+    | 'software-changed'
+    | FootprintLimit['code'];
   readonly text: string;
+  readonly subject?: string;
 }
 
 export function coverageLimits(results: SweepResults): readonly CoverageLimit[] {
@@ -14,18 +21,36 @@ export function coverageLimits(results: SweepResults): readonly CoverageLimit[] 
     const state = each.result === 'not-run' ? 'was not run' : 'is incomplete';
     const remedy = each.isRequired ? '' : `: add \`--level ${each.level}\``;
     const text = `level ${each.level} ${state} (${levelSize(each)})${remedy}`;
-    return { code: 'level-not-covered', text };
+    return { code: 'level-not-covered', text, subject: each.level };
   });
   const links = (results.opaqueLinks ?? []).map(
     (link): CoverageLimit => ({
       code: 'opaque-link',
+      subject: link,
       text: `${link} is opaque (encrypted, or an unknown protocol), so its calls are named only by position`,
     }),
   );
   const changes = (results.resume?.software?.accepted ?? []).map(
     (text): CoverageLimit => ({ code: 'software-changed', text }),
   );
-  return [...changes, ...levels, ...links, ...footprintLimits(results.footprints)];
+  return [
+    ...changes,
+    ...levels,
+    ...links,
+    ...footprintLimits(results.footprints),
+    ...unreached(results),
+    ...(results.warnings ?? []),
+  ];
+}
+
+function unreached({ counts: { 'not-reached': faults } }: SweepResults): readonly CoverageLimit[] {
+  const text = `${count(faults, 'fault')} could not be injected, because the point did not occur again`;
+  return faults === 0 ? [] : [{ code: 'point-not-reached', text }];
+}
+
+/** The notes that do not repeat one of the limits. */
+export function otherNotes({ notes, warnings = [] }: SweepResults): readonly string[] {
+  return notes.filter((note) => !warnings.some(({ text }) => text === note));
 }
 
 export function unfinishedLevels({ levels = [] }: SweepResults): readonly LevelResult[] {

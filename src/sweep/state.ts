@@ -8,7 +8,7 @@ import { levelOfPoint } from '../run/points/levels.ts';
 import { keyOf } from '../run/points/selection.ts';
 import type { Exploration, Explored, Learned } from '../run/points/types.ts';
 import { writeRunFile } from '../run/stored-run.ts';
-import type { RunSpec, RunWarning } from '../run/types.ts';
+import type { RunSpec } from '../run/types.ts';
 import { obstaclesOfControl } from '../verdict/assess/discovery.ts';
 import { CheckerVerdicts } from './checker-verdicts.ts';
 import { Costs } from './costs.ts';
@@ -25,7 +25,9 @@ import { OVERTIME_MS } from './run-limit.ts';
 import { SWEEP_FILE } from './stored-sweep.ts';
 import { type FinishedRun, SweepRuns } from './sweep-runs.ts';
 import type { SweepGap, SweepObserver, SweepResults, SweepViolation } from './types.ts';
+import { unsweptParts } from './unswept.ts';
 import { checkOf, Violations } from './violations.ts';
+import { Warnings } from './warnings.ts';
 
 /** The time limit applies only between simulated runs, so they are kept short. */
 const SIMULATED_FAULTS_MAX = 100;
@@ -41,6 +43,7 @@ export class SweepState {
   readonly decisions: Decisions = new Decisions(this);
   readonly gaps: Gaps;
   readonly notes: Set<string>;
+  readonly warnings: Warnings;
   readonly jobs: number;
   /** Aborted by the user, by `bail` and by an error. */
   readonly signal: AbortSignal;
@@ -60,23 +63,6 @@ export class SweepState {
   readonly #suspects = new Map<string, string>();
   readonly #crashed = new Set<string>();
   readonly #injected = new Set<string>();
-  /** The warnings of a run that also limit the sweep's verdict. */
-  readonly #unnoted = new Set<RunWarning['code']>([
-    'action-untested',
-    'assertions-unchecked',
-    'fallback-assumed',
-    'files-outside-volumes',
-    'late-effect',
-    'maintenance-failed',
-    'no-failover',
-    'no-message-cut',
-    'node-behind',
-    'node-untested',
-    'request-unanswered',
-    'output-unverified',
-    'sync-assumed',
-    'syncs-untraced',
-  ]);
 
   constructor(sweep: PlannedSweep, observer: SweepObserver) {
     const { stored, selection, notes, jobs } = sweep;
@@ -91,6 +77,8 @@ export class SweepState {
     this.cluster = stored?.resume?.cluster as ClusterFacts | undefined;
     this.gaps = new Gaps(stored);
     this.notes = new Set([...notes, ...(stored?.notes ?? [])]);
+    this.warnings = new Warnings(stored, this.notes);
+    for (const warning of unsweptParts(sweep)) this.warnings.add(warning);
     this.ledger = new Ledger(selection, stored?.points, stored?.resume?.suspects);
     this.ledger.configure({
       isApplication: sweep.isApplication,
@@ -128,7 +116,7 @@ export class SweepState {
         onFinished: (run, purpose) => {
           this.checkers.observe(run, purpose);
           this.violations.observe(run);
-          for (const warning of run.results.warnings ?? []) this.#noteWarning(warning);
+          this.warnings.observe(run, purpose);
           this.#noteCrashes(run);
           this.#footprints?.observe(run);
           if (run.results.explored !== undefined) this.#learn(run.results.explored);
@@ -168,11 +156,6 @@ export class SweepState {
 
   get isLate(): boolean {
     return this.#leftMs <= 0;
-  }
-
-  /** Once for each code, because the text can name a temporary file. */
-  #noteWarning({ code, text }: RunWarning): void {
-    if (this.#unnoted.delete(code)) this.notes.add(text);
   }
 
   /** A crash is not a violation if a restart policy makes up for it, but the user should know. */
@@ -297,7 +280,16 @@ export class SweepState {
 
   noteSkipped(key: string, why: string): void {
     const { ledger } = this;
-    this.notes.add(`not tested: ${ledger.labels.faults(...ledger.chainOf(key))}: ${why}`);
+    const [fault] = ledger.chainOf(key) as [PointFault];
+    const { point } = fault;
+    const text = `not tested: ${ledger.labels.faults(fault)}: ${why}`;
+    const isScenario = point.kind === 'events' && point.phase === 'scenario';
+    this.notes.add(text);
+    this.warnings.add({
+      code: 'scenario-skipped',
+      text,
+      ...(isScenario && { subject: point.scenario }),
+    });
     ledger.settle(key, 'skipped');
   }
 
@@ -367,6 +359,7 @@ export class SweepState {
       notes: [...new Set([...this.notes, ...unmatched])],
       ...(others.length > 0 && { otherViolations: others }),
       ...(footprints && { footprints }),
+      warnings: this.warnings.all,
       levels: this.levels.results,
       opaqueLinks: learned?.opaque ?? [],
       suspects: [...this.#suspects].flatMap(([key, text]) => (ledger.statusOf(key) ? [] : text)),

@@ -206,6 +206,7 @@ export const sweepSchema: JsonObject = {
       ),
       gaps: list(gap),
       otherViolations: list(object({ signature: text, text })),
+      warnings: list(object({ code: text, text }, { subject: text })),
       footprints,
       opaqueLinks: list(text),
       suspects: list(text),

@@ -11,7 +11,7 @@ import type {
 } from '../faults/vocabulary/point.ts';
 import type { CallSite } from '../run/origin.ts';
 import type { SweepLevel } from '../run/points/types.ts';
-import type { DoubtCause } from '../run/types.ts';
+import type { DoubtCause, RunWarning } from '../run/types.ts';
 import type { RuntimeName } from '../runtime/types.ts';
 import type { StoredSoftware } from '../software/types.ts';
 import type { ReasonCode } from '../verdict/reasons.ts';
@@ -155,6 +155,11 @@ export interface SweepGap {
   readonly isExtra?: true;
 }
 
+/** A limit that does not change the verdict: a warning of a run, or something that the sweep left out. */
+export interface SweepWarning extends Omit<RunWarning, 'code'> {
+  readonly code: RunWarning['code'] | 'scenario-skipped' | 'events-unseen' | 'points-not-swept';
+}
+
 export interface SweepResults {
   readonly verdict: Verdict;
   readonly system: string;
@@ -174,6 +179,8 @@ export interface SweepResults {
   readonly gaps?: readonly SweepGap[];
   /** Limits of its coverage, such as merged names or encrypted links. */
   readonly notes: readonly string[];
+  /** One for each code and subject. Absent in sweeps before version 0.5. */
+  readonly warnings?: readonly SweepWarning[];
   /** The worst verdict of each checker. */
   readonly checkers: Readonly<Record<string, Verdict>>;
   readonly violations: readonly SweepViolation[];

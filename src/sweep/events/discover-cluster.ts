@@ -14,6 +14,7 @@ import { namesOnlyScenarios, scenarioPoint } from './scenario-points.ts';
 const CONTROL = { operations: 200, minimumMs: 5_000, maximumMs: 15_000 };
 const NO_ROLES =
   'no single node reported that it leads, so the nodes take turns in place of roles, and no failover was measured';
+const NO_FAILOVER = 'no other node took over from the leader, so failover was not tested';
 const ADD_STATUS = '; if the system has a leader, report it with `status`';
 
 export async function discoverCluster(
@@ -47,6 +48,8 @@ export async function discoverCluster(
   if (!hasLeader) state.notes.add(NO_ROLES + (state.sweep.chosen.system.source ? ADD_STATUS : ''));
   if (failoverMs !== undefined)
     state.notes.add(`the scenarios are scaled to a failover of ${formatElapsed(failoverMs)}`);
+  else if (hasLeader && first.isRehearsal)
+    state.warnings.add({ code: 'no-failover', text: NO_FAILOVER });
   // Any scenario may be the only one that shows a selected event.
   const isPrerequisite = !namesOnlyScenarios(state.sweep.selection.only);
   const points = scenarios.map(({ name }) => ({

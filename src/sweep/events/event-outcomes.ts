@@ -103,9 +103,10 @@ export class EventOutcomes {
     this.#alone.delete(keyOf(task));
     if (lacksFailover) notes.add(`no new leader served during the scenario ${scenario}`);
     if (hasMoreEvents)
-      notes.add(
-        'the nodes have too many different log lines or file names, so some events were ignored',
-      );
+      state.warnings.note({
+        code: 'events-unseen',
+        text: 'the nodes have too many different log lines or file names, so some events were ignored',
+      });
     if (phase !== 'scenario' || cluster === undefined) return;
     const { sightings, turns } = cluster;
     state.cluster = {

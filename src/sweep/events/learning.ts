@@ -6,6 +6,8 @@ import type { SweepState } from '../state.ts';
 import { learnEvents } from './learn-events.ts';
 import { namesOnlyScenarios } from './scenario-points.ts';
 
+const NO_LOG =
+  'the nodes logged nothing during the scenarios; a more verbose log on stdout or stderr gives more events';
 const NO_SNAPSHOT =
   'no node was seen to install a snapshot; if the system has snapshots, configure one every 20 to 50 writes, and a short log';
 
@@ -26,14 +28,14 @@ export function learnFromScenarios(state: SweepState): void {
   state.cluster = { ...cluster, isLearned: true, sightings: mayGrow ? sightings : undefined };
   if (scenarios.every(({ status }) => ['passed', 'skipped'].includes(status))) {
     const seen = Object.values(sightings).flat(2);
-    for (const note of gapsIn(seen, state)) state.notes.add(note);
+    noteUnseenEvents(seen, state);
     noteUnseenMoments(seen, state);
   }
   state.announceLevels();
 }
 
 /** Every runtime sees the log, so such a moment in a config is misspelt, or needs other settings. */
-function noteUnseenMoments(seen: readonly Sighting[], { sweep, notes, gaps }: SweepState): void {
+function noteUnseenMoments(seen: readonly Sighting[], { sweep, warnings, gaps }: SweepState): void {
   const { system, request } = sweep.chosen;
   const isWhole = request.nemesis === undefined && sweep.selection.only === undefined;
   for (const { name, event } of system.moments ?? []) {
@@ -43,20 +45,16 @@ function noteUnseenMoments(seen: readonly Sighting[], { sweep, notes, gaps }: Sw
       gaps.add(
         sweepGap(`${text}; correct its text, make the system reach it sooner, or remove it`),
       );
-    else notes.add(text);
+    else warnings.note({ code: 'moment-untested', text, subject: name });
   }
 }
 
-function gapsIn(seen: readonly Sighting[], { cluster }: SweepState): readonly string[] {
+function noteUnseenEvents(seen: readonly Sighting[], { cluster, warnings }: SweepState): void {
   // Nodes also take snapshots of their own, so only an event that healthy followers lack is a sign.
   const usual = new Set(seen.flatMap(({ event, role }) => (role === 'follower' ? event : [])));
   const hasInstalled = seen.some(({ event }) => suggestsSnapshot(event) && !usual.has(event));
-  return [
-    ...(seen.some(({ event }) => splitEvent(event)[0] === 'logs')
-      ? []
-      : [
-          'the nodes logged nothing during the scenarios; a more verbose log on stdout or stderr gives more events',
-        ]),
-    ...(hasInstalled || !cluster?.hasLeader ? [] : [NO_SNAPSHOT]),
-  ];
+  if (!seen.some(({ event }) => splitEvent(event)[0] === 'logs'))
+    warnings.note({ code: 'events-unseen', text: NO_LOG, subject: 'log lines' });
+  if (!hasInstalled && cluster?.hasLeader)
+    warnings.note({ code: 'events-unseen', text: NO_SNAPSHOT, subject: 'snapshots' });
 }

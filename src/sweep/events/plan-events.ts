@@ -13,7 +13,7 @@ import { changeProblems } from '../../faults/plan/changes.ts';
 import { type Nemesis, NO_TOLERANCE } from '../../faults/vocabulary/nemesis.ts';
 import { type ScenarioStep, type StepFault, stepFaults } from '../../faults/vocabulary/scenario.ts';
 import { hasServers } from '../../registry/node-kind.ts';
-import type { RunSpec } from '../../run/types.ts';
+import type { RunSpec, RunWarning } from '../../run/types.ts';
 import type { Capabilities } from '../../runtime/types.ts';
 import type { Chosen } from '../../spec/choose-parts.ts';
 import { suppliedLoad } from '../../spec/load-settings.ts';
@@ -29,6 +29,8 @@ export interface PlannedEvents {
   readonly watchesFiles: boolean;
   readonly rate: RunSpec['rate'];
   readonly notes: readonly string[];
+  /** For the nemeses that this runtime does not support. */
+  readonly warnings: readonly RunWarning[];
 }
 
 /** Whether its events are the level `core`. Hosted nodes and Maelstrom programs have no other points. */
@@ -45,15 +47,21 @@ export function planEvents(
   capabilities: Capabilities,
 ): PlannedEvents {
   const notes = new Set<string>();
+  const warnings: RunWarning[] = [];
   const faults = stepFaults.filter((name) => {
     if (!isDeclared(name, chosen, spec)) return false;
     const { nemesis } = stepFaultRecords[name];
     const [lack] = nemesis
       .needs(unaimedFields(name))
       .flatMap((need) => missingFor(need, capabilities) ?? []);
-    const reason = exclusionOf(nemesis, chosen) ?? lack?.reason;
-    if (reason !== undefined) notes.add(`no scenario uses the nemesis ${nemesis.name}: ${reason}`);
-    return reason === undefined;
+    const exclusion = exclusionOf(nemesis, chosen);
+    const reason = exclusion ?? lack?.reason;
+    if (reason === undefined) return true;
+    const text = `no scenario uses the nemesis ${nemesis.name}: ${reason}`;
+    notes.add(text);
+    if (exclusion === undefined)
+      warnings.push({ code: 'nemesis-unavailable', text, subject: nemesis.name });
+    return false;
   });
   const possible = scenarios
     .map((scenario) => ({ ...scenario, steps: withPossiblePromotions(scenario.steps, faults) }))
@@ -67,6 +75,7 @@ export function planEvents(
     watchesFiles: missingFor('file-faults', capabilities) === null,
     rate: isDefaultRate ? RATE : spec.rate,
     notes: [...notes],
+    warnings,
   };
 }
 

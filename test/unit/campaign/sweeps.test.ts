@@ -68,6 +68,7 @@ it('warns of the levels that a valid sweep did not run', () => {
   const end = endOfSweep({ ...withLevels(sampleSweep(0)), verdict: 'valid', violations: [] });
   expect(end.warnings).toContainEqual({
     code: 'level-not-covered',
+    subject: 'startup',
     text: expect.stringMatching(/startup was not run/),
   });
 });

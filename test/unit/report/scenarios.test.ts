@@ -92,6 +92,7 @@ it('summarises scenarios and events in a terminal', () => {
   expect(lines.map(plainText).join('\n')).toMatchInlineSnapshot(`
     "invalid  1 violation found in shop (sweep of events on sim, 2 runs, 12.0s, seed 1)
       3 scenarios and 4 faults at 2 events: 2 violated, 1 left to try, 1 not reached again, 2 passed, 1 skipped
+      limit: 1 fault could not be injected, because the point did not occur again
 
     1. SENTENCE
        SUMMARY

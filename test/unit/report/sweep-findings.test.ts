@@ -212,6 +212,7 @@ it('prints the findings', () => {
       4 faults at 2 points: 2 violated, 1 not reached again, 1 passed
       2 of 3 writes swept
       checkers: charged-once invalid, stats valid
+      limit: 1 fault could not be injected, because the point did not occur again
 
     1. the retry of POST /orders is refused if COMMIT fails
        Id        footprints/retry-refused:order

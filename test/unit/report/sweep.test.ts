@@ -22,6 +22,7 @@ it('names the violations and the gaps in coverage', () => {
       4,003 faults at 2,001 points: 2 violated, 2,000 left to try, 1 not reached again, 2,000 passed
       checkers: charged-once invalid, stats valid
       incomplete: the time limit was reached
+      limit: 1 fault could not be injected, because the point did not occur again
 
     1. \`charged-once\` fails if the reply to \`COMMIT\` after \`INSERT INTO charges\` is lost (app → db, in the action \`order\`)
        order 7 has 2 rows
@@ -69,6 +70,7 @@ it('names unfinished levels, opaque links, suspects and equivalent faults', () =
       limit: level startup was not run (5,463 faults, about 3 h): add \`--level startup\`
       limit: level files was not run (faults not counted): add \`--level files\`
       limit: app → mail is opaque (encrypted, or an unknown protocol), so its calls are named only by position
+      limit: 1 fault could not be injected, because the point did not occur again
 
     1. \`charged-once\` fails if the reply to \`COMMIT\` after \`INSERT INTO charges\` is lost (app → db, in the action \`order\`)
        order 7 has 2 rows

@@ -127,7 +127,7 @@ describe('a suspect of a valid run', () => {
   it('is inconclusive if it cannot be injected alone', async () => {
     expect(await suspected(() => ({ faults: [] }))).toMatchObject({
       a: 'inconclusive',
-      warnings: [expect.stringContaining('inconclusive if')],
+      announced: [expect.stringContaining('inconclusive if')],
     });
   });
 

@@ -79,13 +79,13 @@ export async function sweep({
     planned: { spec: { system: 'app', runtime: 'sim', seed: 1 } },
     signal: new AbortController().signal,
   };
-  const warnings = [];
+  const announced = [];
   const activities = [];
   const progress = [];
   const state = new SweepState(
     { chosen: {}, ...planned, ...settings },
     {
-      warning: (text) => warnings.push(text),
+      warning: (text) => announced.push(text),
       suspect: (text) => activities.push(text),
       progress: ({ activity, tried, total }) => {
         activities.push(activity);
@@ -98,5 +98,5 @@ export async function sweep({
   state.save(true);
   const results = readSweep(directory);
   const statuses = results.points.map(({ point, trials }) => [point.id, trials.error]);
-  return { ...results, warnings, activities, progress, ...Object.fromEntries(statuses) };
+  return { ...results, announced, activities, progress, ...Object.fromEntries(statuses) };
 }

@@ -1,0 +1,49 @@
+// Collects the warnings of a sweep and of its runs, and restores them for `--resume`.
+
+import { scopeInSweep } from '../verdict/assess/warnings.ts';
+import type { FinishedRun } from './sweep-runs.ts';
+import type { SweepResults, SweepRun, SweepWarning } from './types.ts';
+
+export class Warnings {
+  readonly #warnings = new Map<string, SweepWarning>();
+  readonly #notes: Set<string>;
+
+  constructor(stored: SweepResults | null, notes: Set<string>) {
+    this.#notes = notes;
+    for (const warning of stored?.warnings ?? [])
+      if (scopeInSweep(warning.code) !== 'attempt') this.add(warning);
+  }
+
+  get all(): readonly SweepWarning[] {
+    return [...this.#warnings.values()];
+  }
+
+  /** Once for each code and subject, because the text can name a temporary file. */
+  add(warning: SweepWarning): void {
+    if (!this.#warnings.has(keyOf(warning))) this.#warnings.set(keyOf(warning), warning);
+  }
+
+  /** Also adds it to the notes, where the readers of earlier releases' results expect it. */
+  note(warning: SweepWarning): void {
+    if (!this.#warnings.has(keyOf(warning))) this.#notes.add(warning.text);
+    this.add(warning);
+  }
+
+  observe({ results }: FinishedRun, purpose: SweepRun['purpose']): void {
+    const { warnings = [], verdict, scenarios } = results;
+    for (const warning of warnings) {
+      const scope = scopeInSweep(warning.code);
+      if (scope === 'sweep') this.note(warning);
+      if (scope === 'workload' && purpose === 'control') this.add(warning);
+    }
+    if (verdict !== 'valid' || scenarios === undefined) return;
+    // Scenarios run the whole workload, for longer than the control.
+    const repeated = new Set(warnings.map(keyOf));
+    for (const [key, { code }] of this.#warnings)
+      if (scopeInSweep(code) === 'workload' && !repeated.has(key)) this.#warnings.delete(key);
+  }
+}
+
+function keyOf({ code, subject = '' }: SweepWarning): string {
+  return `${code} ${subject}`;
+}

@@ -1,0 +1,27 @@
+// Decides how far a warning applies within a sweep.
+
+import type { SweepWarning } from '../../sweep/types.ts';
+
+/**
+ * - `run`: it concerns the faults of one run, which has only a few of the sweep's.
+ * - `workload`: it counts only if the runs of the whole workload agree on it.
+ * - `attempt`: `--resume` tries the same faults again.
+ * - `sweep`: one occurrence limits the whole sweep.
+ */
+type Scope = 'run' | 'workload' | 'attempt' | 'sweep';
+
+const scopes: Readonly<Partial<Record<SweepWarning['code'], Scope>>> = {
+  'faults-omitted': 'run',
+  'moment-untested': 'run',
+  'nemesis-untested': 'run',
+  'service-untested': 'run',
+  'no-message-cut': 'run',
+  'action-untested': 'workload',
+  'rule-untested': 'workload',
+  'check-warning': 'workload',
+  'scenario-skipped': 'attempt',
+};
+
+export function scopeInSweep(code: SweepWarning['code']): Scope {
+  return scopes[code] ?? 'sweep';
+}
