@@ -1,16 +1,31 @@
 // Applies the decisions of `assess` to a sweep, and keeps the history of each fault for it.
 
 import type { Decision, FaultHistory, RetryCause } from '../verdict/assess/types.ts';
-import type { SweepState } from './state.ts';
+import type { CheckerVerdicts } from './checker-verdicts.ts';
+import type { Gaps } from './gaps.ts';
+import type { Ledger } from './ledger.ts';
 import type { FinishedRun } from './sweep-runs.ts';
+import type { SweepGap } from './types.ts';
+import type { Violations } from './violations.ts';
+
+/** The parts of a sweep's state that decisions read and change. */
+interface DecidedState {
+  readonly ledger: Ledger;
+  readonly violations: Violations;
+  readonly checkers: CheckerVerdicts;
+  readonly gaps: Gaps;
+  readonly notes: Set<string>;
+  noteInconclusive(key: string, why: readonly SweepGap[]): void;
+  noteSkipped(key: string, why: string): void;
+}
 
 export class Decisions {
   /** By fault, the signature of the violation that began while it was in progress. */
   readonly likelyCauses = new Map<string, string>();
   readonly #retries = new Map<string, readonly RetryCause[]>();
-  readonly #state: SweepState;
+  readonly #state: DecidedState;
 
-  constructor(state: SweepState) {
+  constructor(state: DecidedState) {
     this.#state = state;
   }
 
