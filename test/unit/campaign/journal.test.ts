@@ -76,34 +76,37 @@ describe('a campaign goes on', () => {
     );
   });
 
-  it.each([[[]], [[{ code: 'interrupted' }]]])('with an unrecorded violation: %j', (doubts) => {
-    const folder = CampaignFolder.create(place());
-    const directory = folder.begin(cells[0]);
-    const results = {
-      verdict: 'invalid',
-      checkers: {
-        linearizable: {
-          verdict: 'invalid',
-          anomalies: [{ kind: 'nonlinearizable', summary: 's', ops: [] }],
+  it.each([[[]], [[{ code: 'interrupted', text: 'interrupted' }]]])(
+    'with an unrecorded violation: %j',
+    (doubts) => {
+      const folder = CampaignFolder.create(place());
+      const directory = folder.begin(cells[0]);
+      const results = {
+        verdict: 'invalid',
+        checkers: {
+          linearizable: {
+            verdict: 'invalid',
+            anomalies: [{ kind: 'nonlinearizable', summary: 's', ops: [] }],
+          },
         },
-      },
-      doubts,
-      operations: { invoked: 7 },
-      durationsMs: { main: 1_000, check: 20 },
-    };
-    writeFileSync(join(directory, 'results.json'), JSON.stringify(results));
-    folder.close();
-    for (let time = 0; time < 2; time++) {
-      const resumed = resumeNewest(place());
-      expect(resumed?.before.get(cells[0].id)).toMatchObject([
-        {
-          end: { verdict: 'invalid', signature: 'linearizable/nonlinearizable' },
-          durationMs: 1_020,
-        },
-      ]);
-      resumed?.close();
-    }
-  });
+        doubts,
+        operations: { invoked: 7 },
+        durationsMs: { main: 1_000, check: 20 },
+      };
+      writeFileSync(join(directory, 'results.json'), JSON.stringify(results));
+      folder.close();
+      for (let time = 0; time < 2; time++) {
+        const resumed = resumeNewest(place());
+        expect(resumed?.before.get(cells[0].id)).toMatchObject([
+          {
+            end: { verdict: 'invalid', signature: 'linearizable/nonlinearizable' },
+            durationMs: 1_020,
+          },
+        ]);
+        resumed?.close();
+      }
+    },
+  );
 
   it('without the half of a run that was interrupted', () => {
     const folder = CampaignFolder.create(place());
