@@ -20,12 +20,22 @@ export class Baseline {
   readonly #served = new Map<NodeId, boolean>();
   /** By kind of operation and replica: there was an error, and no success since. */
   readonly #failing = new Set<string>();
+  readonly #scarce: readonly string[];
   readonly #oneTime = new OneTimeActions();
   #hasHadFault = false;
   #hasWrites = false;
 
-  /** `homeOf` returns the replica that a client prefers, in an application. */
-  constructor({ operations }: Workload, work: ProbedRun, homeOf: ServiceNeeds['homeOf']) {
+  /**
+   * `homeOf` returns the replica that a client prefers, in an application. `scarce` are the actions
+   * that stopped succeeding in a sweep's run without faults.
+   */
+  constructor(
+    { operations }: Workload,
+    work: ProbedRun,
+    homeOf: ServiceNeeds['homeOf'],
+    scarce: readonly string[] = [],
+  ) {
+    this.#scarce = scarce;
     this.#operations = operations;
     this.#work = work;
     this.#homeOf = homeOf;
@@ -39,7 +49,9 @@ export class Baseline {
   /** The one-time actions on which no check depends. They need not succeed after a fault. */
   get spent(): readonly string[] {
     const { required, probes } = this.#work;
-    return required.filter((f) => this.#oneTime.has(f) && !probes?.isChecked(f));
+    return required.filter(
+      (f) => (this.#oneTime.has(f) || this.#scarce.includes(f)) && !probes?.isChecked(f),
+    );
   }
 
   op(op: Op): void {

@@ -50,7 +50,7 @@ export function watchRecovery(
   if (spec.likeMaelstrom === true || spec.rate === 0) return null;
   const homeOf = ({ process }: Op): NodeId | undefined =>
     isApplication && live.nodes === null ? live.clients.homeOf(process as number) : undefined;
-  const baseline = new Baseline(workload, work, homeOf);
+  const baseline = new Baseline(workload, work, homeOf, spec.exploration?.learned?.scarce);
   for (const op of live.recording.recorder.history) baseline.op(op);
   const isRealTime = spec.runtime !== 'sim';
   const watch = new RecoveryWatch({
