@@ -65,6 +65,6 @@ function gapsOf(results: SweepResults): readonly Gap[] {
 
 function isWhole(results: SweepResults): boolean {
   const { only = [], shard, points } = results.selection;
-  const isFiltered = only.length > 0 || shard !== undefined || points !== undefined;
+  const isFiltered = only.length > 0 || (shard ?? points ?? results.nemesis) !== undefined;
   return !isFiltered && results.ending === 'complete' && unfinishedLevels(results).length === 0;
 }

@@ -337,7 +337,8 @@ export class SweepState {
   }
 
   #results(ending: SweepResults['ending']): SweepResults {
-    const { planned, selection, fingerprint } = this.sweep;
+    const { planned, selection, fingerprint, chosen } = this.sweep;
+    const { nemesis } = chosen.request;
     const { system, runtime, seed } = planned.spec;
     const { ledger, runs, learned } = this;
     const { all: violations, others } = this.violations;
@@ -358,6 +359,7 @@ export class SweepState {
       ...{ system, runtime, seed, selection, ending, reasons, gaps, violations },
       notes: [...new Set([...this.notes, ...unmatched])],
       ...(others.length > 0 && { otherViolations: others }),
+      ...(nemesis && { nemesis }),
       ...(footprints && { footprints }),
       warnings: this.warnings.all,
       levels: this.levels.results,

@@ -204,6 +204,7 @@ export const sweepSchema: JsonObject = {
           estimatedMs: time,
         }),
       ),
+      nemesis: list(text),
       gaps: list(gap),
       otherViolations: list(object({ signature: text, text })),
       warnings: list(object({ code: text, text }, { subject: text })),

@@ -166,6 +166,8 @@ export interface SweepResults {
   readonly runtime: RuntimeName;
   readonly seed: number;
   readonly selection: Pick<SweepSettings, 'points' | 'only' | 'shard' | 'levels'>;
+  /** Set if the user restricted the sweep to these nemeses. */
+  readonly nemesis?: readonly string[];
   /** The levels that have or may have faults. Absent in sweeps before version 0.4. */
   readonly levels?: readonly LevelResult[];
   /** Links such as `app → db` whose calls could only be named by their position. */

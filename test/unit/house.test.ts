@@ -3,4 +3,5 @@
 
 import './house/layers.ts';
 import './house/reads.ts';
+import './house/reason-codes.ts';
 import './house/tidy.ts';

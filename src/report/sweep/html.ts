@@ -2,7 +2,7 @@
 
 import { formatElapsed } from '../../base/duration.ts';
 import { count, formatNumber } from '../../base/text.ts';
-import { coverageLimits } from '../../sweep/coverage-limits.ts';
+import { coverageLimits, otherNotes } from '../../sweep/coverage-limits.ts';
 import { PointLabels } from '../../sweep/point-labels.ts';
 import { isResumable } from '../../sweep/resumable.ts';
 import type { SweepViolation } from '../../sweep/types.ts';
@@ -22,6 +22,7 @@ import {
   gapTexts,
   headlineOf,
   isAccepted,
+  OTHERS_TITLE,
   REVIEW_TITLE,
   UNTESTED_TITLE,
 } from './findings.ts';
@@ -49,6 +50,10 @@ export function sweepPage(sweep: LinkedSweep, assets: PageAssets): string {
   const { system, violations } = results;
   const { word, style, text } = headlineOf(sweep);
   const labels = new PointLabels(results.points);
+  const others = (results.otherViolations ?? []).map(
+    ({ signature, text }) =>
+      `${isAccepted(signature, sweep.gate) ? '(accepted) ' : ''}\`${signature}\`: ${text}`,
+  );
   const body = markup`
 <header class="top"><p class="brand">Ordeal sweep</p>
 <h1><span class="verdict ${style}"><span aria-hidden="true">${standingSigns[style]}</span> ${word}</span> ${text}${restrictionText(results)}${limitsSuffix(word, coverageLimits(results))}</h1>
@@ -56,6 +61,7 @@ export function sweepPage(sweep: LinkedSweep, assets: PageAssets): string {
 <main>
 ${summarySection(sweep)}
 ${violations.map((violation, index) => violationSection(violation, index, sweep, labels))}
+${listSection(OTHERS_TITLE, others)}
 ${reviewSection(sweep, labels)}
 ${untestedSection(sweep)}
 ${suggestionSection(sweep)}
@@ -63,7 +69,7 @@ ${listSection(SUSPECTS_TITLE, results.suspects ?? [])}
 ${scenariosSection(results)}
 ${actionsSection(results)}
 ${levelsSection(results)}
-${listSection('Notes', results.notes)}
+${listSection('Notes', otherNotes(results))}
 ${eventsSection(results)}
 ${pointsSection(results, labels)}
 ${runsSection(sweep)}

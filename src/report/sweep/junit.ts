@@ -26,8 +26,12 @@ export function junitSweep(
 
 /** `index` is a position in `AppliedGate.findings`. */
 function detailsOf({ results, directory, repeats }: ReportedSweep, index: number): string[] {
-  const finding = [...results.violations, ...(results.footprints?.review ?? [])][index];
-  if (finding === undefined) return [];
+  const finding = [
+    ...results.violations,
+    ...(results.otherViolations ?? []),
+    ...(results.footprints?.review ?? []),
+  ][index];
+  if (finding === undefined || !('run' in finding)) return [];
   return [
     finding.summary,
     ...findingFields(finding).map(

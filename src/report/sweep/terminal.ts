@@ -2,7 +2,7 @@
 
 import { displayWidth } from '../../base/display-width.ts';
 import { count, formatNumber } from '../../base/text.ts';
-import { coverageLimits, levelSize } from '../../sweep/coverage-limits.ts';
+import { coverageLimits, levelSize, otherNotes } from '../../sweep/coverage-limits.ts';
 import { PointLabels } from '../../sweep/point-labels.ts';
 import type { SweepResults, SweepViolation, SweptPoint } from '../../sweep/types.ts';
 import { siteText } from '../call-sites.ts';
@@ -17,6 +17,7 @@ import {
   gapTexts,
   headlineOf,
   isAccepted,
+  OTHERS_TITLE,
   openFindings,
   REVIEW_TITLE,
   UNTESTED_TITLE,
@@ -65,6 +66,7 @@ export function terminalSweep(sweep: PrintedSweep, isVerbose = false): Line[] {
     ...results.violations.map((violation, index) =>
       violationLines(violation, index, sweep, labels, isVerbose),
     ),
+    titled(OTHERS_TITLE, briefLines(results.otherViolations ?? [], sweep)),
     titled(REVIEW_TITLE, reviewLines(sweep, labels, isVerbose)),
     titled(UNTESTED_TITLE, briefLines(openFindings(sweep).untested, sweep)),
     titled(
@@ -88,7 +90,7 @@ export function terminalSweep(sweep: PrintedSweep, isVerbose = false): Line[] {
     ...(isVerbose ? statuses : gaps).map((status) =>
       pointLines(results, status, labels, isVerbose),
     ),
-    results.notes.map((text) => [span('dim', 'note: '), text]),
+    otherNotes(results).map((text) => [span('dim', 'note: '), text]),
     suggestionLines(sweep.gate),
   ];
   return [

@@ -117,6 +117,13 @@ describe('the gate of a sweep and of a campaign', () => {
       all,
     ],
     ['valid', 'a review finding', onlyReview, [{ ...review, ...expired, strict: true }]],
+    ['known', 'a strict entry and --nemesis', { ...found, nemesis: ['kill'] }, [...all, gone]],
+    [
+      'known',
+      'a strict entry and --points',
+      { ...found, selection: { points: ['calls'] } },
+      [...all, gone],
+    ],
     ['fixed', 'a strict entry without a finding', found, [...all, gone]],
   ])('is %s for %s', (status, _, results, known) => {
     const sweep = reported(results, known);
@@ -204,6 +211,17 @@ describe('a known file', () => {
     expect(print({ ...found, ending: 'time-limit', reasons })).toBe(2);
     expect(text).toMatch(/^unknown .*--known .*--junit .*--resume/s);
   });
+});
+
+it('shows the other violations of a run', () => {
+  const sweep = reported(
+    { ...found, otherViolations: [{ signature: 'set/lost', text: '3 was lost' }] },
+    all,
+  );
+  expect(terminalSweep(sweep).map(plainText).join('\n')).toMatch(
+    /^invalid .*3 was lost\s+Id +set\/lost/s,
+  );
+  expect(junitSweep(sweep, STARTED)).toContain('type="set/lost">3 was lost</failure>');
 });
 
 it('prints the findings', () => {
