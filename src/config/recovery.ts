@@ -3,7 +3,7 @@
 import { parseDuration } from '../base/duration.ts';
 import { InputError, messageOf } from '../base/errors.ts';
 import type { JsonObject } from '../base/json.ts';
-import { compilePattern } from '../base/patterns.ts';
+import { compilePanicPattern, compilePattern } from '../base/patterns.ts';
 import type { ReadyClientMaker } from '../clients/ready/ready-client.ts';
 import type { RecoverySettings } from '../system/system.ts';
 import type { OwnSystem } from './own.ts';
@@ -89,7 +89,7 @@ function patternsOf(
     };
     let pattern: RegExp;
     try {
-      pattern = compilePattern(source);
+      pattern = field === 'allow' ? compilePattern(source) : compilePanicPattern(source);
     } catch (error) {
       throw problem('a regular expression', messageOf(error));
     }

@@ -1,5 +1,9 @@
 import { expect, it } from 'vitest';
-import { compilePattern, containsOrMatches } from '../../../src/base/patterns.ts';
+import {
+  compilePanicPattern,
+  compilePattern,
+  containsOrMatches,
+} from '../../../src/base/patterns.ts';
 import { matches } from '../../../src/clients/http/match.ts';
 import type { HttpResponse } from '../../../src/clients/http/send.ts';
 import { isEvent } from '../../../src/runtime/observation/node-events.ts';
@@ -26,6 +30,16 @@ it.each([
   '/a/b is not in /c/',
 ])('keeps the slashes of %s', (text) => {
   expect(compilePattern(text)).toEqual(new RegExp(text));
+});
+
+it.each([
+  ['/deadlock/', /deadlock/],
+  ['/assert.*failed|BUG/', /assert.*failed|BUG/],
+  ['/corrupt/iu', /corrupt/iu],
+  ['/I/O error/', /I\/O error/],
+  ['/var/crash/', /\/var\/crash\//],
+])('reads the panic pattern %s as %s', (text, pattern) => {
+  expect(compilePanicPattern(text)).toEqual(pattern);
 });
 
 it('adds the flags of a field, and refuses a malformed literal', () => {
