@@ -42,6 +42,27 @@ const SHAPES: Readonly<Record<string, Shapes>> = {
   kafka: { send: 'number' },
 };
 
+const WITHOUT_FINAL_READS: ReadonlySet<string> = new Set([
+  ...['register', 'json-kv', 'append', 'counter', 'queue', 'unique-ids', 'echo', 'bank'],
+  ...['list-append', 'rw-register', 'write-skew', 'long-fork', 'causal-reverse'],
+]);
+
+const COLLECTIONS: ReadonlySet<string> = new Set([
+  'set',
+  'set-full',
+  'g-set',
+  'broadcast',
+  'total-queue',
+]);
+
+/**
+ * Whether omitting results cannot cause a violation. Without the result of a drain its elements seem
+ * lost, and without a grant its release seems wrong.
+ */
+export function canOmitResults(workload: string, areUpdates: boolean): boolean {
+  return WITHOUT_FINAL_READS.has(workload) || (areUpdates && COLLECTIONS.has(workload));
+}
+
 /** By function. */
 export function recordedShapes(
   workload: string,

@@ -2,19 +2,19 @@
 
 import type { Json } from '../base/json.ts';
 import { MICRO_OP_WIDTH, READ_NAME } from '../history/packed/micro-op-layout.ts';
-import type { PackedHistory } from '../history/packed/packed-history.ts';
+import { PackedHistory } from '../history/packed/packed-history.ts';
 import type { ResultShape } from '../history/replies.ts';
-import { ShapeCheck } from '../history/result-shapes.ts';
-import type { Process } from '../history/types.ts';
+import { type MalformedResults, ShapeCheck } from '../history/result-shapes.ts';
+import type { Op, Process } from '../history/types.ts';
 
-/** Throws an `InputError` with the line. Returns whether any update may not repeat its request. */
+/** `hasReceipts` is true if any update may not repeat its request. */
 export function checkFileShapes(
   history: PackedHistory,
   file: string,
   shapes: ReadonlyMap<string, ResultShape>,
   initial: Json | undefined,
-): { readonly hasReceipts: boolean } {
-  const check = new ShapeCheck(file);
+): { readonly hasReceipts: boolean; readonly malformed: MalformedResults | null } {
+  const check = new ShapeCheck((at) => ({ file, line: history.lineAt(at) }));
   check.wrote(initial);
   const requests = new Map<Process, Json | undefined>();
   const hasOnlyIntegers = history.transactions.codes.hasOnlyIntegers;
@@ -38,10 +38,32 @@ export function checkFileShapes(
       if (value === request && value !== false) continue;
       hasReceipts = true;
     }
-    if (type === 'ok') check.returned(f, shape, value, history.lineAt(at));
+    if (type === 'ok') check.returned(f, shape, value, at);
   }
-  check.finish();
-  return { hasReceipts };
+  return { hasReceipts, malformed: check.finish() };
+}
+
+/** A copy in which the operations that end at `positions` have another outcome. */
+export function withOutcome(
+  history: PackedHistory,
+  positions: ReadonlySet<number>,
+  type: 'info' | 'fail',
+): PackedHistory {
+  const copy = new PackedHistory();
+  copy.repeatsRequests = history.repeatsRequests;
+  const requests = new Map<Process, Json | undefined>();
+  for (let at = 0; at < history.length; at++) {
+    let op = history.at(at) as Op;
+    if (op.type === 'invoke') requests.set(op.process, op.value);
+    if (positions.has(at))
+      op = {
+        ...op,
+        type,
+        value: (requests.has(op.process) ? requests.get(op.process) : op.value) ?? null,
+      };
+    copy.push(op, history.lineAt(at));
+  }
+  return copy;
 }
 
 /** Reads the codes, because unpacking a transaction copies each of its lists. */
@@ -55,6 +77,6 @@ function checkPackedSteps(check: ShapeCheck, history: PackedHistory, position: n
     const name = page[at] as number;
     const value = transactions.codes.value(page[at + 2] as number);
     if (name > READ_NAME) check.wrote(value);
-    else if (name === READ_NAME && type === 'ok') check.read(f, value, history.lineAt(position));
+    else if (name === READ_NAME && type === 'ok') check.read(f, value, position);
   }
 }

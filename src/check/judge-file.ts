@@ -29,7 +29,7 @@ import { type ImportedColumns, readColumns } from '../history/import/read-histor
 import type { HistorySummary } from '../history/import/summary.ts';
 import { badInput } from '../history/place.ts';
 import { ReplyCheck } from '../history/replies.ts';
-import { ShapeCheck } from '../history/result-shapes.ts';
+import { reportsFailure } from '../history/result-shapes.ts';
 import type { RunWarning } from '../run/types.ts';
 import { initialHintOfColumns } from './initial-hint.ts';
 import {
@@ -39,7 +39,7 @@ import {
   MODEL_CONTRACT,
 } from './model-contract.ts';
 import { hintForFunctions, type ModelChoice, modelFor } from './model-names.ts';
-import { checkModelShapes } from './model-shapes.ts';
+import { checkModelShapes, withIndeterminateRows } from './model-shapes.ts';
 import { failureWarningsOfColumns } from './mostly-failed.ts';
 import {
   type CheckObserver,
@@ -126,12 +126,11 @@ async function judge(
   const started = budget.now();
   const source = watchedSource(path, file, tools.observer);
   const replies = new ReplyCheck(MODEL_CONTRACT, 'line');
-  const shapes = new ShapeCheck(file);
+  const casFailures = new Map<number, Json | undefined>();
   const push: ReplyCheck['push'] = (event, line) => {
     replies.push(event, line);
-    // Columns do not keep the result of a compare-and-set.
-    if (event.f === 'cas' && event.type === 'ok')
-      shapes.returned('cas', 'update', event.value, line);
+    if (event.f === 'cas' && event.type === 'ok' && reportsFailure('cas', event.value))
+      casFailures.set(line, event.value);
   };
   const imported = await readColumns(source, {
     format,
@@ -141,7 +140,8 @@ async function judge(
   });
   const { columns, summary, processNames } = imported;
   if (summary.format === 'operations') compareTransactions(columns, replies);
-  checkModelShapes(columns, settings.model, shapes);
+  const malformed = checkModelShapes(columns, settings.model, file, casFailures);
+  const notes = [...summary.warnings, ...(malformed === null ? [] : [malformed.note])];
   tools.onRead?.(imported);
   const read = budget.now();
   tools.observer?.judging(summary.operationCount, USUAL_EFFORT);
@@ -154,7 +154,7 @@ async function judge(
     return {
       outcome: 'judged',
       file,
-      summary: { ...summary, warnings: [...summary.warnings, ...mismatches, ...hints] },
+      summary: { ...summary, warnings: [...notes, ...mismatches, ...hints] },
       warnings: failureWarningsOfColumns(columns, summary),
       ...named,
       explanationText: named.explanation === null ? null : explanationText(named.explanation),
@@ -165,7 +165,16 @@ async function judge(
   const model = modelFor(settings.model, summary.format);
   const limits = { ...budget, deadline: read + timeLeft(budget) };
   const save = (decided: Decided) => checkpoints?.save(judged(decided));
-  const decided = await decide(columns, model, settings, limits, file, save);
+  const decided = await decide(columns, model, settings, limits, file, (violation) =>
+    malformed === null ? save(violation) : undefined,
+  );
+  if (malformed !== null && decided.verdict !== 'valid') {
+    // A violation counts only if it remains without the malformed results.
+    const rest = withIndeterminateRows(columns, malformed.positions);
+    const remaining = await decide(rest, model, settings, limits, file, save);
+    if (remaining.verdict !== 'invalid') throw malformed.error;
+    return judged(remaining);
+  }
   if (decided.verdict !== 'valid') return judged(decided);
   const detail =
     replies.mismatch ??

@@ -14,9 +14,11 @@ import type { ProcessNames } from '../history/import/process-names.ts';
 import { readPackedHistory } from '../history/import/read-history.ts';
 import type { PackedHistory } from '../history/packed/packed-history.ts';
 import { badInput } from '../history/place.ts';
+import type { MalformedResults } from '../history/result-shapes.ts';
 import { type CheckResults, runCheckers } from '../run/run-checkers.ts';
 import type { Doubt, RunResults } from '../run/types.ts';
 import { countOperations } from '../run/verdict.ts';
+import { withOutcome } from './file-shapes.ts';
 import { resultsOfHistory } from './history-results.ts';
 import { failureWarningsOfEvents } from './mostly-failed.ts';
 import { type CheckObserver, type Checkpoints, watchedSource } from './watched-source.ts';
@@ -35,6 +37,15 @@ export interface HistoryJudging {
   readonly hints?: (anomalies: readonly Anomaly[]) => readonly string[];
   /** How long it takes, as a multiple of reading. */
   readonly effort: number;
+  readonly malformed?: MalformedJudging | undefined;
+}
+
+/** How a history with results that cannot be data is checked. */
+interface MalformedJudging extends MalformedResults {
+  /** Whether a violation is certain if it remains without these results. */
+  readonly canBeOmitted: boolean;
+  /** The checkers that take each result as it was recorded. */
+  readonly literalCheckers: readonly Checker[];
 }
 
 /** How every file is read and judged. */
@@ -88,16 +99,53 @@ export async function judgeHistoryFile(
       );
       const { workload, hints = () => [] } = judging;
       const notes = [...judging.notes, ...(anomalies.length > 0 ? hints(anomalies) : [])];
+      if (judging.malformed !== undefined) notes.push(judging.malformed.note);
       return { file, workload, history, results, warnings: [...warnings, ...notes], processNames };
     };
     const onViolation = checkpoints && ((soFar: CheckResults) => checkpoints.save(judged(soFar)));
-    const checkers = await runCheckers(judging.checkers, history, { ...budget, onViolation });
+    const checkers =
+      judging.malformed === undefined
+        ? await runCheckers(judging.checkers, history, { ...budget, onViolation })
+        : await checkMalformed(judging, judging.malformed, history, budget);
     checkpoints?.finish();
     return judged(checkers);
   } catch (error) {
     if (error instanceof InputError) return { file: path, error };
     throw error;
   }
+}
+
+/**
+ * Returns the violations that remain without the malformed results, or else the results of a
+ * history that passes with them. Refuses any other history.
+ */
+async function checkMalformed(
+  { checkers, doubts }: HistoryJudging,
+  malformed: MalformedJudging,
+  history: PackedHistory,
+  budget: CheckBudget,
+): Promise<CheckResults> {
+  const { positions, canBeOmitted, areUpdates, literalCheckers, error } = malformed;
+  const rest = withOutcome(history, positions, 'info');
+  const remaining = await runCheckers(checkers, rest, budget);
+  if (hasViolation(remaining)) {
+    if (canBeOmitted) return remaining;
+    // The literal checkers take a receipt for the written value, and may miss this violation.
+    if (hasViolation(await runCheckers(checkers, history, budget))) throw error;
+  }
+  const literal = await runCheckers(literalCheckers, history, budget);
+  const isValid = Object.values(literal).every(({ verdict }) => verdict === 'valid');
+  if (!isValid || doubts(history).length > 0) throw error;
+  if (areUpdates && doubts(rest).length > 0) {
+    // Every required update reports a failure. Nothing was tested, unless one visibly took effect.
+    const failed = withOutcome(history, positions, 'fail');
+    if (!hasViolation(await runCheckers(checkers, failed, budget))) throw error;
+  }
+  return literal;
+}
+
+function hasViolation(results: CheckResults): boolean {
+  return Object.values(results).some(({ verdict }) => verdict === 'invalid');
 }
 
 /**

@@ -1,10 +1,10 @@
 // Checks the shape of each result of a history file before `--model` checks it.
 
 import { type Json, objectIn } from '../base/json.ts';
-import { type OperationColumns, OUTCOME_OK } from '../history/columns.ts';
+import { type OperationColumns, OUTCOME_INFO, OUTCOME_OK } from '../history/columns.ts';
 import type { ResultShape } from '../history/replies.ts';
-import type { ShapeCheck } from '../history/result-shapes.ts';
-import { FALSE, TRUE } from '../history/value-pool.ts';
+import { type MalformedResults, ShapeCheck } from '../history/result-shapes.ts';
+import { ABSENT, FALSE, TRUE } from '../history/value-pool.ts';
 import type { ModelChoice } from './model-names.ts';
 
 /** Other functions are updates. `any`: the model itself refuses a result of the wrong type. */
@@ -23,15 +23,18 @@ const RESULTS: Readonly<Record<string, Readonly<Record<string, ResultShape>>>> =
   'owned-lock': { holder: 'value' },
 };
 
-/** Throws an `InputError` with the line. */
+/** Columns do not keep the result of a `cas`, so `casFailures` has those that matter, by line. */
 export function checkModelShapes(
   columns: OperationColumns,
   { name, initial }: ModelChoice,
-  check: ShapeCheck,
-): void {
+  file: string,
+  casFailures: ReadonlyMap<number, Json | undefined>,
+): MalformedResults | null {
   const { functions, values, input, input2, output, outcome, returnLine } = columns;
   // Most large files have only small integers, and a model refuses one where it needs a list.
-  if (values.size === 0 && !output.includes(FALSE) && !output.includes(TRUE)) return;
+  const hasOnlyIntegers = values.size === 0 && !output.includes(FALSE) && !output.includes(TRUE);
+  if (hasOnlyIntegers && casFailures.size === 0) return null;
+  const check = new ShapeCheck((row) => ({ file, line: returnLine[row] as number }));
   const results = new Map(Object.entries(RESULTS[name] ?? {}));
   const shapes = functions.map((f) => results.get(f) ?? 'update');
   const wrote = (value: Json | undefined): void => {
@@ -44,12 +47,28 @@ export function checkModelShapes(
     const f = functions[id] as string;
     const shape = shapes[id] as ResultShape;
     const request = values.value((f === 'cas' ? input2 : input)[row] as number);
-    const result = values.value(output[row] as number);
+    const failure = f === 'cas' ? casFailures.get(returnLine[row] as number) : undefined;
+    const result = failure ?? values.value(output[row] as number);
     if (shape === 'update') wrote(request);
     else if (shape === 'steps') check.wroteSteps(result ?? request);
     if (name === 'kv' && f === 'append') check.appended(request);
-    if (outcome[row] !== OUTCOME_OK || (shape === 'update' && result === request)) continue;
-    check.returned(f, shape, result, returnLine[row] as number);
+    // In a set, `false` reports that an update changed nothing.
+    const isRegular = (f !== 'cas' && result === request) || (name === 'set' && result === false);
+    if (outcome[row] !== OUTCOME_OK || (shape === 'update' && isRegular)) continue;
+    check.returned(f, shape, result, row);
   }
-  check.finish();
+  return check.finish();
+}
+
+/** A copy in which the operations in `rows` have an unknown outcome. */
+export function withIndeterminateRows(
+  columns: OperationColumns,
+  rows: ReadonlySet<number>,
+): OperationColumns {
+  return {
+    ...columns,
+    outcome: columns.outcome.map((outcome, row) => (rows.has(row) ? OUTCOME_INFO : outcome)),
+    output: columns.output.map((output, row) => (rows.has(row) ? ABSENT : output)),
+    return: columns.return.map((time, row) => (rows.has(row) ? Infinity : time)),
+  };
 }

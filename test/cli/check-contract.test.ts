@@ -189,7 +189,7 @@ describe.each(Object.entries(ROWS))('%s', (name, { writes, between = [], reads, 
       // A send returns an offset, so 200 is data there.
       const isUpdate = writes.includes(operation) && operation.f !== 'send';
       const others = isUpdate ? [null, 200, { status: 'ok' }] : [];
-      for (const value of isAnyData ? ['exhausted'] : ['OK', 'm-1', true, ...others]) {
+      for (const value of isAnyData ? ['exhausted'] : ['OK', 'timeout', 'm-1', true, ...others]) {
         const changed = changing([operation], (each) => ending(each, { value }));
         const { text, failure } = await runCheck(changed, '--workload', name);
         const line = `history.jsonl:${2 * all.indexOf(operation) + 2}: `;

@@ -29,6 +29,16 @@ describe('a status or an id', () => {
     ['--workload total-queue', 'enqueue 5 -> "m-1"; dequeue nil -> 5; drain nil -> []', 2],
     ['--workload total-queue', 'enqueue "a" -> "a"; drain nil -> ["a" :exhausted]', 4],
     ['--workload queue', 'enqueue 1 -> 1; dequeue nil -> 1; dequeue nil -> nil', 6],
+    ['--workload total-queue', 'enqueue 1 -> 1; drain nil -> :exhausted', 4],
+    ['--workload set', 'add 1 -> 1; read nil -> [1]; add 2 -> 2; read nil -> [1 2 :end]', 8],
+    ['--workload set', 'add 1 -> true; add 2 -> false; read nil -> [1]', 4],
+    ['--workload set-full', 'add 1 -> :timeout; read nil -> []', 2],
+    ['--model queue', 'enqueue 1 -> false; enqueue 2 -> true; dequeue nil -> 2', 2],
+    [
+      '--model queue',
+      'enqueue 1 -> 1; enqueue 2 -> 2; dequeue nil -> :timeout; dequeue nil -> 2',
+      6,
+    ],
     ['--workload unique-ids', 'generate nil -> :ok; generate nil -> :ok', 2],
     ['--workload rw-register', 'txn [[:w 1 1] [:r 2 nil]] -> [[:w 1 1] [:r 2 :no-row]]', 2],
     ['--workload register', 'write 1 -> 1; cas [2 3] -> false; read nil -> 1', 4],
@@ -63,9 +73,33 @@ describe('a status or an id', () => {
     ['valid', '--model register --initial "none"', 'read nil -> :none; write 1 -> 1'],
     ['invalid', '--model register', 'read nil -> :done; write :done -> :done'],
     ['invalid', '--model register', 'write 1 -> 1; read nil -> 18446744073709551615'],
+    ['invalid', '--model set', 'add 1 -> false; contains 1 -> false'],
     ['valid', '--model kv', 'append "o" -> "o"; append "k" -> "k"; get nil -> "ok"'],
   ])('gives %s with %s: %s', async (verdict, flags, operations) => {
     expect((await check(edn(operations), flags)).text).toMatch(new RegExp(`^${verdict} `, 'm'));
+  });
+
+  it.each([
+    ['valid', '--model register', 'write 1 -> :timeout; write 2 -> 2; read nil -> 2'],
+    ['valid', '--workload register', 'write 1 -> :timeout; write 2 -> 2; read nil -> 2'],
+    ['valid', '--workload queue', 'enqueue 1 -> :timeout; enqueue 2 -> 2; dequeue nil -> 2'],
+    ['valid', '--workload set-full', 'add 1 -> false; add 2 -> 2; read nil -> [2]'],
+    ['valid', '--workload register', 'write 1 -> :timeout; read nil -> 1'],
+    ['valid', '--workload unique-ids', 'generate nil -> nil; generate nil -> 1'],
+    ['invalid', '--model register', 'read nil -> :not-found; write 1 -> 1; read nil -> 2'],
+    ['invalid', '--model cas-register', 'cas [2 3] -> false; write 1 -> 1; read nil -> 2'],
+    ['invalid', '--workload register', 'read nil -> :not-found; write 1 -> 1; read nil -> 2'],
+    ['invalid', '--workload queue', 'dequeue nil -> :empty; enqueue 1 -> 1; dequeue nil -> 2'],
+    ['invalid', '--workload set-full', 'add 1 -> :timeout; add 2 -> :ok; read nil -> []'],
+    [
+      'invalid',
+      '--workload rw-register',
+      'txn [[:r 1 nil]] -> [[:r 1 :none]]; txn [[:w 1 1] [:r 1 nil]] -> [[:w 1 1] [:r 1 nil]]',
+    ],
+  ])('is only noted in a file that is %s with %s: %s', async (verdict, flags, operations) => {
+    const { text } = await check(edn(operations), flags);
+    expect(text).toMatch(new RegExp(`^${verdict} `, 'm'));
+    expect(text).toMatch(/history:2: .* cannot prove a violation/);
   });
 
   it('has its line in a file with one line per operation', async () => {

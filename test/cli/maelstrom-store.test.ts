@@ -79,6 +79,11 @@ it('holds the results, history and logs, and spares what is already there', asyn
   expect([read(other, 'current'), readdirSync(join(other, 'latest'))]).toEqual(['mine', []]);
 });
 
+it('keeps a violation whose value looks like a status', async () => {
+  const { checked } = await run('status', "echo: () => ({ echo: 'ok' })", '-w echo');
+  expect(checked).toMatchObject([{ verdict: 'invalid', agrees: true }]);
+});
+
 it('keeps a verdict that comes from --availability', async () => {
   const echo = "echo: ({ echo }) => n++ === 0 ? { type: 'error', code: 11 } : { echo }";
   const { edn, checked } = await run('unavailable', echo, '-w echo --availability total');

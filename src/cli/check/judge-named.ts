@@ -1,6 +1,7 @@
 // By which checkers a history by itself is judged: those of the workload that was named, or of the
 // one that its operations show.
 
+import type { Checker } from '../../../checkers/checker.ts';
 import { independentKeys } from '../../../checkers/independent.ts';
 import { jepsenKafkaChecker } from '../../../checkers/kafka-jepsen.ts';
 import { statsChecker } from '../../../checkers/stats.ts';
@@ -10,7 +11,7 @@ import {
   JEPSEN_KAFKA,
 } from '../../../workloads/histories.ts';
 import { findWorkload } from '../../../workloads/index.ts';
-import { recordedShapes } from '../../../workloads/recorded-results.ts';
+import { canOmitResults, recordedShapes } from '../../../workloads/recorded-results.ts';
 import { UsageError } from '../../base/errors.ts';
 import { hintFor } from '../../base/suggest.ts';
 import { count, sentenceList } from '../../base/text.ts';
@@ -74,12 +75,19 @@ export function judgingBy(
       ? JEPSEN_KAFKA
       : (findHistoryJudge(name)?.contract ?? workNamed(name));
     const shapes = recordedShapes(name, operations);
-    const { hasReceipts } = checkFileShapes(history, file, shapes, options.initial);
+    const { hasReceipts, malformed } = checkFileShapes(history, file, shapes, options.initial);
+    const malformedWith = (literalCheckers: readonly Checker[]): HistoryJudging['malformed'] => {
+      if (malformed === null) return undefined;
+      const canBeOmitted = canOmitResults(name, malformed.areUpdates);
+      return { ...malformed, canBeOmitted, literalCheckers };
+    };
     if (isJepsenKafka) {
+      const checkers = [jepsenKafkaChecker, statsChecker];
       return {
         ...judging,
         notes,
-        checkers: [jepsenKafkaChecker, statsChecker],
+        checkers,
+        malformed: malformedWith(checkers),
         doubts: () => doubtContract(history, JEPSEN_KAFKA),
       };
     }
@@ -92,6 +100,7 @@ export function judgingBy(
       ...judging,
       notes,
       checkers,
+      malformed: malformedWith(judging.checkers.map((checker) => forRecordedValues(name, checker))),
       hints: (anomalies) => flagHints(name, options, history, anomalies),
     };
   };

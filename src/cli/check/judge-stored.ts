@@ -39,6 +39,8 @@ export function judgingOfStored(
     const { checkers } = workload === null ? judging : createWork(workload, spec);
     return {
       ...judging,
+      // Ordeal's clients record no statuses, so such a value is the node's own reply.
+      malformed: undefined,
       checkers: [...checkers, ...availabilityCheckers(spec)],
       doubts: (ops) => [
         ...kept,
