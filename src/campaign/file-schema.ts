@@ -161,6 +161,12 @@ const knownFields = {
     pattern: '^\\d{4}-\\d{2}-\\d{2}$',
     description: 'last day on which the failure is accepted, as YYYY-MM-DD in UTC',
   },
+  actions: {
+    type: 'array',
+    minItems: 1,
+    items: text('the name of an action'),
+    description: 'in a sweep without checks, accept the finding only in these actions',
+  },
   reasons: {
     type: 'array',
     items: { enum: acceptableCodes },

@@ -69,6 +69,7 @@ export interface CampaignFile {
 
 export interface FileKnown {
   readonly signature?: string;
+  readonly actions?: readonly string[];
   readonly reasons?: readonly string[];
   readonly issue?: string;
   readonly reason?: string;

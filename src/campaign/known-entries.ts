@@ -21,11 +21,12 @@ function isDate(text: string): boolean {
 }
 
 export function knownFailureOf(entry: FileKnown): KnownFailure {
-  const { issue, reason, reasons, expires, signature = null, strict = false } = entry;
+  const { issue, reason, reasons, actions, expires, signature = null, strict = false } = entry;
   return {
     ...(issue !== undefined && { issue }),
     ...(reason !== undefined && { reason: reason.trim().replaceAll(/\s+/g, ' ') }),
     ...(reasons !== undefined && { reasons }),
+    ...(actions !== undefined && { actions }),
     ...{ expires, signature, strict },
   };
 }

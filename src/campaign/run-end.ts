@@ -78,9 +78,10 @@ export function endOfSweep(results: SweepResults): RunEnd & { readonly kind: 'ju
     summary: clip(text, TEXT_MAX),
   }));
   const outcome = outcomeOfSweep(results);
-  const findings = findingsOf(outcome).map(({ kind, signature, text }) => ({
+  const findings = findingsOf(outcome).map(({ kind, signature, text, actions }) => ({
     kind,
     signature,
+    ...(actions && { actions }),
     text: clip(text, TEXT_MAX),
   }));
   const {
@@ -107,7 +108,10 @@ export function endOfSweep(results: SweepResults): RunEnd & { readonly kind: 'ju
 export function outcomeOfEnd(end: RunEnd & { readonly kind: 'judged' }): Outcome {
   const { verdict, signature, text, others = [], findings = [], doubts, warnings = [] } = end;
   const first = { signature: signature ?? 'unnamed', summary: text };
-  const violations = verdict === 'invalid' ? [first, ...others].map(findingOf) : [];
+  const listed = findings.filter(({ kind }) => kind === 'violation');
+  const summarized = verdict === 'invalid' ? [first, ...others].map(findingOf) : [];
+  // Only the findings of a sweep name their actions.
+  const violations = listed.length > 0 ? listed : summarized;
   const signatures = violations.map((each) => each.signature);
   const gaps =
     end.gaps ??

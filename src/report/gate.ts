@@ -93,8 +93,11 @@ export function suggestedEntries(
   const shown = failing.length > 0 ? failing : open.slice(0, 1);
   const entries = [...new Set(shown.map(({ signature }) => signature))].flatMap((id) => {
     const reasons = reasonsToList(id, gate.gaps);
+    const { actions = [] } = shown.find(({ signature }) => signature === id) ?? {};
+    const isBroad = actions.some((action) => !id.endsWith(`:${action}`));
     return [
       `  - signature: ${/^\w[\w./:-]*\w$/.test(id) ? id : JSON.stringify(id)}`,
+      ...(isBroad ? [`    actions: ${JSON.stringify(actions)}`] : []),
       '    reason: Not investigated yet',
       `    expires: ${gate.suggestedExpiry}`,
       // Only the user can know whether this failure is their cause.

@@ -1,9 +1,10 @@
 // The results of a sweep, as an outcome for the gate.
 
+import type { PointFault } from '../faults/vocabulary/point.ts';
 import { type Finding, type Gap, noBetterThan, type Outcome } from '../verdict/outcome.ts';
 import { coverageLimits, unfinishedLevels } from './coverage-limits.ts';
 import { isResumable } from './resumable.ts';
-import type { SweepResults } from './types.ts';
+import type { Damage, SweepResults, SweepViolation } from './types.ts';
 
 type SweepFinding = Finding & { readonly kind: 'violation' | 'review' | 'untested' };
 
@@ -35,14 +36,20 @@ export function findingsOfSweep({
 
 function ofKind(
   kind: SweepFinding['kind'],
-  list: readonly Omit<Finding, 'kind'>[] = [],
+  list: readonly (Omit<Finding, 'kind'> &
+    Partial<Pick<SweepViolation, 'faults' | 'similar'>>)[] = [],
 ): SweepFinding[] {
-  return list.map(({ signature, text, damage }) => ({
+  return list.map(({ signature, text, damage, faults = [], similar = [] }) => ({
     kind,
     signature,
     text,
-    ...(damage && { damage }),
+    ...(damage && { damage, actions: actionsOf(damage, [...faults, ...similar]) }),
   }));
+}
+
+function actionsOf({ action }: Damage, faults: readonly PointFault[]): readonly string[] {
+  const others = faults.flatMap(({ point }) => (point.kind === 'calls' && point.action) || []);
+  return [...new Set([action, ...others])].sort();
 }
 
 /** Leaves out the untested writes, which are findings. */

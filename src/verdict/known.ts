@@ -16,6 +16,8 @@ export interface KnownFailure {
   readonly strict: boolean;
   /** The codes of the gaps that this failure causes. They are accepted in the runs that have it. */
   readonly reasons?: readonly string[];
+  /** Accepts the finding only if it occurs in no other action. */
+  readonly actions?: readonly string[];
 }
 
 export interface GatedFinding extends Finding {
@@ -44,7 +46,9 @@ export function gateFindings(
   today: string,
 ): readonly GatedFinding[] {
   return findings.map((finding) => {
-    const matching = entries.filter((entry) => matches(entry, finding));
+    const matching = entries.filter(
+      (entry) => matches(entry, finding) && coversActions(entry, finding),
+    );
     const current = matching.find((entry) => isCurrent(entry, today));
     return { ...finding, known: current ?? matching[0] ?? null, isAccepted: current !== undefined };
   });
@@ -77,6 +81,11 @@ export function reasonsHint(signature: string, gaps: readonly Gap[]): string | n
   return codes === ''
     ? null
     : `if ${signature} is the cause, add to its entry: reasons: [${codes}]`;
+}
+
+/** A finding that does not name its actions may be in any of them. */
+function coversActions({ actions: accepted }: KnownFailure, { actions }: Finding): boolean {
+  return accepted === undefined || actions?.every((action) => accepted.includes(action)) === true;
 }
 
 function isCurrent({ expires }: KnownFailure, today: string): boolean {

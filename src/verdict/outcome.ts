@@ -15,6 +15,8 @@ export interface Finding {
   readonly signature: string;
   readonly text: string;
   readonly damage?: Damage;
+  /** In a sweep without checks, the actions that have this damage. */
+  readonly actions?: readonly string[];
 }
 
 /** A reason for `unknown`. */
@@ -84,8 +86,8 @@ export function keysOf(outcome: Outcome): readonly string[] {
   return [...findingsOf(outcome).map(findingKey), ...outcome.gaps.map(gapKey)];
 }
 
-function findingKey({ kind, signature }: Finding): string {
-  return `${kind} ${signature}`;
+function findingKey({ kind, signature, actions = [] }: Finding): string {
+  return [kind, signature, ...actions].join(' ');
 }
 
 function gapKey({ code, signatures = [] }: Gap): string {
