@@ -10,7 +10,7 @@ import { acceptanceText } from './findings.ts';
 import { type Line, span } from './line.ts';
 
 /** Follows the text of a verdict line. A violation stands whatever else was not tested. */
-export function limitsSuffix(status: string, limits: readonly Limit[]): string {
+export function limitsSuffix(status: string, limits: readonly Limit[] = []): string {
   const clause = status === 'invalid' ? null : limitsClause(limits);
   return clause === null ? '' : `; ${clause}`;
 }

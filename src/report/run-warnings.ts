@@ -1,7 +1,7 @@
 // Selects the stored warnings that a run's report lists, and those that its verdict line names.
 
 import type { RunResults, RunWarning } from '../run/types.ts';
-import { ANNOUNCED, limitsClause } from '../verdict/limits.ts';
+import { ANNOUNCED } from '../verdict/limits.ts';
 
 /** Reports show these with their checks and services. */
 const SHOWN_ELSEWHERE: readonly RunWarning['code'][] = ['check-warning', 'service-untested'];
@@ -15,10 +15,4 @@ export function terminalWarnings(results: RunResults): readonly RunWarning[] {
   return listedWarnings(results).filter(
     ({ code }) => !ANNOUNCED.has(code) && code !== 'nemesis-unavailable',
   );
-}
-
-/** For example "; not tested: failover". A violation stands whatever else was left untested. */
-export function limitsSuffix(results: RunResults | null): string {
-  const clause = results?.verdict === 'invalid' ? null : limitsClause(results?.warnings ?? []);
-  return clause === null ? '' : `; ${clause}`;
 }

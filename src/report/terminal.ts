@@ -15,10 +15,11 @@ import { checkNotes } from './check-notes.ts';
 import { clientSuspicions, otherDoubts } from './client-suspicion.ts';
 import { failoverNotes } from './failovers.ts';
 import { abridgedDoubts, faultLines, faultSummary, punctualityLine } from './faults.ts';
+import { limitsSuffix } from './gate.ts';
 import { latencyLine } from './latency.ts';
 import { indent, type Line, span } from './line.ts';
 import { recoveryNotes } from './recovery.ts';
-import { limitsSuffix, terminalWarnings } from './run-warnings.ts';
+import { terminalWarnings } from './run-warnings.ts';
 import { mainPhaseText, planTitle, reportedFaults, scenarioNotes } from './scenarios.ts';
 import { explain } from './terminal-failure.ts';
 import { nodeLines } from './terminal-nodes.ts';
@@ -106,7 +107,7 @@ function verdictLine({ spec, results }: ReportedRun): Line {
   const bugs = spec.bugs.length === 0 ? '' : `, bug ${spec.bugs.join(', ')}`;
   return [
     span(results.verdict, results.verdict),
-    `  ${verdictTexts[results.verdict](spec.system)}${limitsSuffix(results)}`,
+    `  ${verdictTexts[results.verdict](spec.system)}${limitsSuffix(results.verdict, results.warnings)}`,
     span(
       'dim',
       ` (${spec.workload}, ${count(spec.nodes, 'node')} on ${spec.runtime}, ${plan}${bugs}, ` +
@@ -213,6 +214,8 @@ export function summaryLine(name: string, results: RunResults): Line {
   const detail =
     finding !== undefined
       ? `${finding.anomaly.kind}: ${finding.anomaly.summary}`
-      : (doubt?.text ?? count(results.operations.invoked, 'operation') + limitsSuffix(results));
+      : (doubt?.text ??
+        count(results.operations.invoked, 'operation') +
+          limitsSuffix(results.verdict, results.warnings));
   return [span(results.verdict, results.verdict.padEnd(7)), `  ${name}  `, span('dim', detail)];
 }

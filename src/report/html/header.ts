@@ -1,7 +1,7 @@
 // The first line of the page: the verdict, and what was tested.
 
 import { count } from '../../base/text.ts';
-import { limitsSuffix } from '../run-warnings.ts';
+import { limitsSuffix } from '../gate.ts';
 import { mainPhaseText, planTitle } from '../scenarios.ts';
 import { type Markup, markup } from './markup.ts';
 import type { ReportData } from './report-data.ts';
@@ -24,7 +24,11 @@ export function headerSection(data: ReportData): Markup {
     `seed ${spec.seed}`,
     `${startedAt.slice(0, 10)} ${startedAt.slice(11, 19)} UTC`,
   ];
-  return verdictHeader(standingOf(data), sentenceOf(data) + limitsSuffix(data.results), facts);
+  return verdictHeader(
+    standingOf(data),
+    sentenceOf(data) + limitsSuffix(standingOf(data), data.results?.warnings),
+    facts,
+  );
 }
 
 export function verdictHeader(

@@ -26,12 +26,13 @@ export function junitSweep(
 
 /** `index` is a position in `AppliedGate.findings`. */
 function detailsOf({ results, directory, repeats }: ReportedSweep, index: number): string[] {
+  const { violations, otherViolations = [], footprints } = results;
   const finding = [
-    ...results.violations,
-    ...(results.otherViolations ?? []),
-    ...(results.footprints?.review ?? []),
+    ...violations,
+    ...otherViolations.map(() => undefined),
+    ...(footprints?.review ?? []),
   ][index];
-  if (finding === undefined || !('run' in finding)) return [];
+  if (finding === undefined) return [];
   return [
     finding.summary,
     ...findingFields(finding).map(

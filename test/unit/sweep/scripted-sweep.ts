@@ -83,7 +83,7 @@ export async function sweep({
   const activities = [];
   const progress = [];
   const state = new SweepState(
-    { chosen: {}, ...planned, ...settings },
+    { chosen: { request: {} }, ...planned, ...settings },
     {
       warning: (text) => announced.push(text),
       suspect: (text) => activities.push(text),
