@@ -11,10 +11,10 @@ const EXEMPT = ['src/verdict/', 'src/report/', 'src/cli/maelstrom/results-edn.ts
 /** These codes are also ordinary words, such as the ending of a sweep. */
 const AMBIGUOUS = ['interrupted', 'nondeterminism'];
 
-/** Whether the literal is the `code` or `doubts` of a new object, or is passed to a reporting function. */
+/** Whether the literal initialises a `code` or `doubts`, or is passed to a reporting function. */
 function isReported(node) {
   const { parent } = node;
-  if (ts.isPropertyAssignment(parent))
+  if (ts.isPropertyAssignment(parent) || ts.isVariableDeclaration(parent))
     return parent.initializer === node && ['code', 'doubts'].includes(parent.name.getText());
   if (ts.isCallExpression(parent) || ts.isNewExpression(parent))
     return (
