@@ -57,6 +57,8 @@ describe('a fixed primary', () => {
 describe('an action that stops succeeding', () => {
   const CALM = '--time-limit 2s --rate 10 --nemesis none';
   const KILL = '--time-limit 6s --rate 10 --nemesis kill';
+  const plan = [{ id: 'f1', kind: 'kill', at: 8_000, until: 9_000, targets: { select: 'all' } }];
+  const LATE_KILL = `--time-limit 10s --rate 10 --plan ${JSON.stringify(plan)}`;
   const LIMIT = 'no violation found in store; not tested: action activate';
   const actions = { note: { post: '/notes/{id}' }, activate: { post: '/activate', fail: 409 } };
   const kept = { exactlyOnce: 'note', get: '/notes' };
@@ -65,6 +67,7 @@ describe('an action that stops succeeding', () => {
   it.each([
     ['is a limit', { kept }, {}, CALM, 0, LIMIT],
     ['does not prevent a recovery', { kept }, {}, KILL, 0, LIMIT],
+    ['is a limit if it outlasted the rehearsal', { kept }, { LATE: '1' }, LATE_KILL, 0, LIMIT],
     ['is required if a check depends on it', { kept, intact }, {}, CALM, 2, 'action-untested: '],
     [
       'must recover if a fault stopped it',

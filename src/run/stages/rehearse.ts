@@ -75,6 +75,12 @@ export function reportGaps(run: PreparedRun, live: LiveRun, from: number): void 
   for (const text of untested) run.doubts.push({ code: 'action-untested', text });
   for (const { name, text } of uncheckedActions)
     run.warnings.push({ code: 'action-untested', text, subject: name });
+  // The recovery and liveness checks exempt these, even if they succeeded after the rehearsal.
+  for (const name of live.faults.length > 0 ? (live.recovery?.spent ?? []) : []) {
+    if (uncheckedActions.some((action) => action.name === name)) continue;
+    const text = `the action ${name} stopped succeeding before the first fault; ${work.probes.remedyFor(name)}`;
+    run.warnings.push({ code: 'action-untested', text, subject: name });
+  }
   for (const text of warnings) {
     run.warnings.push({ code: 'rule-untested', text });
     points?.session.notes.add(text);
