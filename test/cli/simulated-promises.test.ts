@@ -29,7 +29,7 @@ describe('a fixed primary', () => {
     read: { get: '/kv/{key}', value: '$.value' },
     write: { put: '/kv/{key}', body: { value: '{value}' } },
   };
-  const mirror = (environment) =>
+  const mirror = (environment, fields) =>
     project(
       'fixed-primary.mjs',
       { environment: { ID: '{id}', PRIMARY: '{hosts.n1}', ...environment } },
@@ -37,6 +37,7 @@ describe('a fixed primary', () => {
         roles: ['primary', 'replica'],
         status: { http: '/status', role: '$.role' },
         client: { http: { register } },
+        ...fields,
       },
     );
 
@@ -47,6 +48,11 @@ describe('a fixed primary', () => {
     const page = readFileSync(join(folder, 'runs/latest/report.html'), 'utf8');
     expect(page.match(/<h1>.*<\/h1>/)[0]).toContain(limit);
     expect((await startOrdeal(['check', 'latest'], {}, folder)).stdout).toContain(limit);
+  });
+
+  it('is unknown if a short run isolated it for all of failoverWithin', async () => {
+    const folder = mirror({}, { failoverWithin: '10s' });
+    await expectRun(folder, `${FLAGS} --time-limit 20s`, 2, 'no-failover: ');
   });
 
   it('is unknown if its status has a term', async () => {

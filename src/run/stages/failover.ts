@@ -25,6 +25,7 @@ import { defaultLimitMs } from './recover.ts';
 const FAILOVERS_PER_RECOVERY = 3;
 /** One of two nodes is not a majority, so such a cluster need not fail over. */
 export const NODES_MIN = 3;
+const TOO_FEW = `one of two nodes is not a majority, so use at least ${NODES_MIN} nodes to require a failover`;
 
 /** Servers open their ports before their first election is over. */
 export async function awaitLeader(run: PreparedRun, live: LiveRun): Promise<void> {
@@ -81,11 +82,14 @@ export function scaleRecovery(run: PreparedRun, failoverMs: number): void {
   run.recoverWithinMs = withinMs ?? Math.max(run.recoverWithinMs, neededMs);
 }
 
+function failoverLimitMs({ dependencies }: PreparedRun): number {
+  return dependencies.system.recovery?.failoverWithinMs ?? runDefaults.failoverWithinMs;
+}
+
 function rehearsalOf(run: PreparedRun, measure: () => number): Opening | null {
   const { system, nemeses } = run.dependencies;
-  const withinMs = system.recovery?.failoverWithinMs ?? runDefaults.failoverWithinMs;
   return rehearsalFor(run.spec, run.plan, nemeses, {
-    withinMs,
+    withinMs: failoverLimitMs(run),
     measure,
     marginMs: marginMsOf(run.spec),
     restartsAll: !system.recovery?.isApplication,
@@ -93,7 +97,12 @@ function rehearsalOf(run: PreparedRun, measure: () => number): Opening | null {
 }
 
 /** Whether Ordeal generates faults that can replace the leader of a user's system. */
-function testsFailover({ spec, dependencies }: PreparedRun, live: LiveRun): boolean {
+function testsFailover(run: PreparedRun, live: LiveRun): boolean {
+  const nodesMin = run.dependencies.system.progressCore === 'majority' ? NODES_MIN : 2;
+  return run.spec.nodes >= nodesMin && disruptsLeader(run, live);
+}
+
+function disruptsLeader({ spec, dependencies }: PreparedRun, live: LiveRun): boolean {
   const { system, nemeses, workload } = dependencies;
   // The faults of a fixed interval are in `spec.plan`. A run with the user's own plan has no nemeses.
   const isGenerated = spec.script === null && spec.finding === undefined && spec.profile === null;
@@ -102,7 +111,6 @@ function testsFailover({ spec, dependencies }: PreparedRun, live: LiveRun): bool
     live.recovery !== null &&
     !workload.needsNoClient &&
     system.recovery?.automaticFailover !== false &&
-    spec.nodes >= (system.progressCore === 'majority' ? NODES_MIN : 2) &&
     nemeses.some(({ failover, stopsLeader }) => failover ?? stopsLeader)
   );
 }
@@ -110,10 +118,19 @@ function testsFailover({ spec, dependencies }: PreparedRun, live: LiveRun): bool
 /** Call it after healing. `firstLeaders` is the number of leaders before the first fault. */
 export function reportMissingFailover(run: PreparedRun, live: LiveRun, firstLeaders: number): void {
   const { failovers } = live.reactions;
-  if (!testsFailover(run, live) || (failovers ?? 0) > 0) return;
+  if ((failovers ?? 0) > 0) return;
+  if (!testsFailover(run, live)) {
+    if (
+      run.spec.nodes === 2 &&
+      (failovers !== null || declaresFailover(run)) &&
+      disruptsLeader(run, live)
+    )
+      run.warnings.push({ code: 'no-failover', text: `no failover was tested: ${TOO_FEW}` });
+    return;
+  }
   const mayBeLeaderless = failovers === null && !expectsLeader(run, live);
   if (mayBeLeaderless && reportedRoles(live).length < 2 && !declaresFailover(run)) return;
-  const isShort = run.spec.plan !== null || rehearsalOf(run, () => 0) === null;
+  const isShort = run.spec.plan !== null || !hadTimeToFailOver(run, live);
   const why =
     firstLeaders > 1 ? `${firstLeaders} nodes led at the start` : explain(run, live, isShort);
   const isSmall = failovers !== null && run.spec.nodes < NODES_MIN;
@@ -126,6 +143,13 @@ export function reportMissingFailover(run: PreparedRun, live: LiveRun, firstLead
     code: 'no-failover',
     text: `no failover was tested: ${why}`,
   });
+}
+
+/** The short opening can also outlast a low `failoverWithin`. */
+function hadTimeToFailOver(run: PreparedRun, { faults }: LiveRun): boolean {
+  const opening = faults.find(({ id }) => id === OPENING_ID);
+  const isolatedMs = opening === undefined ? 0 : (opening.healedAt - opening.injectedAt) / 1e6;
+  return isolatedMs >= failoverLimitMs(run) || rehearsalOf(run, () => 0) !== null;
 }
 
 function explain(run: PreparedRun, live: LiveRun, isShort: boolean): string {
@@ -144,5 +168,5 @@ function explain(run: PreparedRun, live: LiveRun, isShort: boolean): string {
     return 'no leader served when the faults were due; check the errors of the clients, or raise failoverWithin if the first election is slow';
   const seconds = Math.round((opening.healedAt - opening.injectedAt) / 1e9);
   const remedy = mustFailOver(run, live) ? PROMISED_REMEDY : UNPROMISED_REMEDY;
-  return `no new leader served a write in the ${seconds} s of ${faultNames([opening])}; ${remedy}`;
+  return `no new leader served a write in the ${seconds} s of ${faultNames([opening])}; ${spec.nodes < NODES_MIN ? TOO_FEW : remedy}`;
 }

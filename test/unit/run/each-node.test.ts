@@ -134,6 +134,8 @@ describe('a leader that is never replaced', () => {
       'reason',
     ],
     ['without roles', roles('node', 'node'), DEFAULT_LENGTH, 'warning'],
+    ['of two nodes', {}, { ...DEFAULT_LENGTH, nodes: 2 }, 'warning'],
+    ['of two nodes that need a majority', { progressCore: 'majority' }, { nodes: 2 }, 'warning'],
     ['in a short run', {}, {}, 'warning'],
     ['by design', { automaticFailover: false }, DEFAULT_LENGTH, null],
     ['beside standbys', roles('active', 'standby'), DEFAULT_LENGTH, 'reason'],
