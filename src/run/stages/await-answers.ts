@@ -20,8 +20,8 @@ export async function awaitAnswers(run: PreparedRun, live: LiveRun): Promise<Ano
     const sentAt = overdue.overtaken[0]?.invocation.time ?? 0;
     return clock.now() >= Math.max(healedAt, sentAt) + run.recoverWithinMs * 1e6;
   };
-  if (!isDue() && lateEffects.isInvalid()) return null;
-  const isEnded = (): boolean => lateEffects.isHurried() || signals.work.aborted;
+  const isInvalid = lateEffects.isInvalid();
+  const isEnded = (): boolean => isInvalid || lateEffects.isHurried() || signals.work.aborted;
   while (overdue.overtaken.length > 0 && !isDue() && !isEnded())
     await sleep(clock, LOOK_MS, signals.work);
   const [first, ...others] = overdue.overtaken;

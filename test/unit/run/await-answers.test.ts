@@ -28,3 +28,16 @@ it.each([
   const anomaly = await awaitAnswers({ recoverWithinMs: 30_000, exemption: null }, live);
   expect(anomaly?.kind).toBe(kind);
 });
+
+it('an invalid run does not wait, and reports the open request as a reason', async () => {
+  const run = { recoverWithinMs: 30_000, exemption: null, doubts: [] };
+  const live = {
+    overdue: { overtaken: [{ invocation: { f: 'order', index: 7, time: 1e9 }, faults: 1 }] },
+    lateEffects: { faultAt: 0, isInvalid: () => true, isHurried: () => false },
+    signals: { work: new AbortController().signal },
+    cluster: { clock: { now: () => 5e9 } },
+    faults: [],
+  };
+  expect(await awaitAnswers(run, live)).toBeNull();
+  expect(run.doubts).toMatchObject([{ code: 'no-recovery', causes: ['cut-short'] }]);
+});
