@@ -16,7 +16,7 @@ import type { SeedJob } from './seed-job.ts';
 export type SeedRange = readonly [first: number, last: number];
 
 export type CorpusEntry =
-  | { readonly spec: RunSpec; readonly failure: string }
+  | { readonly spec: RunSpec; readonly failure: string; readonly others?: readonly string[] }
   | { readonly passed: readonly SeedRange[]; readonly software?: string }
   // Earlier releases also saved runs that reached new coverage. These are ignored.
   | { readonly spec: RunSpec };

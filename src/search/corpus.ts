@@ -21,8 +21,7 @@ export class Corpus {
     this.#folder = folder;
     for (const entry of folder?.read() ?? []) {
       if ('passed' in entry) this.#skipped.push(...entry.passed);
-      if ('failure' in entry && !this.#failures.has(entry.failure)) {
-        this.#failures.add(entry.failure);
+      if ('failure' in entry && this.#addFailures([entry.failure, ...(entry.others ?? [])])) {
         this.#retries.push(entry.spec);
         this.#skipped.push([entry.spec.seed, entry.spec.seed]);
       }
@@ -41,13 +40,21 @@ export class Corpus {
   }
 
   /** Saves the first run of each distinct failure at once, and passed seeds in batches. */
-  add(spec: RunSpec, result: Pick<SeedResult, 'verdict' | 'signature' | 'text'>): void {
+  add(spec: RunSpec, result: Pick<SeedResult, 'verdict' | 'signature' | 'text' | 'outcome'>): void {
     if (result.verdict === 'valid') this.#unsaved.push(spec.seed);
     if (this.#unsaved.length >= SEEDS_PER_FILE) this.flush();
     if (result.verdict !== 'invalid') return;
     const failure = failureNameOf(result);
-    if (!this.#failures.has(failure)) this.#folder?.write({ spec, failure });
-    this.#failures.add(failure);
+    const others = result.outcome?.violations.slice(1).map(({ signature }) => signature) ?? [];
+    if (this.#addFailures([failure, ...others]))
+      this.#folder?.write({ spec, failure, ...(others.length > 0 && { others }) });
+  }
+
+  /** Returns whether any is new. Every signature counts, because a known entry may accept the first. */
+  #addFailures(signatures: readonly string[]): boolean {
+    const { size } = this.#failures;
+    for (const signature of signatures) this.#failures.add(signature);
+    return this.#failures.size > size;
   }
 
   flush(): void {

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { usualSpec } from '../../../src/run/defaults.ts';
 import { Corpus } from '../../../src/search/corpus.ts';
 import { CorpusFolder } from '../../../src/search/corpus-folder.ts';
+import { PASSED } from '../../../src/verdict/outcome.ts';
 import { raftKv } from '../../../systems/raft-kv/index.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
@@ -32,4 +33,27 @@ it('a corpus of the former guided search still supplies its failures', () => {
   ];
   for (const entry of entries) new CorpusFolder(path, 'a').write(entry);
   expect(seedsOf(new Corpus(new CorpusFolder(path, 'a')), 3)).toEqual([9, 1, 2]);
+});
+
+it('retries a violation that occurred only beside an earlier one', () => {
+  const path = temporaryFolder('corpus');
+  const first = new Corpus(new CorpusFolder(path, 'a'));
+  for (const [seed, signatures] of [
+    [50, ['stale']],
+    [60, ['stale', 'lost', 'duplicate']],
+    [70, ['stale', 'lost']],
+  ] as const) {
+    const violations = signatures.map((signature) => ({
+      kind: 'violation' as const,
+      signature,
+      text: '',
+    }));
+    first.add(
+      { ...spec, seed },
+      { verdict: 'invalid', signature: 'stale', text: '', outcome: { ...PASSED, violations } },
+    );
+  }
+  const resumed = new Corpus(new CorpusFolder(path, 'a'));
+  expect(seedsOf(resumed, 2)).toContain(60);
+  expect(readdirSync(path)).toHaveLength(2);
 });
