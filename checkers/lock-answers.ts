@@ -22,7 +22,7 @@ import {
   tokenOf,
 } from './lock-grants.ts';
 
-/** Anomalies shown; the statistics count them all. */
+/** Anomalies shown of each kind; the statistics count them all. */
 const SHOWN_MAX = 10;
 
 /**
@@ -51,8 +51,11 @@ export const lockAnswersChecker: Checker = {
       0,
     );
     const statistics: Json = { refusals, wrong: anomalies.length };
+    const shown = [...groupBy(anomalies, ({ kind }) => kind).values()].flatMap((ofKind) =>
+      ofKind.slice(0, SHOWN_MAX),
+    );
     return anomalies.length > 0
-      ? { verdict: 'invalid', anomalies: anomalies.slice(0, SHOWN_MAX), statistics }
+      ? { verdict: 'invalid', anomalies: shown, statistics }
       : { verdict: 'valid', statistics };
   },
 };

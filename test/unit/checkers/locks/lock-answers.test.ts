@@ -65,3 +65,11 @@ test('a grant has one token, whoever is told of it', async () => {
   const under2 = acquire(1, 'a', [0, 1], 2);
   expect(await judged(under2, holder(2, [2, 3], 'a'))).toEqual(['other-token']);
 });
+
+test('many anomalies of one kind do not displace another kind', async () => {
+  const refusals = Array.from({ length: 11 }, (_, index) =>
+    step(1, 'extend', 'a', [2 + index / 2, 2.25 + index / 2], REFUSED),
+  );
+  const otherToken = step(1, 'extend', 'a', [8, 8.5], { token: 2 });
+  expect(await judged(held, ...refusals, otherToken)).toContain('other-token');
+});
