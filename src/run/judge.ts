@@ -174,9 +174,10 @@ async function checkHistory(
 ): Promise<{ readonly checked: readonly NamedResult[]; readonly dropped: readonly Violation[] }> {
   const { spec, work, measured } = run;
   const { liveness, stopped } = measured;
-  const results = await checkDespiteRelayedErrors(history, measured.faults, (events) =>
-    check(work.checkers, events, budget, windowEventsOf(spec)),
-  );
+  const checkEvents = (events: RecordedHistory): ReturnType<typeof check> =>
+    check(work.checkers, events, budget, windowEventsOf(spec));
+  const found = await checkEvents(history);
+  const results = await checkDespiteRelayedErrors(history, measured.faults, found, checkEvents);
   const isPremature = (name: string): boolean =>
     endedEarly(measured) &&
     name !== stopped?.checker &&
@@ -192,7 +193,7 @@ async function checkHistory(
       liveness && unlessCutOff(judgeLiveness(history, liveness, work.required), measured),
     ),
   ];
-  return { checked, dropped: droppedViolations(results, Object.fromEntries(checked)) };
+  return { checked, dropped: droppedViolations(found, Object.fromEntries(checked)) };
 }
 
 /** A check that stays `invalid` gives no reason for `unknown`, so a known entry could hide these. */

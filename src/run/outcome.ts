@@ -3,7 +3,7 @@
 import { type Finding, type Gap, noBetterThan, type Outcome } from '../verdict/outcome.ts';
 import { wasCutShort, wasInterrupted } from '../verdict/run-facts.ts';
 import { type Violation, violationsOf } from './signature.ts';
-import type { RunResults } from './types.ts';
+import type { FaultRecord, RunResults, RunWarning } from './types.ts';
 
 const STOPPED: Gap = {
   code: 'run-unfinished',
@@ -22,22 +22,30 @@ export function outcomeOfRun(results: RunResults): Outcome {
     }),
   );
   const ending = endingOf(results);
+  const outage = results.faults.find(({ recovery }) => recovery?.outcome === 'not-recovered');
+  // Without a violation, the outage is a gap that no entry can accept.
+  const omitted = outage && violations.length > 0 ? [omittedAfter(outage)] : [];
   return noBetterThan(results.verdict, {
     violations,
     otherFindings: (results.unconfirmed ?? []).map(({ signature, summary }) => ({
       kind: 'unconfirmed',
       signature,
-      text: `the run ended before this could be confirmed: ${summary}`,
+      text: `the run could not confirm this: ${summary}`,
     })),
     gaps: results.stopped ? [...gaps, STOPPED] : gaps,
-    limits: results.warnings ?? [],
-    isWhole: ending === 'complete',
+    limits: [...(results.warnings ?? []), ...omitted],
+    isWhole: ending === 'complete' && outage === undefined,
     ending,
   });
 }
 
 export function findingOf({ signature, summary }: Violation): Finding {
   return { kind: 'violation', signature, text: summary };
+}
+
+function omittedAfter({ id }: FaultRecord): RunWarning {
+  const text = `the system did not recover from ${id}, so no later fault could be tested`;
+  return { code: 'faults-omitted', text };
 }
 
 function endingOf(results: RunResults): Outcome['ending'] {

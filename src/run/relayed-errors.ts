@@ -16,9 +16,9 @@ type Results = Readonly<Record<string, CheckResult>>;
 export async function checkDespiteRelayedErrors(
   history: RecordedHistory,
   faults: readonly FaultRecord[],
+  results: Results,
   check: (history: RecordedHistory) => Promise<Results>,
 ): Promise<Results> {
-  const results = await check(history);
   if (Object.values(results).every(({ verdict }) => verdict !== 'invalid')) return results;
   const suspects = findSuspects(history, faults);
   const [status] = suspects.values();

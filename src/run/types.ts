@@ -354,7 +354,7 @@ export interface RunResults {
   /** The checks whose observations ended before their time was up. Absent if there are none. */
   readonly cutShort?: readonly string[];
   /**
-   * The anomalies that a longer run might have resolved, of checks that are `invalid` for other
+   * The anomalies that the run could not confirm, of checks that are `invalid` for other
    * anomalies. Absent if there are none.
    */
   readonly unconfirmed?: readonly { readonly signature: string; readonly summary: string }[];

@@ -68,7 +68,7 @@ function undecidedIn(results: RunResults): readonly Doubt[] {
   const unconfirmed = (results.unconfirmed ?? []).map(
     ({ summary }): Doubt => ({
       code: 'checker-undecided',
-      text: `the run ended before this could be confirmed: ${summary}`,
+      text: `the run could not confirm this: ${summary}`,
     }),
   );
   return [...results.doubts, ...unconfirmed].filter(

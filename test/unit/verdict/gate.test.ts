@@ -96,6 +96,35 @@ describe('a known entry', () => {
     expect(statusOf(outcome, duplicate, entry('c/lost-effect'))).toBe('known');
   });
 
+  it('does not hide an anomaly that a relayed error may explain', async () => {
+    const request = { process: 0, f: 'order', value: null };
+    const history = [
+      { ...request, index: 0, time: 1, type: 'invoke' },
+      { ...request, index: 1, time: 2, type: 'fail', error: { code: 'http-500', text: '' } },
+    ];
+    const resolved = { links: [], errors: [{ status: 500, when: 'after' }] };
+    const fault = { id: 'f1', kind: 'http', resolved, injectedAt: 0, healedAt: 3, evidence: {} };
+    const run = {
+      ...{ spec: { ...cell.spec, rate: 0 }, operations: {}, plan: [], live: {} },
+      work: { checkers: [{ name: 'c', promise: 'once' }], required: [], final: null },
+      measured: { ...NO_MEASUREMENTS, doubts: [], faults: [fault] },
+    };
+    const check = async (_, [, { type }]) => ({
+      c: violated(type === 'fail' ? ['duplicate', 'refused'] : ['duplicate']),
+    });
+    const { unconfirmed } = await concludeHistory(history, run, {}, check);
+    expect(unconfirmed).toMatchObject([{ signature: 'c/refused' }]);
+  });
+
+  it('names the faults that an accepted outage prevented, and calls no other failure gone', () => {
+    const faults = [{ id: 'f1', recovery: { outcome: 'not-recovered' } }];
+    const policy = policyWith(entry('c/down'), entry('c/stale', { strict: true }));
+    expect(gate(outcomeOfRun({ ...runWith(['down']), faults }), policy)).toMatchObject({
+      status: 'known',
+      limits: [{ code: 'faults-omitted' }],
+    });
+  });
+
   it('applies to a journal that has only the codes', () => {
     const result = ran(
       cell.id,
