@@ -6,9 +6,8 @@ import { epochMsOf, timestampOf } from '../base/clock.ts';
 import { writeWholeFile } from '../run/stored-run.ts';
 import { outcomeOfSweep } from '../sweep/outcome.ts';
 import type { SweepResults } from '../sweep/types.ts';
-import { forPartsOf, gate, type Policy } from '../verdict/gate.ts';
+import { gate, type Policy, strictIfGone } from '../verdict/gate.ts';
 import type { Outcome } from '../verdict/outcome.ts';
-import { merge } from '../verdict/outcome.ts';
 import { outcomeOfCell } from './cell-gate.ts';
 import { appliedKnownSchema } from './file-schema.ts';
 import type { FileKnown } from './file-types.ts';
@@ -49,10 +48,16 @@ export function withKnown(
 ): readonly PlannedCell[] {
   if (applied.known.length === 0) return cells;
   const attempts = new Map(results.map((each) => [each.id, each.ran ? each.attempts : []]));
-  const outcomes = cells
+  const policy = policyOf(applied);
+  const gated = cells
     .filter(({ expect }) => expect === 'valid')
-    .map((cell) => outcomeOfCell(cell, attempts.get(cell.id) ?? []));
-  const known = forPartsOf(merge(outcomes), policyOf(applied));
+    .map((cell) =>
+      gate(outcomeOfCell(cell, attempts.get(cell.id) ?? []), {
+        ...policy,
+        known: [...cell.known, ...policy.known],
+      }),
+    );
+  const known = strictIfGone(policy.known, gated);
   return cells.map((cell) => ({ ...cell, known: [...cell.known, ...known] }));
 }
 

@@ -3,7 +3,7 @@
 
 import { unreachable } from '../base/errors.ts';
 import { UNFINISHED_SEARCH } from '../search/outcome.ts';
-import { forPartsOf, type Gated, gate, type Policy } from '../verdict/gate.ts';
+import { type Gated, gate, type Policy, strictIfGone } from '../verdict/gate.ts';
 import { endingOfCodes } from '../verdict/journal-codes.ts';
 import type { KnownFailure } from '../verdict/known.ts';
 import { merge, type Outcome, PASSED } from '../verdict/outcome.ts';
@@ -91,7 +91,7 @@ function withoutContinued(attempts: readonly Attempt[]): readonly Attempt[] {
 /** Each run that a hunt has found gets a status. Without any, the hunt's own end gets one. */
 function judgeHunt(cell: PlannedCell, attempts: readonly Attempt[], policy: Policy): Judged[] {
   const ending = attempts.some(isEndOfHunt) ? PASSED : UNFINISHED_SEARCH;
-  const known = forPartsOf(outcomeOfCell(cell, attempts), policy);
+  const known = strictIfGone(policy.known, [gate(outcomeOfCell(cell, attempts), policy)]);
   const found = attempts.filter(({ end }) => end.kind !== 'judged' || end.hunt === undefined);
   return (found.length > 0 ? found : attempts).map((attempt) =>
     judge(cell, attempt, (outcome) => gate(merge([outcome, ending]), { ...policy, known })),

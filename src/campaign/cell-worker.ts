@@ -5,7 +5,7 @@ import { assert } from '../base/errors.ts';
 import { openRegistry } from '../registry/open.ts';
 import type { RegistrySource } from '../registry/registry.ts';
 import { simulateAndConfirm } from '../search/confirm.ts';
-import { endOfError, endOfResults } from './run-end.ts';
+import { endOfError, endOfResults, withHunted } from './run-end.ts';
 import type { CellAnswer, CellJob } from './sim-pool.ts';
 
 const port = parentPort;
@@ -22,11 +22,7 @@ async function perform({ spec, directory, found }: CellJob): Promise<CellAnswer>
       found,
       registry: await opening,
     });
-    const end = endOfResults(results);
-    const signature = found?.signature ?? null;
-    if (end.kind !== 'judged' || end.verdict === 'invalid' || signature === null) return end;
-    // The hunt's violation stands, even though it did not occur again.
-    return { ...end, verdict: 'invalid', signature };
+    return withHunted(endOfResults(results), found?.outcome);
   } catch (error) {
     return endOfError(error);
   }

@@ -1,7 +1,9 @@
 // From the blobs of shards to the result that one machine would have had.
 
 import { InputError } from '../base/errors.ts';
+import { findingsOf } from '../verdict/outcome.ts';
 import type { Blob } from './blob.ts';
+import { outcomeOfEnd } from './run-end.ts';
 import type { CampaignPlan, CellResult, RunEnd } from './types.ts';
 
 export interface NamedBlob {
@@ -76,8 +78,14 @@ function reconcile(
   });
 }
 
+/** Names everything that a known entry would have to accept. */
 function gist(end: RunEnd): string {
   if (end.kind !== 'judged') return end.kind;
-  const signatures = [end.signature, ...(end.others ?? []).map(({ signature }) => signature)];
-  return end.signature === null ? end.verdict : `${end.verdict} (${signatures.join(', ')})`;
+  const outcome = outcomeOfEnd(end);
+  const findings = findingsOf(outcome)
+    .filter(({ kind }) => kind !== 'review')
+    .map(({ signature, actions = [] }) => [signature, ...actions].join(' '));
+  if (findings.length === 0) return end.verdict;
+  const names = new Set([...findings, ...outcome.gaps.map(({ code }) => code)]);
+  return `${end.verdict} (${[...names].join(', ')})`;
 }

@@ -13,7 +13,15 @@ import { outcomeOfSweep } from '../sweep/outcome.ts';
 import { isResumable } from '../sweep/resumable.ts';
 import type { SweepResults } from '../sweep/types.ts';
 import { endingOfCodes, isGapCode, sweepCodes } from '../verdict/journal-codes.ts';
-import { findingsOf, type Gap, merge, noBetterThan, type Outcome } from '../verdict/outcome.ts';
+import {
+  findingsOf,
+  type Gap,
+  keysOf,
+  merge,
+  mergeRepeated,
+  noBetterThan,
+  type Outcome,
+} from '../verdict/outcome.ts';
 import { nondeterminismOf } from '../verdict/run-facts.ts';
 import type { RunEnd } from './types.ts';
 
@@ -128,6 +136,27 @@ export function outcomeOfEnd(end: RunEnd & { readonly kind: 'judged' }): Outcome
     ending: endingOfCodes(doubts),
   };
   return noBetterThan(verdict, outcome, text);
+}
+
+/** Adds the results of a hunt's run that did not occur again when that run was stored. */
+export function withHunted(end: RunEnd, hunted: Outcome | undefined): RunEnd {
+  if (end.kind !== 'judged' || hunted === undefined) return end;
+  const stored = outcomeOfEnd(end);
+  const both = mergeRepeated(hunted, stored);
+  if (keysOf(both).every((key) => keysOf(stored).includes(key))) return end;
+  const [first, ...others] = both.violations.map(clipped);
+  // A known entry may accept the stored run's gaps, such as `nondeterminism`, for these violations.
+  const signatures = both.violations.map(({ signature }) => signature);
+  return {
+    ...end,
+    verdict: first === undefined ? 'unknown' : 'invalid',
+    signature: first?.signature ?? null,
+    others: others.map(({ signature, text }) => ({ signature, summary: text })),
+    text: end.text || clip((first ?? both.gaps[0])?.text ?? '', TEXT_MAX),
+    doubts: [...new Set(both.gaps.map(({ code }) => code))],
+    findings: both.otherFindings.map(clipped),
+    ...storedGaps({ ...both, gaps: both.gaps.map((gap) => ({ ...gap, signatures })) }),
+  };
 }
 
 /** A failure of the harness, or a refusal. Never throws. */

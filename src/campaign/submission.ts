@@ -17,6 +17,8 @@ import type { Attempt, CampaignPlan, CellResult, PlannedCell } from './types.ts'
 
 export interface SubmissionParts {
   readonly plan: CampaignPlan;
+  /** The plan's cells with the entries of `--known`. Default: as in the plan. */
+  readonly cells?: readonly PlannedCell[];
   readonly shards: number;
   /** Where runs are stored. */
   readonly out: string;
@@ -46,7 +48,7 @@ export class Submission {
     this.clock = parts.clock;
     this.signal = parts.signal;
     this.#parts = parts;
-    this.#cells = new Map(parts.plan.cells.map((cell) => [cell.id, cell]));
+    this.#cells = new Map((parts.cells ?? parts.plan.cells).map((cell) => [cell.id, cell]));
   }
 
   /** Shards are counted from 1. */

@@ -18,7 +18,7 @@ import { compareHistories } from './compare-histories.ts';
 import type { SeedResult } from './seed-job.ts';
 import { type SimulateOptions, simulate } from './simulate.ts';
 
-export type Found = Pick<SeedResult, 'signature' | 'text' | 'nondeterminism'>;
+export type Found = Pick<SeedResult, 'signature' | 'text' | 'nondeterminism' | 'outcome'>;
 
 export interface ConfirmOptions extends SimulateOptions {
   /** The result of the same spec in a search, which has replayed it already. */

@@ -65,11 +65,15 @@ export function gate(outcome: Outcome, { expect, known, today }: Policy = NOTHIN
   return { ...decided, ...matched, limits, ending };
 }
 
-/** The entries for each part of `whole`. A strict failure is gone only if no part has it. */
-export function forPartsOf(whole: Outcome, policy: Policy): readonly KnownFailure[] {
-  const { status, unmatched } = gate(whole, policy);
-  return policy.known.map((entry) =>
-    status === 'fixed' && unmatched.includes(entry) ? entry : { ...entry, strict: false },
+/** The entries for each part of a test. One stays strict only if all results show that it is gone. */
+export function strictIfGone(
+  known: readonly KnownFailure[],
+  results: readonly Gated[],
+): readonly KnownFailure[] {
+  return known.map((entry) =>
+    results.every(({ status, unmatched }) => status === 'fixed' && unmatched.includes(entry))
+      ? entry
+      : { ...entry, strict: false },
   );
 }
 

@@ -4,6 +4,7 @@ import type { Verdict } from '../../checkers/checker.ts';
 import type { Damage } from '../../checkers/footprints/types.ts';
 import type { DoubtCause } from '../run/types.ts';
 import type { Limit } from './limits.ts';
+import { reasonOf } from './reasons.ts';
 
 /** A result that a known entry can accept by its signature. */
 export interface Finding {
@@ -75,6 +76,14 @@ export function merge(outcomes: readonly Outcome[]): Outcome {
     isWhole: outcomes.every(({ isWhole }) => isWhole),
     ending: endings.find((each) => outcomes.some(({ ending }) => ending === each)) ?? 'complete',
   };
+}
+
+/** Two runs of one seed. The later one replaces only `untested` and `undecided` gaps. */
+export function mergeRepeated(earlier: Outcome, later: Outcome): Outcome {
+  const gaps = earlier.gaps.filter(
+    ({ code }) => !['untested', 'undecided'].includes(reasonOf(code).kind),
+  );
+  return merge([later, { ...earlier, gaps }]);
 }
 
 export function findingsOf({ violations, otherFindings }: Outcome): readonly Finding[] {

@@ -6,6 +6,7 @@ import { createRealClock, hostTimestamp } from '../../base/clock.ts';
 import { UsageError } from '../../base/errors.ts';
 import { hintFor } from '../../base/suggest.ts';
 import { count } from '../../base/text.ts';
+import { withKnown } from '../../campaign/applied-known.ts';
 import { createSubmissionFolder } from '../../campaign/campaign-folder.ts';
 import { Submission } from '../../campaign/submission.ts';
 import { span } from '../../report/line.ts';
@@ -13,7 +14,7 @@ import { keepFoundRuns } from '../campaign/found-runs.ts';
 import { reportCampaign, reportError } from '../campaign/report.ts';
 import { type CommandContext, flagName } from '../command.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
-import { prepareGate, type Reporting, today } from '../gate/prepare.ts';
+import { prepareGate, type Reporting } from '../gate/prepare.ts';
 import { showWork } from '../long-work.ts';
 import { kubernetesOptions } from '../options/kubernetes.ts';
 import { type SubmitOptions, submitTargets, swarmOptions } from '../options/submit.ts';
@@ -72,7 +73,7 @@ async function submit(
   const startedAt = hostTimestamp();
   const submission = await interruptible(
     output,
-    (signal) => follow(scheduler, request, folder, signal),
+    (signal) => follow(scheduler, request, reporting, folder, signal),
     {
       doing: 'removing the job and reporting the finished shards',
       left: `the job may still be running; find it with: ${scheduler.listCommand}`,
@@ -109,6 +110,7 @@ async function submit(
 async function follow(
   scheduler: Scheduler,
   { plan, options: { shards, out }, output, note }: SubmitRequest,
+  reporting: Reporting,
   folder: string,
   signal: AbortSignal,
 ): Promise<Submission> {
@@ -118,7 +120,8 @@ async function follow(
     shards,
     out,
     folder,
-    today: today(),
+    cells: withKnown(plan.cells, reporting),
+    today: reporting.today,
     note,
     clock,
     signal,

@@ -5,10 +5,12 @@ import { existsSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { hostTimestamp } from '../../base/clock.ts';
 import type { Merged } from '../../campaign/merge.ts';
+import { outcomeOfEnd } from '../../campaign/run-end.ts';
 import type { Attempt, CellResult, PlannedCell } from '../../campaign/types.ts';
 import { bundled, findSystem } from '../../registry/registry.ts';
 import { createRunDirectory } from '../../run/stored-run.ts';
 import { simulate } from '../../search/simulate.ts';
+import { keysOf } from '../../verdict/outcome.ts';
 
 interface KeepOptions {
   readonly out: string;
@@ -35,7 +37,7 @@ export async function keepFoundRuns(
     if (end.kind !== 'judged') return attempt;
     const spec = end.spec ?? (end.verdict === cell?.expect ? undefined : cell?.spec);
     if (spec === undefined) return attempt;
-    const way = JSON.stringify([spec.system, end.signature ?? end.doubts]);
+    const way = JSON.stringify([spec.system, ...keysOf(outcomeOfEnd(end))]);
     if (directory !== null && existsSync(join(resolve(out), directory))) {
       kept.add(way);
       return attempt;

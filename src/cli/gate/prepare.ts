@@ -18,7 +18,7 @@ export interface Reporting extends AppliedKnown {
 type Path = string | null | undefined;
 
 /** The UTC day that decides which known failures have expired. */
-export function today(): string {
+function today(): string {
   return hostTimestamp().slice(0, 10);
 }
 
