@@ -172,6 +172,20 @@ describe('a program that reads a changing host file', () => {
     });
   });
 
+  it('counts a violation that only the stored run of a search has', async () => {
+    const { folder, config, run } = project();
+    const later = readFileSync(config, 'utf8').replace("'0' : '777777'", "'777777' : '0'");
+    writeFileSync(config, later);
+    // The first run's server exits, so the search stores it as inconclusive.
+    appendFileSync(
+      join(folder, 'server.mjs'),
+      'if (!phantoms.includes(777777)) setTimeout(() => process.exit(0), 1000);\n',
+    );
+    const { exitCode, stdout, stderr } = await run('fails-once', 'none', '--seeds', '1');
+    expect(stdout, stderr).toMatch(/^invalid .*the search found no violation/s);
+    expect(exitCode).toBe(1);
+  });
+
   nightlyTest.each(['', ', hunt: 1ms'])('keeps it in a campaign%s', async (hunt) => {
     const { folder, flags } = project();
     const file = join(folder, 'campaign.yaml');

@@ -16,7 +16,7 @@ import type { Group } from '../../search/groups.ts';
 import type { SeedJob, SeedResult } from '../../search/seed-job.ts';
 import type { Chosen } from '../../spec/choose-parts.ts';
 import { findingsOf, PASSED } from '../../verdict/outcome.ts';
-import { gateOf, worstFirst } from '../../verdict/status.ts';
+import { gateOf } from '../../verdict/status.ts';
 import { shownPath } from '../shown-path.ts';
 import { drawnText } from './drawn-text.ts';
 
@@ -55,9 +55,8 @@ export function searchReport(
   const faults = isSampled ? 'all tolerated faults' : spec.nemesis.join(', ') || planned;
   const simulated = results.reduce((sum, result) => sum + result.simulatedSeconds, 0);
   const valid = results.filter(({ verdict }) => verdict === 'valid').length;
-  const worst =
-    worstFirst(groups, ({ verdict }) => verdict)[0]?.verdict ??
-    (gated.gaps.length > 0 ? 'unknown' : 'valid');
+  const isViolated = gated.findings.some(({ kind }) => kind === 'violation');
+  const worst = isViolated ? 'invalid' : gated.gaps.length > 0 ? 'unknown' : 'valid';
   const lines: Line[] = [
     [
       span(worst, worst),

@@ -9,12 +9,14 @@ import { Coverage } from '../../coverage/coverage.ts';
 import { runSearch, storeSeed } from '../../launch/search.ts';
 import { commandLine, huntCommand } from '../../report/repeat-command.ts';
 import { runDefaults } from '../../run/defaults.ts';
+import { outcomeOfRun } from '../../run/outcome.ts';
 import type { CorpusFolder } from '../../search/corpus-folder.ts';
 import { type Group, groupResults } from '../../search/groups.ts';
 import { outcomeOfSearch } from '../../search/outcome.ts';
 import type { SeedJob } from '../../search/seed-job.ts';
 import type { Chosen } from '../../spec/choose-parts.ts';
 import { settingArguments } from '../../spec/settings.ts';
+import { type Finding, merge, PASSED } from '../../verdict/outcome.ts';
 import { nondeterminismOf } from '../../verdict/run-facts.ts';
 import { saveCode } from '../coverage/code.ts';
 import type { ExitCode } from '../exit-codes.ts';
@@ -63,7 +65,7 @@ export async function search(
     share: Math.max(done / seeds, (hostMonotonicMs() - began) / budgetMs),
     detail: `${formatNumber(failed)} not valid`,
   }));
-  const { results, groups, stored, isInterrupted } = await interruptible(
+  const { results, groups, stored, violations, isInterrupted } = await interruptible(
     output,
     async (signal) => {
       const results = await runSearch(chosen, first, {
@@ -79,8 +81,8 @@ export async function search(
         },
       }).finally(() => work.close());
       const groups = groupResults(results, policy);
-      const stored = await storeFirsts(output, chosen, groups, first);
-      return { results, groups, stored, isInterrupted: signal.aborted };
+      const kept = await storeFirsts(output, chosen, groups, first);
+      return { results, groups, ...kept, isInterrupted: signal.aborted };
     },
     KEEPING,
   );
@@ -92,7 +94,8 @@ export async function search(
     results.length < seeds &&
     groups.some(({ status }) => status !== 'known');
   const ending = isInterrupted ? 'interrupted' : hasBailed ? 'bail' : 'complete';
-  const outcome = outcomeOfSearch(results, ending);
+  // A nondeterministic program may have another violation in the run that is stored.
+  const outcome = merge([outcomeOfSearch(results, ending), { ...PASSED, violations }]);
   const limits = [...(folder?.limits ?? []), ...outcome.limits];
   const gated = applyKnown({ ...outcome, limits }, settings.reporting);
   const wallMs = hostMonotonicMs() - began;
@@ -141,17 +144,19 @@ async function storeFirsts(
   chosen: Chosen,
   groups: readonly Group[],
   first: SeedJob,
-): Promise<readonly StoredSeed[]> {
+): Promise<{ readonly stored: readonly StoredSeed[]; readonly violations: readonly Finding[] }> {
+  const violations: Finding[] = [];
   const stored: StoredSeed[] = [];
   const firsts = groups.flatMap((group) => group.results.slice(0, RUNS_STORED));
   for (const result of firsts.reverse()) {
     const { directory, results } = await storeSeed(chosen, first, result);
     storeReport(output, directory);
+    violations.push(...outcomeOfRun(results).violations);
     stored.unshift({
       seed: result.seed,
       directory: shownPath(directory),
       nondeterminism: nondeterminismOf(results),
     });
   }
-  return stored;
+  return { stored, violations };
 }
