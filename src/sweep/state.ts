@@ -345,7 +345,7 @@ export class SweepState {
     const footprints = this.#footprints?.results;
     const gaps = [
       ...this.#endingGaps(ending),
-      ...this.gaps.all.map((gap) => this.violations.withListedSignatures(gap)),
+      ...this.gaps.all,
       ...(footprints?.untested ?? []).map(
         ({ text }): SweepGap => ({ code: 'sweep-untested', text }),
       ),

@@ -186,7 +186,7 @@ export interface SweepResults {
   /** The worst verdict of each checker. */
   readonly checkers: Readonly<Record<string, Verdict>>;
   readonly violations: readonly SweepViolation[];
-  /** One for each further check that failed in the same runs of scenarios. Absent if there are none. */
+  /** One for each signature in a cluster's runs that `violations` lacks. Absent if there are none. */
   readonly otherViolations?: readonly OtherViolation[];
   /** Only in a sweep without checks. */
   readonly footprints?: FootprintResults;

@@ -23,13 +23,7 @@ import { faultsOfScenario } from './events/scenario-points.ts';
 import { mainViolationOf, symptomOf } from './events/symptoms.ts';
 import type { Ledger } from './ledger.ts';
 import type { FinishedRun } from './sweep-runs.ts';
-import type {
-  OtherViolation,
-  Recurrence,
-  SweepGap,
-  SweepResults,
-  SweepViolation,
-} from './types.ts';
+import type { OtherViolation, Recurrence, SweepResults, SweepViolation } from './types.ts';
 
 /** A service that lacks an error handler crashes at every call of a link. */
 const CRASHED = 'recovery/crashed';
@@ -39,15 +33,15 @@ export class Violations {
   readonly #confirmed: SweepViolation[];
   /** By signature, the invalid run with the fewest faults. */
   readonly #observed = new Map<string, { violation: SweepViolation; faults: number }>();
-  /** By check, its first violation in a run of scenarios. */
-  readonly #ofChecks = new Map<string, OtherViolation>();
+  /** By signature, its first violation. */
+  readonly #firsts = new Map<string, OtherViolation>();
   readonly #elapsedMs: () => number;
   readonly #ledger: Ledger;
 
   constructor(resumed: SweepResults | null, ledger: Ledger, elapsedMs: () => number) {
     const stored = resumed?.violations ?? [];
-    for (const other of resumed?.otherViolations ?? [])
-      this.#ofChecks.set(checkOf(other.signature), other);
+    for (const { signature, text } of [...stored, ...(resumed?.otherViolations ?? [])])
+      this.#firsts.set(signature, { signature, text });
     this.#ledger = ledger;
     this.#elapsedMs = elapsedMs;
     this.#confirmed = stored.filter(({ isConfirmed }) => isConfirmed);
@@ -68,30 +62,16 @@ export class Violations {
     return [...this.#confirmed, ...unexplained.map(([, { violation }]) => violation)];
   }
 
-  /** A run of scenarios is reported by one violation, but accepting it must not hide its other checks. */
+  /** `all` groups the anomalies of a cluster, but a known entry must accept only its own signature. */
   get others(): readonly OtherViolation[] {
-    const listed = new Set(this.all.map(({ signature }) => checkOf(signature)));
-    return [...this.#ofChecks].flatMap(([check, other]) => (listed.has(check) ? [] : other));
-  }
-
-  /** Adds the signatures under which the gap's violations are listed, which known entries refer to. */
-  withListedSignatures(gap: SweepGap): SweepGap {
-    const { signatures } = gap;
-    if (signatures === undefined) return gap;
-    const listed = this.#confirmed.flatMap((known) =>
-      signatures.some((each) => isLike(known, each)) ? known.signature : [],
-    );
-    return { ...gap, signatures: [...new Set([...signatures, ...listed])] };
+    const listed = new Set(this.all.map(({ signature }) => signature));
+    return [...this.#firsts.values()].filter(({ signature }) => !listed.has(signature));
   }
 
   observe(run: FinishedRun): void {
-    for (const { signature, summary } of run.results.scenarios ? violationsOf(run.results) : []) {
-      const check = checkOf(signature);
-      if (!this.#ofChecks.has(check))
-        this.#ofChecks.set(check, {
-          signature,
-          text: `\`${check}\` fails too: ${summary} (${run.name})`,
-        });
+    for (const { signature, summary } of violationsOf(run.results)) {
+      const text = `\`${checkOf(signature)}\` also reports: ${summary} (${run.name})`;
+      if (!this.#firsts.has(signature)) this.#firsts.set(signature, { signature, text });
     }
     const faults = faultsOf(run);
     const condition =

@@ -11,7 +11,7 @@ import { type Headline, knownHeadline, unmatchedTexts } from '../gate.ts';
 import { type ReportedSweep, verdictText } from './words.ts';
 
 export const REVIEW_TITLE = 'For review (does not affect the exit code)';
-export const OTHERS_TITLE = 'Also violated in these runs';
+export const OTHERS_TITLE = 'Other violations';
 export const UNTESTED_TITLE = 'Untested writes';
 
 /** A label and its lines. */

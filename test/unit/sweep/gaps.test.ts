@@ -126,3 +126,43 @@ describe.each([
     expect(await statusOf({ checkers })).toBe('invalid');
   });
 });
+
+describe('an accepted violation of a cluster', () => {
+  const violating = (...kinds) => ({
+    verdict: 'invalid',
+    checkers: {
+      set: { verdict: 'invalid', anomalies: kinds.map((kind) => ({ kind, summary: '', ops: [] })) },
+    },
+  });
+  const STALE = violating('stale-read');
+  const entry = (kind, reasons = []) => ({
+    signature: `set/${kind}`,
+    reasons,
+    expires: '2099-01-01',
+  });
+  const statusOf = (results, ...known) =>
+    gate(outcomeOfSweep(results), { expect: 'valid', known, today: '2026-01-01' }).status;
+
+  /** The scenario `bridge` has the result `first` once, and then `later`. */
+  function sweepBridge(first, later, stored = null) {
+    const results = [first];
+    const result = ([scenario]) => scenario?.name === 'bridge' && (results.pop() ?? later);
+    return sweepEvents({ stored, selection: { only: ['bridge'] }, result });
+  }
+
+  it.each([
+    ['the same run', violating('stale-read', 'phantom'), STALE],
+    ['a later run', STALE, violating('phantom')],
+  ])('does not hide another anomaly of its check in %s', async (_, first, later) => {
+    const resumed = await sweepBridge(STALE, STALE, await sweepBridge(first, later));
+    expect(statusOf(resumed, entry('stale-read'))).toBe('invalid');
+    expect(statusOf(resumed, entry('stale-read'), entry('phantom'))).toBe('known');
+  });
+
+  it('does not accept the outage of a run with another anomaly', async () => {
+    const results = await sweepBridge(STALE, { ...doubt('no-recovery'), ...LOST });
+    const outage = ['no-recovery'];
+    expect(statusOf(results, entry('stale-read', outage), entry('lost-element'))).toBe('unknown');
+    expect(statusOf(results, entry('stale-read'), entry('lost-element', outage))).toBe('known');
+  });
+});
