@@ -345,7 +345,7 @@ export class SweepState {
     const footprints = this.#footprints?.results;
     const gaps = [
       ...this.#endingGaps(ending),
-      ...this.gaps.all,
+      ...this.gaps.all.filter(({ text }) => !this.obstacles.some((each) => each.text === text)),
       ...(footprints?.untested ?? []).map(
         ({ text }): SweepGap => ({ code: 'sweep-untested', text }),
       ),

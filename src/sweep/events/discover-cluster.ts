@@ -35,8 +35,9 @@ export async function discoverCluster(
   if (rehearsal === null) return;
   const { scenarios: [record] = [], durationsMs } = rehearsal.results;
   state.obstacles = obstaclesOfFirstScenario(rehearsal);
-  if (record === undefined || state.obstacles.length > 0) return;
+  if (record === undefined) return;
   state.decisions.apply(keepGaps(rehearsal, EVENT_POLICY), rehearsal);
+  if (state.obstacles.length > 0) return;
   const { hasLeader, failoverMs } = record;
   state.cluster = {
     hasLeader,

@@ -74,6 +74,11 @@ describe('a sweep of events', () => {
       ending: 'abandoned',
       reasons: ['no-failover (run-2)'],
     });
+    expect(await sweepEvents({ stored: results })).toMatchObject({
+      verdict: 'unknown',
+      ending: 'complete',
+      reasons: results.reasons,
+    });
   });
 
   it.each([
