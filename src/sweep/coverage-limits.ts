@@ -53,8 +53,23 @@ export function otherNotes({ notes, warnings = [] }: SweepResults): readonly str
   return notes.filter((note) => !warnings.some(({ text }) => text === note));
 }
 
-export function unfinishedLevels({ levels = [] }: SweepResults): readonly LevelResult[] {
-  return levels.filter(({ result }) => result === 'not-run' || result === 'incomplete');
+export function unfinishedLevels({ levels = [], points }: SweepResults): readonly LevelResult[] {
+  return levels.filter(
+    (each) => each.result === 'not-run' || each.result === 'incomplete' || wasDropped(each, points),
+  );
+}
+
+/** An optional level with a violation is `invalid`, even if the sweep skipped the rest of its faults. */
+function wasDropped(
+  { level, result, isRequired, tried, faults }: LevelResult,
+  points: SweepResults['points'],
+): boolean {
+  if (result !== 'invalid' || isRequired || tried === faults) return false;
+  return points.some(({ trials, levels = {} }) =>
+    Object.entries(trials).some(
+      ([effect, status]) => status === 'skipped' && levels[effect as keyof typeof levels] === level,
+    ),
+  );
 }
 
 /** "12 of 40 faults tried, about 2 min left". */

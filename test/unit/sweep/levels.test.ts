@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { InterruptedError } from '../../../src/base/errors.ts';
 import { resolveRequest } from '../../../src/library/run.ts';
 import { Ledger } from '../../../src/sweep/ledger.ts';
+import { outcomeOfSweep } from '../../../src/sweep/outcome.ts';
 import { planSweep } from '../../../src/sweep/plan-sweep.ts';
 import { RunLimit } from '../../../src/sweep/run-limit.ts';
 import { INVALID, suspecting, sweep, unknown } from './scripted-sweep.ts';
@@ -50,6 +51,20 @@ describe('levels', () => {
       verdict,
       b: 'not-reached',
     });
+  });
+
+  it('are a limit if faults are left after their violation', async () => {
+    const settings = {
+      traits: { ...traits, c: traits.a },
+      outcome: (ids) => ids.includes('b') && INVALID,
+    };
+    const stored = await sweep({ ...settings, bail: true });
+    expect(outcomeOfSweep(await sweep({ ...settings, stored, timeLimitMs: 0 }))).toMatchObject({
+      ending: 'complete',
+      isWhole: false,
+      limits: expect.arrayContaining([expect.objectContaining({ subject: 'equivalent' })]),
+    });
+    expect(outcomeOfSweep(await sweep({ ...settings, stored })).isWhole).toBe(true);
   });
 
   it('use an equivalent fault if the first does not occur again', async () => {
