@@ -25,7 +25,7 @@ export interface ReadyClient {
   /** Option overrides for a deployment mode in which the client must behave differently. */
   readonly options?: JsonObject;
   /** The roles that nodes can report. */
-  readonly roles: readonly string[];
+  readonly roles?: readonly string[];
   /** Whether every deployment of this database replaces a lost leader. */
   readonly failsOver?: true;
   /** Whether the client can query a node's clock. */
@@ -148,7 +148,7 @@ export function readyClientWith(
       const hint = hintFor(name, [...readyClients.keys()]);
       return { field: name, message: `unknown bundled client '${name}'`, hint };
     },
-    ...(known !== undefined && { roles: known.roles, status }),
+    ...(known?.roles !== undefined && { roles: known.roles, status }),
     ...(known?.tellsTime === true && {
       async clock(node: HookLinks, signal: AbortSignal) {
         const system = await databaseOf(name);

@@ -26,7 +26,7 @@ it('ordeal run --help starts with the common options, and omits none', () => {
   const help = program.commands.find((command) => command.name() === 'run').helpInformation();
   expect(help.split('\n\n')[3]).toMatch(/^Common:\n {2}--time-limit /);
   expect(help.match(/(?<=^ {2})--[a-z-]+/gm).sort()).toEqual(
-    [...Object.keys(runOptions), 'dryRun'].map(flagName).sort(),
+    [...Object.keys(runOptions), 'dryRun', 'known', 'reporter'].map(flagName).sort(),
   );
 });
 
