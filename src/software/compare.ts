@@ -1,7 +1,7 @@
 // Decides whether stored results still apply to the software, for every `--resume` and corpus.
 
 import { formatNumber, sentenceList } from '../base/text.ts';
-import { wholeListing } from './files.ts';
+import { isWithin, wholeListing } from './files.ts';
 import { identifySoftware, type SoftwareSource } from './identify.ts';
 import { hasSoftware } from './parts.ts';
 import {
@@ -56,12 +56,12 @@ export async function compareSoftware(
 /** A stored record may have any shape. */
 function isComparable(stored: StoredSoftware | null | undefined): stored is Software {
   if (stored?.format !== SOFTWARE_FORMAT) return false;
-  const { parts, environment, unidentified, files, dependencies, accepted } = stored;
+  const { parts, environment, unidentified, files, dependencies, outputs, accepted } = stored;
   const tables = [parts, environment, unidentified, files?.digests, dependencies?.digests];
   return (
     tables.every((table) => table && isTexts(Object.values(table))) &&
     [files?.depth, dependencies?.depth].every(Number.isInteger) &&
-    isTexts(accepted)
+    [outputs, accepted].every(isTexts)
   );
 }
 
@@ -76,13 +76,13 @@ function differenceOf(before: Software | null, now: Software): Difference | null
   }
   const unidentified = { ...before.unidentified, ...now.unidentified };
   // A file may have become an output since, for example as the argument of --known.
-  const skipped = [...Object.keys(unidentified), ...now.outputs];
-  const isSkipped = (name: string): boolean =>
-    skipped.some((each) => name === each || name.startsWith(`${each}/`));
+  const newOutputs = now.outputs.filter((name) => !before.outputs.includes(name));
   const changedIn = (old: Digests, current: Digests): readonly string[] =>
     Object.keys({ ...old, ...current }).filter((name) => {
       const isInBoth = Object.hasOwn(old, name) && Object.hasOwn(current, name);
-      return isInBoth ? old[name] !== current[name] : !isSkipped(name);
+      if (isInBoth) return old[name] !== current[name];
+      if (isWithin(name, Object.keys(unidentified))) return false;
+      return Object.hasOwn(current, name) || !isWithin(name, newOutputs);
     });
   const changedFiles = (kind: 'files' | 'dependencies'): readonly string[] =>
     wholeListing(kind) in unidentified ? [] : changedIn(before[kind].digests, now[kind].digests);

@@ -1,7 +1,8 @@
 // Hashes the files and the installed packages of a user's software, each of them once.
 
-import { existsSync, realpathSync, type Stats } from 'node:fs';
+import { realpathSync, type Stats } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
+import { cacheDirectory } from '../base/cache-directory.ts';
 import { LIMITS } from '../base/input/limits.ts';
 import { readBytes } from '../base/input/read-file.ts';
 import { ancestorsOf, isFile } from '../base/node-package.ts';
@@ -12,7 +13,7 @@ import type { Entry } from './listing.ts';
 import { KNOWN_FILE } from './own-output.ts';
 import { redirectionTest } from './redirection.ts';
 import { mayHoldSecret } from './secrets.ts';
-import { type FileWalk, TooManyFilesError, visitRoot } from './walk.ts';
+import { type FileWalk, isInaccessible, TooManyFilesError, visitRoot } from './walk.ts';
 
 /** Each limit stands for a few seconds. Packages are cached, so only their metadata is read. */
 const ENTRIES_MAX = { files: 50_000, dependencies: 500_000 };
@@ -31,6 +32,9 @@ export class SoftwareFiles {
   readonly unidentified = new Map<string, string>();
   readonly #project: string;
   readonly #outputs: Set<string>;
+  /** CI jobs often keep their caches inside the project. */
+  readonly #cache = realPathOf(resolve(cacheDirectory()));
+  readonly #mounts: string[] = [];
   readonly #isRedirected = redirectionTest();
   readonly #seen = new Set<string>();
   readonly #roots: Readonly<Record<Kind, Set<string>>> = {
@@ -59,6 +63,11 @@ export class SoftwareFiles {
     return this.#nameOf(real);
   }
 
+  /** A container can read these paths even if the user cannot. */
+  markMounted(paths: readonly string[]): void {
+    this.#mounts.push(...paths.map(realPathOf));
+  }
+
   read(): Readonly<Record<Kind, readonly Entry[]>> {
     // In this order, because the first walk finds roots for the second.
     return { files: this.#read('files'), dependencies: this.#read('dependencies') };
@@ -85,7 +94,7 @@ export class SoftwareFiles {
       onLink: (path, target) => {
         entries.push({ name: this.#nameOf(path), digest: this.#nameOf(target) });
       },
-      onUnreadable: (path) => this.unidentified.set(this.#nameOf(path), NOT_READABLE),
+      onUnreadable: (path) => this.#noteUnreadable(path),
     };
     try {
       for (const root of this.#roots[kind]) visitRoot(walk, root);
@@ -110,11 +119,10 @@ export class SoftwareFiles {
       const directory = PACKAGE.exec(path)?.[1] ?? dirname(path);
       const cache = caches.get(directory) ?? new DigestCache(directory);
       caches.set(directory, cache);
-      const name = this.#nameOf(path);
       try {
-        return { name, digest: cache.digestOf(files) };
+        return { name: this.#nameOf(path), digest: cache.digestOf(files) };
       } catch {
-        this.unidentified.set(name, NOT_READABLE);
+        this.#noteUnreadable(path);
         return [];
       }
     });
@@ -122,9 +130,15 @@ export class SoftwareFiles {
     return entries;
   }
 
+  /** The user's programs cannot read an inaccessible path, such as an old database directory. */
+  #noteUnreadable(path: string): void {
+    if (isWithin(path, this.#mounts) || !isInaccessible(path))
+      this.unidentified.set(this.#nameOf(path), NOT_READABLE);
+  }
+
   #isOutput(path: string, stats: Stats): boolean {
     if (stats.isFile() && this.#isRedirected(path, stats)) this.#outputs.add(path);
-    return this.#outputs.has(path) || basename(path) === KNOWN_FILE;
+    return this.#outputs.has(path) || path === this.#cache || basename(path) === KNOWN_FILE;
   }
 
   /** The same in another checkout: relative, except for a path such as `/usr/bin/etcd`. */
@@ -139,7 +153,15 @@ export function wholeListing(kind: Kind): string {
   return `the project's ${kind}`;
 }
 
-/** Also for a path that does not exist yet. */
+export function isWithin(path: string, roots: readonly string[]): boolean {
+  return roots.some((root) => path === root || path.startsWith(`${root}/`));
+}
+
+/** Also for a path that does not exist yet, or is inaccessible. */
 function realPathOf(path: string): string {
-  return existsSync(path) ? realpathSync(path) : join(realPathOf(dirname(path)), basename(path));
+  try {
+    return realpathSync(path);
+  } catch {
+    return join(realPathOf(dirname(path)), basename(path));
+  }
 }

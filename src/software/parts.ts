@@ -84,6 +84,8 @@ function* serviceParts(setup: Setup, files: SoftwareFiles): Generator<Part> {
       read: () => [node, processes.map((process) => add(inputsOf(process, runtime)))],
     };
     for (const process of processes) {
+      // Ordeal copies the other mounts with the permissions of the user.
+      files.markMounted(process.container?.mounts?.flatMap(({ path }) => path ?? []) ?? []);
       if (runtime.name === 'docker')
         yield { name: `the image of ${id}`, read: () => imagesOf(process, runtime) };
       const binary = runtime.name === 'sim' ? databaseBinary(process, id) : null;

@@ -1,9 +1,18 @@
 // Visits the files of a user's software, without logs, caches and Ordeal's own output.
 
-import { existsSync, lstatSync, readdirSync, realpathSync, type Stats } from 'node:fs';
+import {
+  closeSync,
+  existsSync,
+  lstatSync,
+  openSync,
+  readdirSync,
+  realpathSync,
+  type Stats,
+} from 'node:fs';
 import { sep } from 'node:path';
 import { isReport, isStoredResult } from './own-output.ts';
 
+const EXECUTE_BITS = 0o111;
 const UNRELATED = /^(\.git|__pycache__|\.DS_Store)$/;
 /** Caches, the state of package managers, and Ordeal itself, which is not under test. */
 const NOT_A_DEPENDENCY =
@@ -51,6 +60,18 @@ export function visitRoot(walk: FileWalk, path: string): void {
     const real = realpathSync.native(path);
     visit(walk, real, lstatSync(real));
   });
+}
+
+/** True if permissions keep this user from reading, entering or executing the path. */
+export function isInaccessible(path: string): boolean {
+  try {
+    const stats = lstatSync(path);
+    if (stats.isDirectory()) lstatSync(`${path}${sep}.`);
+    if (stats.isFile() && (stats.mode & EXECUTE_BITS) === 0) closeSync(openSync(path, 'r'));
+    return false;
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === 'EACCES';
+  }
 }
 
 function visit(walk: FileWalk, path: string, stats: Stats): void {

@@ -1,6 +1,6 @@
 // Stored results are kept only for the software that they tested.
 
-import { mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterEach, expect, it, vi } from 'vitest';
 import { resolveRequest } from '../../../src/library/run.ts';
@@ -10,6 +10,8 @@ import { temporaryFolder } from '../../support/temporary-folder.ts';
 const COMPOSE = 'compose: compose.yaml';
 const PROGRAM = 'node: { program: ../app/main.mjs, count: 1, ports: [3000] }';
 
+/** Permissions do not apply to root. */
+const NOBODY = 65_534;
 const RUN = 'test/old/shop/2026-01-01T120000.000Z-1';
 const STORED_TEST = '{ "format": 1, "runId": "shop-1" }';
 
@@ -251,4 +253,45 @@ it('remembers an accepted change, and does not accept the next one', async () =>
   expect(await check(second)).toMatchObject({ difference: null, software: { accepted } });
   write('test/client.py');
   expect(await since(second)).toBe('client.py changed');
+});
+
+it("ignores Ordeal's cache inside the project", async () => {
+  const { root, write, check, since } = project('docker', COMPOSE);
+  vi.stubEnv('XDG_CACHE_HOME', join(root, 'test/.cache'));
+  write('test/node_modules/large/index.js', ' '.repeat(2 ** 23));
+  expect(await since(await check())).toBeNull();
+});
+
+it('names added and deleted files if --out contains the project', async () => {
+  const { root, write, check, since } = project('process', PROGRAM);
+  write('app/old.sql');
+  const first = await check(null, { ignoredFiles: [root] });
+  rmSync(join(root, 'app/old.sql'));
+  write('app/new.sql');
+  expect(await since(first)).toBe('../app/old.sql and ../app/new.sql changed');
+});
+
+it('names a file that was added to a program below an output directory', async () => {
+  const { root, write, check, since } = project('docker', COMPOSE);
+  const first = await check(null, { ignoredFiles: [join(root, 'test/web')] });
+  write('test/web/new.go');
+  expect(await since(first)).toBe('web/new.go changed');
+});
+
+it('ignores a directory without access, unless a container mounts it', async () => {
+  const { root, check, since } = project('docker', COMPOSE);
+  chmodSync(root, 0o777);
+  chmodSync(join(root, 'test/jobs'), 0o777);
+  mkdirSync(join(root, 'test/pgdata'), { mode: 0 });
+  // This also loads the modules, which another user may be unable to read.
+  await check();
+  const user = process.geteuid();
+  process.seteuid(user === 0 ? NOBODY : user);
+  try {
+    expect(await since(await check())).toBeNull();
+    mkdirSync(join(root, 'test/jobs/private'), { mode: 0 });
+    expect(await since(await check())).toBe('jobs/private (not readable) cannot be compared');
+  } finally {
+    process.seteuid(user);
+  }
 });
