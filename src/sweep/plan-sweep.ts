@@ -78,6 +78,8 @@ export async function planSweep(
   });
   const opened = await openSweep(request, planned.spec, earlier);
   for (const text of opened.notes) observer.warning?.(text);
+  if ('successor' in opened)
+    return planSweep({ ...request, settings: { ...settings, resume: opened.successor } }, observer);
   const affordable = Math.max(
     1,
     Math.min(events ? JOBS.withEvents : JOBS.maximum, Math.floor(freemem() / JOBS.bytesEach)),

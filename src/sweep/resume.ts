@@ -1,20 +1,32 @@
 // Decides whether a stored sweep continues, is refused, or is replaced by a new sweep.
 
 import { copyFileSync, existsSync, mkdirSync, readdirSync, renameSync } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
+import { basename, dirname, join, relative, resolve } from 'node:path';
 import { hostTimestamp } from '../base/clock.ts';
 import { InterruptedError, UsageError } from '../base/errors.ts';
+import { LIMITS } from '../base/input/limits.ts';
+import { readText } from '../base/input/read-file.ts';
 import { canonicalJson, type Json } from '../base/json.ts';
 import { shortHash } from '../base/short-hash.ts';
 import { count } from '../base/text.ts';
 import { RECORDED_CONFIG } from '../record/file-names.ts';
 import { runDefaults } from '../run/defaults.ts';
-import { createRunDirectory, RunFile, readStoredTest } from '../run/stored-run.ts';
+import { createRunDirectory, RunFile, readStoredTest, writeWholeFile } from '../run/stored-run.ts';
 import type { RunSpec } from '../run/types.ts';
 import { compareSoftware } from '../software/compare.ts';
 import type { Software } from '../software/types.ts';
+import { isSweep } from './find-sweep.ts';
 import type { SweepRequest } from './request.ts';
 import type { SweepOutcome, SweepResults } from './types.ts';
+
+/** In a sweep that was started again: the relative path of the new sweep. */
+const SUCCESSOR_FILE = 'successor';
+
+/** An earlier command has already started this sweep again, so the request resumes that one. */
+export interface ReplacedSweep {
+  readonly successor: string;
+  readonly notes: readonly string[];
+}
 
 export interface OpenedSweep {
   readonly directory: string;
@@ -59,7 +71,7 @@ export async function openSweep(
   request: SweepRequest,
   spec: RunSpec,
   earlier: SweepOutcome | null,
-): Promise<OpenedSweep> {
+): Promise<OpenedSweep | ReplacedSweep> {
   const { chosen, runtime, signal, settings, ignoredFiles = [] } = request;
   const written = [chosen.request.out, earlier?.directory, request.directory];
   const { software, difference } = await compareSoftware(
@@ -85,8 +97,8 @@ export async function openSweep(
   }
   const { length } = results.violations;
   const found = length === 0 ? '' : `, which found ${count(length, 'violation')}`;
-  const note = (path: string): string =>
-    `${difference.text}, so this sweep starts again; to continue the earlier one${found}, use --resume ${path} --accept-changes`;
+  const note = (path: string, action = 'starts again'): string =>
+    `${difference.text}, so this sweep ${action}; to continue the earlier one${found}, use --resume ${path} --accept-changes`;
   // The cell of a campaign keeps its directory.
   if (request.directory !== undefined)
     return { ...fresh, directory, notes: [note(setAside(directory))] };
@@ -96,8 +108,12 @@ export async function openSweep(
       hint: 'start a new sweep without --resume, or add --accept-changes to continue and keep its results',
     });
   }
-  const successor = createSuccessor(directory, spec, chosen.request.out);
-  return { ...fresh, directory: successor, notes: [note(directory)] };
+  // Otherwise a script that repeats `--resume DIR` would never finish.
+  const successor = lastSuccessor(directory);
+  if (successor !== null)
+    return { successor, notes: [note(directory, `was replaced by ${successor}`)] };
+  const created = createSuccessor(directory, spec, chosen.request.out);
+  return { ...fresh, directory: created, notes: [note(directory)] };
 }
 
 function createDirectory({ system, seed }: RunSpec, out: string = runDefaults.out): string {
@@ -107,10 +123,28 @@ function createDirectory({ system, seed }: RunSpec, out: string = runDefaults.ou
 /** Beside the earlier sweep unless that was moved, because a recorded config has a relative path. */
 function createSuccessor(earlier: string, spec: RunSpec, out: string | undefined): string {
   const parent = dirname(resolve(earlier));
-  const directory = createDirectory(spec, basename(parent) === spec.system ? dirname(parent) : out);
   const recorded = join(earlier, RECORDED_CONFIG);
+  // The name alone is no evidence, because a project is often named like its system.
+  const isInPlace =
+    basename(parent) === spec.system && [recorded, join(parent, '../latest')].some(existsSync);
+  const directory = createDirectory(spec, isInPlace ? dirname(parent) : out);
   if (existsSync(recorded)) copyFileSync(recorded, join(directory, RECORDED_CONFIG));
+  writeWholeFile(join(earlier, SUCCESSOR_FILE), relative(earlier, directory));
   return directory;
+}
+
+/** Null if the sweep has no successor that still exists. */
+function lastSuccessor(directory: string): string | null {
+  const chain = new Set([resolve(directory)]);
+  // The set grows during the loop.
+  for (const each of chain) {
+    const file = join(each, SUCCESSOR_FILE);
+    if (!existsSync(file)) break;
+    const next = resolve(each, readText(file, LIMITS.settings));
+    if (chain.has(next)) return null;
+    if (isSweep(next)) chain.add(next);
+  }
+  return [...chain].slice(1).at(-1) ?? null;
 }
 
 /** Moves a sweep into a subdirectory, so that its findings can still be read. */

@@ -1,9 +1,10 @@
 // Opens everything that the releases stored, with each command that reads stored data.
 
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { packageVersion } from '../../../src/base/package-root.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { nightlyTest } from '../../support/tiers.ts';
 import { readJson, unpack } from './released.ts';
 
@@ -285,6 +286,24 @@ describe.each(['stored-607d7da', 'stored-da5d940'])('the sweeps of %s', (name) =
     expect(json.results.notes).toContainEqual(expect.stringContaining('this sweep starts again'));
     expect(after).toEqual(before);
   });
+});
+
+it('starts a copied sweep again only once, and below --out', async () => {
+  const { ordeal, folder, out, printed } = unpack('stored-da5d940');
+  const project = join(temporaryFolder('copied'), 'till');
+  const copy = join(project, 'saved');
+  cpSync(join(folder, printed('sweep-unfinished').directory), copy, { recursive: true });
+  const resume = async () => {
+    const { json } = await ordeal(
+      ...['sweep', 'till', '--config', join(folder, 'ordeal.yaml'), '--jobs', '1', '--json'],
+      ...['--resume', copy, '--time-limit', '1ms'],
+    );
+    return json.directory;
+  };
+  const successor = await resume();
+  expect.soft(successor).toContain(out);
+  expect.soft(readdirSync(join(project, '..'))).toEqual(['till']);
+  expect(await resume()).toBe(successor);
 });
 
 describe('the interrupted cluster sweep of stored-da5d940', () => {
