@@ -1,7 +1,7 @@
 // The results of one run, as an outcome for the gate.
 
 import { type Finding, type Gap, noBetterThan, type Outcome } from '../verdict/outcome.ts';
-import { wasCutShort, wasInterrupted } from '../verdict/run-facts.ts';
+import { undecidedKeysOf, wasCutShort, wasInterrupted } from '../verdict/run-facts.ts';
 import { type Violation, violationsOf } from './signature.ts';
 import type { FaultRecord, RunResults, RunWarning } from './types.ts';
 
@@ -13,7 +13,7 @@ const STOPPED: Gap = {
 export function outcomeOfRun(results: RunResults): Outcome {
   const violations = violationsOf(results).map(findingOf);
   const signatures = violations.map(({ signature }) => signature);
-  const gaps = results.doubts.map(
+  const gaps = [...results.doubts, ...undecidedKeysOf(results)].map(
     ({ code, text, causes }): Gap => ({
       code,
       text,

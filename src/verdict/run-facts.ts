@@ -1,5 +1,6 @@
 // What the reasons of one run say about the course of that run.
 
+import { count } from '../base/text.ts';
 import type { Doubt, RunResults } from '../run/types.ts';
 import { reasonOf } from './reasons.ts';
 
@@ -65,6 +66,23 @@ export function isCheckable(run: Doubted): boolean {
 
 export function hasUndecidedCheck(run: Doubted): boolean {
   return has(run, 'checker-undecided');
+}
+
+/** A check that is `invalid` for one key reports no reason for the keys that it could not decide. */
+export function undecidedKeysOf({ checkers }: Pick<RunResults, 'checkers'>): readonly Doubt[] {
+  return Object.entries(checkers).flatMap(([check, { verdict, statistics }]): Doubt[] => {
+    const keys = (statistics as { readonly 'undecided-keys'?: number } | undefined)?.[
+      'undecided-keys'
+    ];
+    if (verdict !== 'invalid' || !keys) return [];
+    return [
+      {
+        code: 'checker-undecided',
+        check,
+        text: `checker ${check} could not decide ${count(keys, 'other key')}`,
+      },
+    ];
+  });
 }
 
 /** How a replay differed from the run, if it did. */

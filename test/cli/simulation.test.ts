@@ -196,7 +196,7 @@ describe('an interrupted search', () => {
     });
     const { exitCode, stdout, stderr } = await child;
     expect(exitCode, stderr).toBe(130);
-    expect(stdout).toMatch(/^valid {2}(\d+) of \1 seeds? of raft-kv valid/);
+    expect(stdout).toMatch(/^unknown {2}(\d+) of \1 seeds? of raft-kv valid/);
     expect(stdout).toMatch(/ simulated seconds in .*, interrupted /);
   });
 });

@@ -3,7 +3,7 @@
 
 import type { Doubt, RunResults } from '../../run/types.ts';
 import { type ReasonKind, reasonOf } from '../reasons.ts';
-import { wasInterrupted } from '../run-facts.ts';
+import { undecidedKeysOf, wasInterrupted } from '../run-facts.ts';
 import { hasCause, isDeferred, wasHurried, wasOverloaded } from './causes.ts';
 import { gapOfRun, listingFirst } from './gaps.ts';
 import type { TrialPolicy } from './policy.ts';
@@ -71,7 +71,7 @@ function undecidedIn(results: RunResults): readonly Doubt[] {
       text: `the run could not confirm this: ${summary}`,
     }),
   );
-  return [...results.doubts, ...unconfirmed].filter(
+  return [...results.doubts, ...undecidedKeysOf(results), ...unconfirmed].filter(
     (doubt) => reasonOf(doubt.code).kind !== 'untested' && !isDueToHurry(doubt, results),
   );
 }

@@ -125,6 +125,14 @@ describe('a known entry', () => {
     });
   });
 
+  it('does not hide a key that the same check could not decide', () => {
+    const status = (keys) => {
+      const c = { ...violated(['stale']), statistics: { 'undecided-keys': keys } };
+      return statusOf(outcomeOfRun(resultsOfHistory({ c }, [], [])), entry('c/stale'));
+    };
+    expect([0, 1].map(status)).toEqual(['known', 'unknown']);
+  });
+
   it('applies to a journal that has only the codes', () => {
     const result = ran(
       cell.id,
