@@ -90,6 +90,7 @@ describe('a campaign goes on', () => {
           },
         },
         doubts,
+        faults: [],
         operations: { invoked: 7 },
         durationsMs: { main: 1_000, check: 20 },
       };

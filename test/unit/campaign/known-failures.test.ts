@@ -94,6 +94,7 @@ describe('the end of a run', () => {
         serializable: { verdict: 'invalid', anomalies: [{ kind: 'G1c', summary: 'a cycle' }] },
       },
       doubts: [],
+      faults: [],
       operations: { invoked: 3 },
     } as unknown as RunResults;
     expect(endOfResults(results)).toMatchObject({

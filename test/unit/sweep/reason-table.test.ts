@@ -1,7 +1,6 @@
 // The golden table: the result of a sweep for each reason and cause, in each kind of run.
 
-import { expect } from 'vitest';
-import { slowTest } from '../../support/tiers.ts';
+import { expect, it } from 'vitest';
 import { LOST, sweepEvents } from './scripted-events.ts';
 import { INVALID, suspecting, sweep } from './scripted-sweep.ts';
 
@@ -141,7 +140,7 @@ function summaryOf({ verdict, ending, counts, runs, reasons, gaps, checkers }): 
   return [`=> ${verdict}: ${facts.join(', ')}`, ...reasons.map((text) => `   ${text}`)].join('\n');
 }
 
-slowTest('each reason gives the result in the golden table', { timeout: 300_000 }, async () => {
+it('each reason gives the result in the golden table', { timeout: 300_000 }, async () => {
   const sections = [];
   for (const [consumer, run] of Object.entries(CONSUMERS)) {
     const rows = new Map<string, string[]>();
