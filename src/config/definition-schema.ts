@@ -291,6 +291,7 @@ export const resultSchemas = {
       {
         role: words,
         leader: words,
+        shard: words,
         details: { type: 'object' },
         targets: mapOf(either(object({ nodes: names }), object({ clients: names }))),
       },

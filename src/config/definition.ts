@@ -166,6 +166,8 @@ export interface ClusterDefinition {
     /** A panic whose line or signal matches is not a violation. */
     readonly allow?: readonly string[];
   };
+  /** Default: learned from `status` or from writes. A run that observes another one is `unknown`. */
+  readonly topology?: 'leader' | 'sharded' | 'leaderless';
   /** The role of the leader, unless it is `leader`, `primary` or `master` in any letter case. */
   readonly leaderRole?: string;
   /** `true` requires a failover. Set it to `false` if only an operator replaces a lost leader. */
@@ -525,6 +527,8 @@ export interface StatusAnswer {
   readonly role: string;
   /** The leader, if the node knows it. A leader whose role has another name reports itself. */
   readonly leader?: NodeId | null;
+  /** In a sharded cluster, a name that the leader of a shard shares with its replicas. */
+  readonly shard?: string;
   /** Additional data to display. */
   readonly details?: JsonObject;
   readonly targets?: Readonly<Record<string, NamedTarget>>;

@@ -6,6 +6,7 @@ import type { JsonObject } from '../base/json.ts';
 import { compilePanicPattern, compilePattern } from '../base/patterns.ts';
 import type { ReadyClientMaker } from '../clients/ready/ready-client.ts';
 import type { RecoverySettings } from '../system/system.ts';
+import { topologyKinds } from '../system/topology.ts';
 import type { OwnSystem } from './own.ts';
 
 /** Statuses are polled twice a second, so a shorter limit cannot be checked. */
@@ -42,6 +43,10 @@ export const recoverySchemas: JsonObject = {
       },
     },
   },
+  topology: {
+    enum: [...topologyKinds],
+    description: 'one leader, a leader for each shard, or none; default: learned in each run',
+  },
   leaderRole: {
     type: 'string',
     description: 'the role of the leader, unless it is leader, primary or master',
@@ -58,13 +63,13 @@ export const recoverySchemas: JsonObject = {
 
 /** Throws an `InputError` with the position. */
 export function recoveryOf(own: OwnSystem): RecoverySettings {
-  const { application = false, restartPolicy, leaderRole, client } = own.definition;
+  const { application = false, restartPolicy, leaderRole, topology, client } = own.definition;
   const { failsOver } = (client ?? {}) as Partial<ReadyClientMaker>;
   // Only the nodes that take clients report roles, and one alone cannot show a failover.
   const { automaticFailover = own.clientNodes?.length === 1 ? undefined : failsOver } =
     own.definition;
   return {
-    ...{ isApplication: application, restartPolicy, leaderRole, automaticFailover },
+    ...{ isApplication: application, restartPolicy, leaderRole, automaticFailover, topology },
     panics: { patterns: patternsOf(own, 'patterns'), allow: patternsOf(own, 'allow') },
     withinMs: durationOf(own, 'recoverWithin'),
     startWithinMs: durationOf(own, 'startWithin'),

@@ -23,6 +23,7 @@ export interface ConditionWatch {
 
 interface Waiting {
   readonly condition: Condition;
+  readonly nodes: readonly NodeId[] | undefined;
   readonly oldLeader: NodeId | null;
   /** The nodes, other than the old leader, that were elected since the injection. */
   readonly successors: Set<NodeId>;
@@ -83,9 +84,10 @@ export class Reactions {
   }
 
   /** Call just before the injection: a failover can be over before the injection returns. */
-  watch(condition: Condition): ConditionWatch {
+  watch(condition: Condition, nodes?: readonly NodeId[]): ConditionWatch {
     const waiting: Waiting = {
       condition,
+      nodes,
       oldLeader: this.#leadership.lastElected,
       successors: new Set(),
       witnesses: new Set(),
@@ -139,6 +141,10 @@ export class Reactions {
     signal.addEventListener('abort', () => this.#listeners.delete(listener), { once: true });
   }
 
+  #isWriteAt(op: Op, node: NodeId): boolean {
+    return node === (op.node ?? node) && this.#isWriteOn?.(op, node) !== false;
+  }
+
   #countFailover(op: Op): void {
     const { lastElected: leader, leaders } = this.#leadership;
     if (leader === null || leader === this.#serving || !leaders.includes(leader)) return;
@@ -158,6 +164,7 @@ export class Reactions {
       else if (witnesses.delete(op.process) && op.type === 'ok') {
         const needsLeader = waiting.condition === 'new-leader' && leader !== null;
         if (needsLeader && this.#isWriteOn?.(op, leader) === false) continue;
+        if (waiting.nodes?.every((node) => !this.#isWriteAt(op, node))) continue;
         this.#waiting.delete(waiting);
         onHeld({ op, leader });
       }

@@ -32,6 +32,7 @@ import type { NodeBaseline } from './nodes/node-baseline.ts';
 import { coreOf } from './parts.ts';
 import type { RecoveryWatch } from './recovery/watch.ts';
 import type { PreparedRun } from './stages/prepare.ts';
+import { TopologyWatch } from './topology/watch.ts';
 import type { Doubt, EarlyStop, RunResults, RunWarning } from './types.ts';
 import { changesState } from './untested.ts';
 import { ViolationWatch } from './violation-watch.ts';
@@ -49,6 +50,7 @@ export class LiveRun {
   readonly monitor: Monitor;
   readonly encounters: Encounters;
   readonly reactions: Reactions;
+  readonly topology: TopologyWatch;
   /** Null unless the nodes are servers. */
   readonly services: ServiceWatch | null;
   /** Null unless the nodes are servers. */
@@ -103,6 +105,7 @@ export class LiveRun {
       workload.operations,
       system.recovery && ((op, leader) => this.#isWriteOn(op, leader)),
     );
+    this.topology = new TopologyWatch(this.roster, workload.operations);
     this.services =
       cluster.traffic === undefined
         ? null
@@ -130,6 +133,7 @@ export class LiveRun {
         this.clients.op(op);
         run.points?.op(op);
         this.encounters.op(op);
+        this.topology.op(op);
         this.reactions.op(op);
         this.attempts?.op(op);
         this.nodes?.op(op);
@@ -159,7 +163,7 @@ export class LiveRun {
     hook(this.monitor, 'onPoll', (polled) => {
       invariants.polled(polled, clock.now());
       this.recording.polled(polled);
-      const elected = this.reactions.polled(polled);
+      const elected = this.reactions.polled(this.topology.view(polled));
       run.scenarios?.feed.polled(polled);
       if (this.nodes !== null) for (const node of elected) this.clients.renewal.recall(node);
       if (this.recovery !== null && this.monitor.isReady(polled)) this.readyAt = clock.now();

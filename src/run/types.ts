@@ -17,6 +17,7 @@ import type { MessageFate } from '../runtime/observation/message-trace.ts';
 import type { SimProfile } from '../runtime/sim/profile.ts';
 import type { NodeExit, RuntimeName, RuntimeWarning } from '../runtime/types.ts';
 import type { NodeStatus } from '../system/system.ts';
+import type { Topology } from '../system/topology.ts';
 import type { Zones } from '../system/zones.ts';
 import type { MetricLine } from './metrics/metric-log.ts';
 import type { Exploration, Explored } from './points/types.ts';
@@ -236,6 +237,7 @@ export interface Doubt {
     | 'no-stored-data-hit'
     | 'no-recovery'
     | 'no-failover'
+    | 'topology-unconfirmed'
     | 'node-untested'
     | 'node-behind'
     | 'rehearsal-failed'
@@ -263,6 +265,8 @@ export interface Doubt {
 export interface RunWarning {
   readonly code:
     | 'no-failover'
+    | 'topology-unknown'
+    | 'quorum-untested'
     | 'node-untested'
     | 'node-behind'
     | 'rule-untested'
@@ -349,6 +353,8 @@ export interface RunResults {
   readonly failovers?: number;
   /** The time from isolating the leader to the first write of a new one, if a run measured it. */
   readonly failoverMs?: number;
+  /** Absent unless the system is a user's cluster or a database suite. */
+  readonly topology?: Topology;
   /** Limits of this run that do not change its verdict. Absent if there are none. */
   readonly warnings?: readonly RunWarning[];
   /** The checks whose observations ended before their time was up. Absent if there are none. */

@@ -71,7 +71,12 @@ export interface PlannedFault extends FaultFields {
   /** With `mayMiss`: the run is conclusive even if every fault of this kind misses. */
   readonly optional?: true;
   /** Heals the fault `marginMs` (default 0) after the condition holds; at `until` at the latest. */
-  readonly endsWhen?: { readonly condition: 'new-leader' | 'serving'; readonly marginMs?: number };
+  readonly endsWhen?: {
+    readonly condition: 'new-leader' | 'serving';
+    readonly marginMs?: number;
+    /** If set, only a write on one of these nodes counts. */
+    readonly nodes?: readonly NodeId[];
+  };
 }
 
 /** A run's faults, ordered by `at`. Stored as `plan.json`, and replayable in another runtime. */

@@ -62,6 +62,7 @@ export function lengthOf(
     supplied.rate !== 0 &&
     (nemeses === null || areDefaultNemeses(nemeses, capabilities, chosen));
   if (coversFaults) return { timeLimitMs: longerMs, baseTimeLimitMs: longerMs, coversFaults };
-  const mayFailOver = system.reportsRoles === true && nodes > 1;
-  return { timeLimitMs, ...(mayFailOver && { baseTimeLimitMs: timeLimitMs }) };
+  const isStore = system.recovery !== undefined && !isApplication;
+  const isCluster = (isStore || system.reportsRoles === true) && nodes > 1;
+  return { timeLimitMs, ...(isCluster && { baseTimeLimitMs: timeLimitMs }) };
 }

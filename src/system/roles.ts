@@ -23,6 +23,15 @@ export function claimsToLead(
   return leader === node || isLeaderRole(role);
 }
 
+/** The nodes that claim to lead. */
+export function leadersIn(
+  statuses: ReadonlyMap<NodeId, Parameters<typeof claimsToLead>[0] | null>,
+): readonly NodeId[] {
+  return [...statuses].flatMap(([node, status]) =>
+    status !== null && claimsToLead(status, node) ? node : [],
+  );
+}
+
 /** These roles exist only in a system that has a leader. */
 export function awaitsLeader(role: string): boolean {
   return /^(?:state[ _-]?)?(?:follower|following|standby|secondary|slave|(?:pre[ _-]?)?candidate)$/i.test(

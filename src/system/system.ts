@@ -103,6 +103,8 @@ export interface NodeStatus {
   /** One of the system's `roles`, such as `leader`, `follower` or `candidate`. */
   readonly role: string;
   readonly leader: NodeId | null;
+  /** In a sharded cluster, a name that the leader of a shard shares with its replicas. */
+  readonly shard?: string;
   /** Additional data to display, such as the term or the commit index. */
   readonly details: JsonObject;
   /** The system's named targets as this node sees them. Unknown targets are omitted. */
@@ -318,6 +320,8 @@ export interface RecoverySettings {
   readonly restartPolicy?: 'always' | 'on-failure' | undefined;
   /** The log lines that are panics, and the panics that are not violations. */
   readonly panics?: Readonly<Record<'patterns' | 'allow', readonly RegExp[]>>;
+  /** The topology that the config states. */
+  readonly topology?: 'leader' | 'sharded' | 'leaderless' | undefined;
   /** The role of the leader, if it has none of the usual names. */
   readonly leaderRole?: string | undefined;
   /** False if no node replaces a lost leader without an operator. */

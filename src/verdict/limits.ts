@@ -26,7 +26,9 @@ interface Label {
 /** Null if the warning does not mean that something was left untested. In order of importance. */
 export const limitLabels: Readonly<Record<LimitCode, Label | null>> = {
   'software-changed': { general: 'the current software in kept results' },
-  'no-failover': { general: 'failover' },
+  'no-failover': { general: 'failover', of: (name) => `failover of ${name}` },
+  'topology-unknown': { general: 'faults aimed at a leader' },
+  'quorum-untested': { general: 'quorums' },
   'action-untested': { general: 'some actions', of: (name) => `action ${name}` },
   'rule-untested': { general: 'part of a check' },
   'duplicate-unchecked': {

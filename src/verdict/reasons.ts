@@ -68,6 +68,7 @@ export const reasons: Readonly<Record<ReasonCode, Reason>> = {
 
   'rehearsal-failed': reason('setup'),
   'action-untested': reason('setup'),
+  'topology-unconfirmed': reason('setup'),
   'no-checker': reason('setup', { isDerived: true, isAcceptable: false }),
   'client-answered-late': reason('setup'),
   'client-misspoke': reason('setup'),

@@ -30,6 +30,8 @@ export interface StatusRequest extends NodeRequest {
   /** Where the answer has it, as `$.role`; absent: it has none. */
   readonly role?: string;
   readonly leader?: string;
+  /** The JSON path of the name of the node's shard. */
+  readonly shard?: string;
 }
 
 export function portOf(port: YamlPort): string {
@@ -37,8 +39,12 @@ export function portOf(port: YamlPort): string {
 }
 
 /** As `status` of a definition. A node has no status unless `ready` succeeds too. */
-export function askStatus({ role, leader, ...request }: StatusRequest, ready?: NodeRequest) {
-  const places = { role: parsePath(role ?? ''), leader: parsePath(leader ?? '') };
+export function askStatus({ role, leader, shard, ...request }: StatusRequest, ready?: NodeRequest) {
+  const places = {
+    role: parsePath(role ?? ''),
+    leader: parsePath(leader ?? ''),
+    shard: parsePath(shard ?? ''),
+  };
   return async (node: HookLinks, signal: AbortSignal): Promise<StatusAnswer | null> => {
     const [response] = await Promise.all([
       ask(request, node, signal),
@@ -50,8 +56,10 @@ export function askStatus({ role, leader, ...request }: StatusRequest, ready?: N
     const leads = places.leader === null ? undefined : valueAt(answer, places.leader);
     const named = node.nodes.find((id) => id === leads);
     const found = valueAt(answer, places.role);
+    const group = places.shard === null ? null : valueAt(answer, places.shard);
     return {
       role: String(found),
+      ...(group != null && { shard: typeof group === 'string' ? group : JSON.stringify(group) }),
       ...(hasTerm(answer) && { details: { [HAS_TERM]: true } }),
       ...(found === undefined && {
         details: { [MISSING_ROLE]: `status.role ${role} matches nothing in ${outlineOf(answer)}` },

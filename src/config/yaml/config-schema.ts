@@ -240,6 +240,7 @@ const system: JsonObject = {
         port: port('port number or name; default: the first port'),
         role: path('JSON path of the role in the response, such as $.role'),
         leader: path("JSON path of the leader's node name in the response, such as $.leader"),
+        shard: path("JSON path of the name of the node's shard, such as $.shard"),
       },
     },
     statusTimeoutMs: {

@@ -248,7 +248,7 @@ function checkRequest(at: LocatedValue | null, services: readonly RuleService[])
       ),
     );
   }
-  for (const name of ['role', 'leader', 'value']) {
+  for (const name of ['role', 'leader', 'shard', 'value']) {
     const path = at?.field(name);
     if (path == null || parsePath(path.text()) !== null) continue;
     throw path.problem(
@@ -290,6 +290,7 @@ interface YamlSystem {
   readonly recoverWithin?: string;
   readonly startWithin?: string;
   readonly restartPolicy?: 'always' | 'on-failure';
+  readonly topology?: SystemDefinition['topology'];
   readonly leaderRole?: string;
   readonly automaticFailover?: boolean;
   readonly failoverWithin?: string;
@@ -310,7 +311,10 @@ function definitionOf(
 ): SystemDefinition {
   const { summary, clock, statusTimeoutMs, disks, alerts = {} } = system;
   const isApplication =
-    system.application ?? (clientServices !== undefined && readyClientName(system.client) === null);
+    system.application ??
+    (clientServices !== undefined &&
+      system.topology === undefined &&
+      readyClientName(system.client) === null);
   const { nemesis = isApplication && client !== null ? APPLICATION_NEMESES : undefined } = system;
   const { faultSchedule, recoverWithin, startWithin, restartPolicy } = system;
   const { leaderRole, automaticFailover, failoverWithin } = system;
@@ -333,6 +337,7 @@ function definitionOf(
     ...(recoverWithin === undefined ? {} : { recoverWithin }),
     ...(startWithin === undefined ? {} : { startWithin }),
     ...(restartPolicy === undefined ? {} : { restartPolicy }),
+    ...(system.topology === undefined ? {} : { topology: system.topology }),
     ...(leaderRole === undefined ? {} : { leaderRole }),
     ...(automaticFailover === undefined ? {} : { automaticFailover }),
     ...(failoverWithin === undefined ? {} : { failoverWithin }),

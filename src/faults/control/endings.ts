@@ -25,7 +25,8 @@ export class Endings {
   }
 
   beforeInjection({ id, endsWhen }: PlannedFault): void {
-    if (endsWhen !== undefined) this.#watches.set(id, this.#reactions.watch(endsWhen.condition));
+    if (endsWhen !== undefined)
+      this.#watches.set(id, this.#reactions.watch(endsWhen.condition, endsWhen.nodes));
   }
 
   afterInjection({ id, endsWhen }: PlannedFault): void {

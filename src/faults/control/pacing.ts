@@ -15,6 +15,8 @@ export interface Pacing {
   readonly timeLimitMs: number;
   /** Waits at most this long, and resolves to whether the system serves. */
   awaitService(limitMs: number): Promise<boolean>;
+  /** Set if the opening depends on how the nodes answer the first requests. */
+  readonly chooseOpening?: (() => Promise<Opening | null>) | undefined;
   /** Whether the system did not recover, so that further faults would test nothing. */
   hasFailed(): boolean;
 }
@@ -29,7 +31,7 @@ export interface PlanExecutor {
 
 export async function executePaced(
   plan: FaultPlan,
-  opening: Opening | null,
+  planned: Opening | null,
   pacing: Pacing,
   execute: PlanExecutor,
 ): Promise<void> {
@@ -40,8 +42,14 @@ export async function executePaced(
   if (isGenerated && plan.length > 0) await pacing.awaitService(timeLimitMs / 2);
   if (pacing.hasFailed()) return;
   const closing = isGenerated ? plan.filter(isClosing) : [];
-  const opened =
-    opening === null ? plan : opening.rest(await execute.faults(fromNow([opening.fault])));
+  const opening = pacing.chooseOpening === undefined ? planned : await pacing.chooseOpening();
+  let endMs = 0;
+  let faults: FaultPlan = opening === null ? [] : [opening.fault];
+  for (let turn = 1; faults.length > 0; turn++) {
+    endMs = await execute.faults(fromNow(faults));
+    faults = opening?.following?.(turn, endMs) ?? [];
+  }
+  const opened = opening?.rest(endMs) ?? plan;
   const rest = isGenerated ? opened.filter((fault) => !isClosing(fault)) : opened;
   if (!isGenerated) return executeTogether(rest, execute);
   const isApart = (fault: PlannedFault): boolean => !pacing.isSequential && isProcedure(fault);

@@ -10,7 +10,7 @@ import type { Nemesis } from '../vocabulary/nemesis.ts';
 /** The other faults keep their ids, which name the random streams of their targets. */
 export const OPENING_ID = 'f0';
 /** Shorter runs have no room for both a failover and the other faults. */
-const RUN_MS_MIN = 15_000;
+export const RUN_MS_MIN = 15_000;
 /** Clients first need time to connect to the leader. */
 export const START_MS = 1_000;
 /** Both sides take writes for this long. It exceeds the default timeout of an operation. */
@@ -23,8 +23,8 @@ export const CALM_MS = 1_000;
 
 export interface Opening {
   readonly fault: PlannedFault;
-  /** Whether the main phase ends with the plan, instead of at the time limit. */
-  readonly extendsRun?: boolean;
+  /** The faults of turn 1, 2 and so on, which follow without a recovery. Empty after the last. */
+  readonly following?: (turn: number, atMs: number) => FaultPlan;
   /** The factor by which `rest` has stretched the plan. */
   readonly scale?: number;
   /** The generated faults that still fit into the run if the opening ends at `endMs`. */

@@ -16,6 +16,7 @@ import {
   RUN_SHARE_MAX,
   START_MS,
 } from './opening.ts';
+import { type QuorumSettings, quorumTurns } from './quorum-turns.ts';
 
 /** Unscaled, about a quarter of the generated faults outlast a failover of this length. */
 export const USUAL_FAILOVER_MS = 2_500;
@@ -35,6 +36,8 @@ export interface RehearsalSettings {
   readonly restartsAll?: boolean;
   /** See `marginMsOf`. */
   readonly marginMs?: number;
+  /** Set if the cluster has no visible leader. */
+  readonly quorum?: QuorumSettings | undefined;
 }
 
 /**
@@ -55,16 +58,21 @@ export function rehearsalFor(
   }: Pick<RunSpec, 'timeLimitMs' | 'baseTimeLimitMs' | 'coversFaults'>,
   plan: FaultPlan,
   nemeses: readonly Nemesis[],
-  { withinMs, measure, restartsAll, marginMs }: RehearsalSettings,
+  { withinMs, measure, restartsAll, marginMs = MARGIN_MS, quorum }: RehearsalSettings,
 ): Opening | null {
   const nemesis = nemeses.find((each) => each.failover) ?? nemeses.find((each) => each.stopsLeader);
   const until = START_MS + withinMs + MARGIN_MS;
   const extendsRun = baseTimeLimitMs !== undefined;
-  if (nemesis === undefined || (!extendsRun && until > timeLimitMs * RUN_SHARE_MAX)) return null;
+  const shareMs = extendsRun ? Number.POSITIVE_INFINITY : timeLimitMs * RUN_SHARE_MAX;
+  if (nemesis === undefined || until > shareMs) return null;
+  const turns =
+    quorum === undefined
+      ? { fault: openingFault(nemesis, until, marginMs) }
+      : quorumTurns(nemeses, quorum, { limitMs: until - START_MS, marginMs, lastMs: shareMs });
+  if (turns === null) return null;
   let scale = 1;
   return {
-    fault: openingFault(nemesis, until, marginMs),
-    extendsRun,
+    ...turns,
     get scale() {
       return scale;
     },

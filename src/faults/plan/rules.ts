@@ -63,6 +63,8 @@ export function planProblems(plan: FaultPlan, limits: PlanLimits): readonly Plan
     if (lengthMs > 0 && (fault.endsWhen?.marginMs ?? 0) >= lengthMs) {
       complain('endsWhen/marginMs', `must be less than until - at (${lengthMs})`);
     }
+    const stranger = fault.endsWhen?.nodes?.find((node) => !limits.nodes.includes(node));
+    if (stranger !== undefined) complain('endsWhen/nodes', `names an unknown node: ${stranger}`);
     if (fault.endsWhen?.condition === 'new-leader' && limits.roles?.length === 0) {
       complain('endsWhen/condition', 'is new-leader, but the system declares no roles');
     }

@@ -18,7 +18,11 @@ const common: JsonObject = {
     type: 'object',
     description: 'Heals the fault `marginMs` after the condition holds; at `until` at the latest.',
     required: ['condition'],
-    properties: { condition: { enum: [...conditions] }, marginMs: { type: 'integer', minimum: 0 } },
+    properties: {
+      condition: { enum: [...conditions] },
+      marginMs: { type: 'integer', minimum: 0 },
+      nodes: { type: 'array', items: { type: 'string' }, minItems: 1 },
+    },
     additionalProperties: false,
   },
 };

@@ -161,6 +161,7 @@ function measurementsOf(run: PreparedRun, live: LiveRun | null): Measurements {
     ...(services === undefined ? {} : { services }),
     ...(live && attemptsOf(run, live)),
     ...(run.inapplicableNemeses.length > 0 && { inapplicableNemeses: run.inapplicableNemeses }),
+    ...(live?.topology.found && { topology: live.topology.found }),
     ...(failovers === null ? {} : { failovers }),
     ...(failoverMs === null ? {} : { failoverMs }),
     ...(warnings.length === 0 ? {} : { warnings }),

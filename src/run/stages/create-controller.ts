@@ -31,10 +31,16 @@ export function createController(
     const isSilent = leader !== null && survey.leader === null && !(leader in survey.roles);
     return isFirstFault && isSilent ? { ...survey, leader } : survey;
   };
+  const surveyOfTopology = (statuses: Statuses): Survey => {
+    // A written plan does not wait for the conclusion.
+    live.topology.conclude();
+    const { leader } = surveyOf(live.topology.view(statuses), { isReady: () => true });
+    return { ...surveyOf(statuses, monitor), leader };
+  };
   const surveyWith = (
     statuses: Statuses,
   ): Survey & Pick<ClusterView, 'traffic' | 'httpCalls' | 'stubs'> => ({
-    ...withSilentLeader(surveyOf(statuses, monitor)),
+    ...withSilentLeader(surveyOfTopology(statuses)),
     ...(services === null ? {} : { traffic: services.links }),
     ...(attempts && { httpCalls: attempts.calls, stubs: system.stubs ?? [] }),
   });

@@ -15,13 +15,15 @@ import { leaveCoreAlone } from '../liveness-phase.ts';
 import { wipeWarnings } from '../nodes/wiped-nodes.ts';
 import { coreOf } from '../parts.ts';
 import type { PointRun } from '../points/point-run.ts';
+import { watchTopology } from '../topology/learn.ts';
 import { awaitAnswers } from './await-answers.ts';
 import { createController } from './create-controller.ts';
 import { checkEachNode, watchNodes } from './each-node.ts';
-import { awaitLeader, reportMissingFailover } from './failover.ts';
+import { awaitLeader } from './failover.ts';
 import { finalPhase } from './final-phase.ts';
 import { isKnownInvalid } from './known-violation.ts';
 import { mainPhase } from './main-phase.ts';
+import { reportMissingFailover } from './missing-failover.ts';
 import { requireRole } from './missing-role.ts';
 import { readFromEachNode } from './node-reads.ts';
 import type { PreparedRun } from './prepare.ts';
@@ -64,10 +66,10 @@ export async function drive(run: PreparedRun, live: LiveRun): Promise<void> {
   const judging = live.watchViolations();
   const faults = createController(run, live);
   live.reactions.startFrom(live.monitor.last);
-  const firstLeaders = live.reactions.leadership.leaders.length;
   live.nodes = watchNodes(run, live);
   hook(live.lateEffects, 'findViolation', () => isKnownInvalid(run, live));
   live.recovery = watchRecovery(run, live, faults);
+  watchTopology(run, live);
   try {
     if (run.points !== null && run.spec.script === null)
       await pointPhase(run, run.points, live, faults);
@@ -80,7 +82,7 @@ export async function drive(run: PreparedRun, live: LiveRun): Promise<void> {
   }
   // A violation stands, whatever the final reads would show.
   const goesOn = !signals.run.aborted && live.stopped === null;
-  if (goesOn) reportMissingFailover(run, live, firstLeaders);
+  if (goesOn) reportMissingFailover(run, live);
   if (goesOn) reportGaps(run, live, rehearsedEvents);
   if (goesOn && needsSupervision(live, faults)) {
     run.restart = await superviseRestarts(live, faults);

@@ -10,6 +10,7 @@ import type { OpTemplate } from '../../generator/template.ts';
 import { eventsBetween, positionAt } from '../../history/recorded-history.ts';
 import type { Op } from '../../history/types.ts';
 import type { NodeId } from '../../node/types.ts';
+import { leadersIn } from '../../system/roles.ts';
 import type { LiveRun } from '../live-run.ts';
 import { awaitAgreement } from '../nodes/catch-up.ts';
 import { NodeBaseline } from '../nodes/node-baseline.ts';
@@ -36,7 +37,7 @@ export function watchNodes(run: PreparedRun, live: LiveRun): NodeBaseline | null
   return new NodeBaseline(workload.operations, {
     names: cluster.nodes,
     clientNodes: () => clients.renewal.clientNodes,
-    hasOneLeader: () => reactions.leadership.leaders.length === 1,
+    hasOneLeader: () => leadersIn(live.monitor.last).length === 1,
   });
 }
 

@@ -6,12 +6,13 @@ import { count } from '../../base/text.ts';
 import type { FaultController } from '../../faults/controller.ts';
 import { AFTERMATH_MS, isClosing } from '../../faults/plan/closing.ts';
 import { COVERING_MS_MAX } from '../../faults/plan/cover-faults.ts';
-import { CALM_MS, nemesisNameOf } from '../../faults/plan/opening.ts';
+import { CALM_MS, nemesisNameOf, type Opening } from '../../faults/plan/opening.ts';
 import type { Generator } from '../../generator/generator.ts';
 import type { FaultPlan } from '../../runtime/faults.ts';
 import type { LiveRun } from '../live-run.ts';
 import { mainGenerator } from '../main-generator.ts';
-import { planOpening } from './failover.ts';
+import { learnTopology } from '../topology/learn.ts';
+import { needsTopology, planOpening } from './failover.ts';
 import type { PreparedRun } from './prepare.ts';
 import { pacingOf, runWatchedLoad } from './recover.ts';
 import { storeResolvedPlan } from './store.ts';
@@ -28,18 +29,29 @@ export async function mainPhase(
   const { cluster, clients, signals, recovery } = live;
   const { clock } = cluster;
   const { spec, plan, phases } = run;
-  const opening = planOpening(run, live, faults);
+  const mustLearn = needsTopology(run, live);
+  const opening = mustLearn ? null : planOpening(run, live, faults);
+  const chooseOpening = async (): Promise<Opening | null> => {
+    await learnTopology(run, live);
+    return planOpening(run, live, faults);
+  };
   const coversFaults = spec.coversFaults === true && spec.plan === null;
   const usualLimitMs = coversFaults ? COVERING_MS_MAX : spec.timeLimitMs;
-  let limitMs = opening?.extendsRun ? OPEN_ENDED_MS : usualLimitMs;
-  const pacing = recovery === null ? null : pacingOf(run, recovery, limitMs);
+  const endsWithPlan =
+    spec.baseTimeLimitMs !== undefined && spec.plan === null && recovery !== null;
+  const isOpenEnded = endsWithPlan && (!coversFaults || opening !== null || mustLearn);
+  let limitMs = isOpenEnded ? OPEN_ENDED_MS : usualLimitMs;
+  const pacing = recovery && {
+    ...pacingOf(run, recovery, limitMs),
+    ...(mustLearn && { chooseOpening }),
+  };
   const isPaced = pacing?.isGenerated === true && plan.length > 0;
   const prefix = opening !== null ? 'a failover and up to ' : isPaced ? 'up to ' : '';
   phases.enter('main', `${prefix}${count(plan.length, 'fault')} planned`, clock);
   const generator = mainLoad(run, live);
   let injecting = faults.run(signals.work, opening, pacing);
   const start = clock.now();
-  if (opening?.extendsRun || coversFaults) {
+  if (isOpenEnded || coversFaults) {
     injecting = injecting.finally(() => {
       const ends = faults.resolvedPlan.map(({ until }) => until);
       const lastMs = Math.max((clock.now() - start) / 1e6, ...ends);

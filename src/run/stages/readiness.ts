@@ -5,6 +5,7 @@ import { hook } from '../../base/hook.ts';
 import { START_WITHIN_MS } from '../../base/start-limit.ts';
 import { lastEvent } from '../../history/recorded-history.ts';
 import { startError } from '../../runtime/abilities/refusals.ts';
+import { leadersIn } from '../../system/roles.ts';
 import type { LiveRun } from '../live-run.ts';
 import type { Statuses } from '../monitor.ts';
 import type { PreparedRun } from './prepare.ts';
@@ -92,7 +93,7 @@ export async function awaitRecovery(run: PreparedRun, live: LiveRun): Promise<bo
 function mayServeReads({ dependencies, work }: PreparedRun, live: LiveRun): boolean {
   const { recovery } = dependencies.system;
   if (recovery === undefined || work.probes !== undefined) return false;
-  const { nodes, clients, faults, exits, reactions, recording } = live;
+  const { nodes, clients, faults, exits, recording } = live;
   const since = Math.max(faults.at(-1)?.healedAt ?? 0, exits.unexpected.at(-1)?.time ?? 0);
   if (nodes === null) {
     const served = lastEvent(recording.recorder.history, ({ type }) => type === 'ok');
@@ -102,7 +103,7 @@ function mayServeReads({ dependencies, work }: PreparedRun, live: LiveRun): bool
   // Replicas that have lost their leader cannot catch up, although it may have all the data.
   const { clientNodes } = clients.renewal;
   return (
-    reactions.leadership.leaders.length > 0 ||
+    (live.topology.found?.kind !== 'sharded' && leadersIn(live.monitor.last).length > 0) ||
     clientNodes.some((node) => nodes.servesSince(node, 'write', since)) ||
     clientNodes.every((node) => nodes.servesSince(node, 'read', since))
   );

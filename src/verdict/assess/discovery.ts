@@ -15,6 +15,9 @@ export function obstaclesOfControl({ name, results }: NamedRun): readonly SweepG
 export function obstaclesOfFirstScenario({ name, results }: NamedRun): readonly SweepGap[] {
   const { scenarios = [], doubts } = results;
   return doubts
-    .filter(({ code }) => scenarios.length === 0 || code === 'no-failover')
+    .filter(
+      ({ code }) =>
+        scenarios.length === 0 || ['no-failover', 'topology-unconfirmed'].includes(code),
+    )
     .map((doubt) => gapOfRun(name, doubt));
 }

@@ -37,7 +37,7 @@ it.each([
 
 it('never extends an explicit time limit', () => {
   expect(rehearse({ timeLimitMs: 95_000 }, {}).opening).toBeNull();
-  expect(rehearse({ timeLimitMs: 96_000 }, {}).opening?.extendsRun).toBe(false);
+  expect(rehearse({ timeLimitMs: 96_000 }, {}).opening?.fault.until).toBe(64_000);
 });
 
 it.each([DEFAULT_LENGTH, { timeLimitMs: 145_000 }])('a slow failover stretches %j', (length) => {

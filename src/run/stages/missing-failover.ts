@@ -1,0 +1,119 @@
+// Reports a run in which no new leader, or no bare quorum, served a write.
+
+import { formatDuration } from '../../base/duration.ts';
+import { sentenceList } from '../../base/text.ts';
+import { OPENING_ID } from '../../faults/plan/opening.ts';
+import { hasAllTurns, unservedTurn } from '../../faults/plan/quorum-turns.ts';
+import {
+  declaresFailover,
+  declaresLeader,
+  mustFailOver,
+  PROMISED_REMEDY,
+  UNPROMISED_REMEDY,
+} from '../failover-promise.ts';
+import type { LiveRun } from '../live-run.ts';
+import { faultNames } from '../recovery/result.ts';
+import { reportTopology } from '../topology/learn.ts';
+import type { FaultRecord } from '../types.ts';
+import {
+  disruptsLeader,
+  expectsLeader,
+  failoverLimitMs,
+  NODES_MIN,
+  rehearsalOf,
+  reportedRoles,
+  testsFailover,
+} from './failover.ts';
+import type { PreparedRun } from './prepare.ts';
+
+const TOO_FEW = `one of two nodes is not a majority, so use at least ${NODES_MIN} nodes to require a failover`;
+
+/** Call it after healing. */
+export function reportMissingFailover(run: PreparedRun, live: LiveRun): void {
+  const { found, group } = live.topology;
+  if (run.scenarios !== null || disruptsLeader(run, live)) reportTopology(run, live);
+  if (found?.kind === 'leaderless') reportQuorums(run, live);
+  // `reportTopology` names a shard that has no replica.
+  else if (found?.kind !== 'sharded' || group.length > 1) reportLeader(run, live);
+}
+
+function reportQuorums(run: PreparedRun, live: LiveRun): void {
+  if (!disruptsLeader(run, live) || live.recovery?.failure) return;
+  const unserved = unservedTurn(live.faults);
+  if (unserved !== undefined) {
+    const text = `the remaining majority served no write in ${describeWait(unserved)}; ${remedyOf(run, live)}`;
+    if (mustFailOver(run, live)) run.doubts.push({ code: 'no-failover', text });
+    else run.warnings.push({ code: 'quorum-untested', text });
+    return;
+  }
+  const { length } = live.topology.group;
+  if (length >= NODES_MIN && hasAllTurns(live.faults, length)) return;
+  const need =
+    length < NODES_MIN
+      ? `at least ${NODES_MIN} nodes`
+      : 'partition, kill or pause, and a run without --time-limit or --nemesis-interval';
+  const text = `the run did not test each quorum, which needs ${need}`;
+  run.warnings.push({ code: declaresFailover(run) ? 'no-failover' : 'quorum-untested', text });
+}
+
+function reportLeader(run: PreparedRun, live: LiveRun): void {
+  const { failovers } = live.reactions;
+  const { found } = live.topology;
+  if ((failovers ?? 0) > 0) return;
+  if (!testsFailover(run, live)) {
+    if (
+      run.spec.nodes === 2 &&
+      (failovers !== null || declaresFailover(run)) &&
+      disruptsLeader(run, live)
+    )
+      run.warnings.push({ code: 'no-failover', text: `no failover was tested: ${TOO_FEW}` });
+    return;
+  }
+  const mayBeLeaderless = failovers === null && !expectsLeader(run, live);
+  if (mayBeLeaderless && reportedRoles(live).length < 2 && !declaresFailover(run)) return;
+  const isShort = run.spec.plan !== null || !hadTimeToFailOver(run, live);
+  const isDisputed = found?.kind === 'unknown' && found.leaders.length > 1;
+  const why = isDisputed ? found.reason : explain(run, live, isShort);
+  const isSmall = failovers !== null && run.spec.nodes < NODES_MIN;
+  const isExcused = isShort || isSmall || mayBeLeaderless || isDisputed;
+  // A cluster whose leader could not be isolated has not shown that it lacks a failover by design.
+  const isUnexplained =
+    failovers === null ? declaresLeader(run) : live.faults.every(({ id }) => id !== OPENING_ID);
+  const isGap = !isExcused && (isUnexplained || mustFailOver(run, live));
+  (isGap ? run.doubts : run.warnings).push({
+    code: 'no-failover',
+    text: `no failover was tested: ${why}`,
+  });
+}
+
+/** The short opening can also outlast a low `failoverWithin`. */
+function hadTimeToFailOver(run: PreparedRun, { faults }: LiveRun): boolean {
+  const opening = faults.find(({ id }) => id === OPENING_ID);
+  const isolatedMs = opening === undefined ? 0 : (opening.healedAt - opening.injectedAt) / 1e6;
+  return isolatedMs >= failoverLimitMs(run) || rehearsalOf(run) !== null;
+}
+
+function explain(run: PreparedRun, live: LiveRun, isShort: boolean): string {
+  const { spec } = run;
+  if (live.reactions.failovers === null) {
+    if (reportedRoles(live).length === 0)
+      return 'the nodes report no roles; see "Failovers" in docs/clusters.md';
+    return `no node reported a leader's role, only ${sentenceList(reportedRoles(live))}; if one of these leads, name it in leaderRole`;
+  }
+  if (spec.plan !== null) return 'the faults had fixed times, and no new leader served a write';
+  if (isShort) {
+    return `no new leader served a write within the time limit of ${formatDuration(spec.timeLimitMs)}; omit --time-limit to wait for one`;
+  }
+  const opening = live.faults.find(({ id }) => id === OPENING_ID);
+  if (opening === undefined)
+    return 'no leader served when the faults were due; check the errors of the clients, or raise failoverWithin if the first election is slow';
+  return `no new leader served a write in ${describeWait(opening)}; ${spec.nodes < NODES_MIN ? TOO_FEW : remedyOf(run, live)}`;
+}
+
+function describeWait(fault: FaultRecord): string {
+  return `the ${Math.round((fault.healedAt - fault.injectedAt) / 1e9)} s of ${faultNames([fault])}`;
+}
+
+function remedyOf(run: PreparedRun, live: LiveRun): string {
+  return mustFailOver(run, live) ? PROMISED_REMEDY : UNPROMISED_REMEDY;
+}

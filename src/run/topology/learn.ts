@@ -1,0 +1,72 @@
+// Connects the topology watch to a live run, and reports what its conclusion leaves untested.
+
+import { sleep } from '../../base/clock.ts';
+import { sentenceList } from '../../base/text.ts';
+import { describeTopology } from '../../system/topology.ts';
+import { declaresLeader } from '../failover-promise.ts';
+import type { LiveRun } from '../live-run.ts';
+import type { PreparedRun } from '../stages/prepare.ts';
+
+const TICK_MS = 20;
+/** A sample takes about a second, so this leaves time for an election and for a low rate. */
+const LEARNING_MS_MAX = 10_000;
+/** A run with a time limit keeps most of it for faults. */
+const RUN_SHARE_MAX = 1 / 5;
+const ADD_STATUS = 'report each role, and any shard, with `status`';
+
+/** Call it before the load, once `live.nodes` is set. */
+export function watchTopology(run: PreparedRun, live: LiveRun): void {
+  const { topology, monitor, reactions } = live;
+  if (!isCluster(run, live)) return;
+  topology.begin({
+    stated: run.dependencies.system.recovery?.topology,
+    declaresLeader: declaresLeader(run),
+    clientNodes: live.clients.renewal.clientNodes,
+    statuses: () => monitor.last,
+    isStarting: () => live.recovery?.isWaiting === true,
+    onFound: () => reactions.startFrom(topology.view(monitor.last)),
+  });
+}
+
+function isCluster({ dependencies, points, work }: PreparedRun, live: LiveRun): boolean {
+  const { system, workload } = dependencies;
+  const { members } = live.roster;
+  if (live.recovery === null || points !== null || workload.needsNoClient) return false;
+  if (members.length < 2) return false;
+  if (live.nodes !== null || system.recovery?.topology !== undefined) return true;
+  if (live.reactions.leadership.lastElected !== null) return true;
+  // A config whose clients use a proxy counts as an application. Two services behind one are
+  // usually a database and a cache, whereas three are enough for a quorum.
+  const hidden = members.filter((node) => !live.clients.renewal.clientNodes.includes(node));
+  return work.probes === undefined && hidden.length >= (system.recovery?.isApplication ? 3 : 2);
+}
+
+/** Call it under load, before the first fault. */
+export async function learnTopology({ spec }: PreparedRun, live: LiveRun): Promise<void> {
+  const { topology, cluster, signals, recovery } = live;
+  const shareMs = spec.baseTimeLimitMs === undefined ? spec.timeLimitMs * RUN_SHARE_MAX : null;
+  const end = cluster.clock.now() + Math.min(LEARNING_MS_MAX, shareMs ?? LEARNING_MS_MAX) * 1e6;
+  const hasLoad = (): boolean => !signals.work.aborted && !!recovery?.hasLoad && !recovery.failure;
+  while (topology.isLearning && hasLoad() && cluster.clock.now() < end)
+    await sleep(cluster.clock, TICK_MS, signals.work);
+  topology.conclude();
+}
+
+/** For a run whose faults were meant to suit its topology. */
+export function reportTopology(run: PreparedRun, { topology: { found } }: LiveRun): void {
+  if (found === null) return;
+  const stated = run.dependencies.system.recovery?.topology;
+  const { kind, source, reason, unreplicated } = found;
+  if (stated !== undefined && stated !== kind) {
+    const text = `the config states topology: ${stated}, but the observed topology is: ${describeTopology(found)}; correct the setting, or ${ADD_STATUS}`;
+    run.doubts.push({ code: 'topology-unconfirmed', text });
+  } else if (kind === 'unknown' || (kind === 'leaderless' && source !== 'config')) {
+    const why = reason ?? 'several nodes take the same writes';
+    const text = `no leader was identified, because ${why}; ${ADD_STATUS}, or set topology: leaderless`;
+    run.warnings.push({ code: 'topology-unknown', text });
+  }
+  if (unreplicated === undefined) return;
+  const subject = sentenceList(unreplicated);
+  const text = `no replica can take over from ${subject}; give each shard a replica to test its failover`;
+  run.warnings.push({ code: 'no-failover', text, subject });
+}
