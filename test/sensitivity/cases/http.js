@@ -15,14 +15,14 @@ export async function request(host, path) {
   return body;
 }
 
-/** Responds with the handler's result, or with status 500 if it throws. */
+/** Responds with the handler's result, or with the `status` of its error (default: 500). */
 export function serve(handle) {
   createServer(async ({ url: path }, response) => {
     const [, operation, key, value] = path.split('/');
     try {
       response.end(JSON.stringify(await handle({ path, operation, key, value: Number(value) })));
     } catch (error) {
-      response.writeHead(500).end(JSON.stringify(error.message));
+      response.writeHead(error.status ?? 500).end(JSON.stringify(error.message));
     }
   }).listen(PORT, '0.0.0.0');
 }

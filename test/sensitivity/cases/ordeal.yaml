@@ -77,3 +77,15 @@ systems:
     node: { program: ./forgetful.js, count: 1, ports: [3000], environment: { DATA: "{data}" } }
     ready: { http: /health }
     client: *sets
+
+  no-roles-no-warning:
+    node:
+      program: ./async-backups.js
+      ports: [3000]
+      environment: { HOST: "{host}", NODES: "{nodes}", DATA: "{data}" }
+    client:
+      http:
+        definite: 409
+        set:
+          add: { post: "/add/{key}/{value}" }
+          read: { get: "/read/{key}" }

@@ -1,4 +1,4 @@
-// The replicated store as a user would configure it, with one system for each kind of client.
+// The stores as a user would configure them, with a system for each kind of client and topology.
 
 import {
   attempt,
@@ -9,7 +9,7 @@ import {
   nodeProgram,
   processClient,
 } from 'ordeal';
-import { FLAWS, NARROW_FLAWS, VARIANTS } from './switches.ts';
+import { FLAWS, NARROW_FLAWS, QUORUM_FLAWS, VARIANTS, WRONG_STATUSES } from './switches.ts';
 
 const definite = [405, 421, 503];
 
@@ -41,46 +41,89 @@ const clients = {
   program: processClient({ command: ['node', 'client.js'], per: 'run' }),
 };
 
-function store(name: string, client, roles: readonly string[]) {
-  return defineSystem({
-    name,
-    client,
-    roles,
-    workloads: ['append', 'set'],
-    options: [
-      {
-        name: 'flaw',
-        summary: 'a bug',
-        default: 'none',
-        choices: ['none', ...Object.keys({ ...FLAWS, ...NARROW_FLAWS })],
-      },
-      ...Object.entries(VARIANTS).map(([name, summary]) => ({ name, summary, default: 0 })),
-    ],
-    node: ({ id, nodes, host, data, options }) => ({
-      run: nodeProgram('./server.js'),
-      env: {
-        ID: id,
-        HOSTS: JSON.stringify(Object.fromEntries(nodes.map((node) => [node, host(node)]))),
-        DATA: data('store'),
-        FLAW: String(options['flaw']),
-        VARIANTS: Object.keys(VARIANTS)
-          .filter((name) => options[name])
-          .join(),
-      },
-      ports: { http: 3000, peers: 3001 },
-    }),
-    status: { http: '/status', role: '$.role' },
-    recoverWithin: '30s',
-    // Two nodes never fail over, and the default wait is expensive to simulate.
-    failoverWithin: '20s',
-    restartPolicy: 'always',
+const SWITCHES = { ...VARIANTS, ...WRONG_STATUSES };
+
+function flawOption(flaws) {
+  const choices = ['none', ...Object.keys(flaws)];
+  return { name: 'flaw', summary: 'a bug', default: 'none', choices };
+}
+
+function nodeOf(program: string, env = {}) {
+  return ({ id, nodes, host, data, options }) => ({
+    run: nodeProgram(program),
+    env: {
+      ID: id,
+      HOSTS: JSON.stringify(Object.fromEntries(nodes.map((node) => [node, host(node)]))),
+      DATA: data('store'),
+      FLAW: String(options['flaw']),
+      VARIANTS: Object.keys(SWITCHES)
+        .filter((name) => options[name])
+        .join(),
+      ...env,
+    },
+    ports: { http: 3000, peers: 3001 },
   });
 }
 
+const recovery = { recoverWithin: '30s', restartPolicy: 'always' } as const;
+
+const raft = {
+  ...recovery,
+  client: clients.mapping,
+  workloads: ['append', 'set'],
+  options: [
+    flawOption({ ...FLAWS, ...NARROW_FLAWS }),
+    ...Object.entries(SWITCHES).map(([name, summary]) => ({ name, summary, default: 0 })),
+  ],
+  node: nodeOf('./server.js'),
+};
+
+const status = { http: '/status', role: '$.role' };
+const shardStatus = { ...status, shard: '$.shard' };
+const sharded = { ...raft, nodes: 6, node: nodeOf('./server.js', { SHARD_SIZE: '3' }) };
+const unreplicated = { ...raft, node: nodeOf('./server.js', { SHARD_SIZE: '1' }) };
+
+const quorum = {
+  ...recovery,
+  client: httpClient({
+    definite,
+    register: {
+      read: { get: '/registers/{key}', value: '$.value' },
+      write: { put: '/registers/{key}/{value}' },
+    },
+  }),
+  options: [flawOption(QUORUM_FLAWS)],
+  node: nodeOf('./quorum.js'),
+};
+
+/** The first node is the proxy. The others lack its port, and so get no clients. */
+function behindProxy(context) {
+  const [proxy, ...nodes] = context.nodes;
+  if (context.id !== proxy) return raft.node({ ...context, nodes });
+  return { ...nodeOf('./proxy.js')(context), ports: { proxy: 8080 } };
+}
+
+function withRoles(name: string, client, roles: readonly string[]) {
+  // Two nodes never fail over, and the default wait is expensive to simulate.
+  return defineSystem({ ...raft, name, client, roles, status, failoverWithin: '20s' });
+}
+
 export default defineConfig({
-  systems: Object.entries(clients).flatMap(([name, client]) => [
-    store(name, client, ['leader', 'follower', 'witness']),
-    // For the variant `primary-role`: roles cannot depend on an option.
-    store(`${name}-primary`, client, ['Primary', 'Secondary']),
-  ]),
+  systems: [
+    ...Object.entries(clients).flatMap(([name, client]) => [
+      withRoles(name, client, ['leader', 'follower', 'witness']),
+      // For the variant `primary-role`: roles cannot depend on an option.
+      withRoles(`${name}-primary`, client, ['Primary', 'Secondary']),
+    ]),
+    defineSystem({ ...raft, name: 'no-status' }),
+    defineSystem({ ...raft, name: 'status-only', status }),
+    defineSystem({ ...raft, name: 'proxied', nodes: 4, node: behindProxy }),
+    defineSystem({ ...sharded, name: 'sharded', status: shardStatus }),
+    defineSystem({ ...sharded, name: 'sharded-roles-only', status }),
+    defineSystem({ ...sharded, name: 'sharded-no-status' }),
+    defineSystem({ ...unreplicated, name: 'unreplicated', status: shardStatus }),
+    defineSystem({ ...unreplicated, name: 'unreplicated-no-status' }),
+    defineSystem({ ...quorum, name: 'leaderless', topology: 'leaderless' }),
+    defineSystem({ ...quorum, name: 'leaderless-undeclared' }),
+  ],
 });

@@ -67,13 +67,17 @@ function campaign() {
   let votes = 1;
   let hasWon = false;
   const request = { length: log.length, lastTerm: termAt(log.length) };
-  peers.forEach(async (peer) => {
-    if ((await callInTerm(peer, 'vote', request))?.ok) votes++;
+  function countVotes() {
     if (hasWon || durable.term !== term || votes < quorum()) return;
     hasWon = true;
     state.leader = id;
     followers = peers.map((node) => ({ node, next: log.length, matched: 0, sentAt: 0 }));
     propose({});
+  }
+  if (peers.length === 0) countVotes();
+  peers.forEach(async (peer) => {
+    if ((await callInTerm(peer, 'vote', request))?.ok) votes++;
+    countVotes();
   });
 }
 
@@ -165,6 +169,7 @@ function tick() {
   tickedAt = now;
   const hasQuorum = peers.length + 1 - unreachable.size >= quorum();
   if (isLeader() && checksQuorum && !hasQuorum) forgetLeader();
+  if (isLeader() && peers.length === 0) commit(log.length);
   if (isLeader()) followers.forEach(replicate);
   else if (mayLead && now > electionAt) campaign();
   for (const check of waiters) check();

@@ -1,13 +1,13 @@
 // Linearizable lists over HTTP: `POST /lists/KEY/VALUE`, `GET /lists/KEY` and `GET /status`.
 // The statuses 405, 421 and 503 guarantee that a request had no effect.
 
-import { createServer } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { serveClients, urlOf } from './http.js';
+import { hasRestarted } from './journal.js';
 import { isLeader, state, submit } from './raft.js';
-import { flaw, hosts, isReplica, isWitness, variants } from './settings.js';
-import { hasRestarted, log } from './storage.js';
+import { flaw, id, isReplica, isWitness, shard, shards, variants } from './settings.js';
+import { log } from './storage.js';
 
-const PORT = 3000;
 const REPLICA_LAG_MS = 4_000;
 const ERRORS = { refused: [503, 'no leader'], timeout: [504, 'not committed in time'] };
 
@@ -50,28 +50,40 @@ async function write(key, value) {
 
 function role() {
   if (isWitness) return 'witness';
+  if (variants.has('all-claim-to-lead')) return 'leader';
+  if (variants.has('random-role')) return Math.random() < 0.5 ? 'leader' : 'follower';
   if (variants.has('primary-role')) return isLeader() ? 'Primary' : 'Secondary';
   return isLeader() ? 'leader' : 'follower';
 }
 
+function shardOf(key) {
+  return shards[Buffer.from(key).reduce((sum, byte) => sum + byte, 0) % shards.length];
+}
+
+/** Redirects to the node at the same position in that shard, so that all its nodes get requests. */
+function referTo(owners, url) {
+  if (variants.has('refuses')) return [421, 'the key is in another shard'];
+  const location = urlOf(owners[shard.indexOf(id) % owners.length], url);
+  return [307, 'the key is in another shard', { location }];
+}
+
 function respond({ method, url }) {
-  if (url === '/status') return [200, { role: role() }];
+  if (url === '/status') {
+    return [200, { role: role(), shard: shards.length > 1 ? shard.join('-') : undefined }];
+  }
+  const [, , key = '', value] = url.split('/');
+  if (shardOf(key) !== shard) return referTo(shardOf(key), url);
   if (isWitness) return [421, 'a witness has no data'];
   if (!isLeader()) {
     if (flaw === 'wedged-after-restart' && hasRestarted) return [500, 'log mismatch'];
     if (variants.has('refuses')) return [421, 'not the leader'];
     if (variants.has('redirects') && state.leader !== null) {
-      return [307, 'not the leader', { location: `http://${hosts[state.leader]}:${PORT}${url}` }];
+      return [307, 'not the leader', { location: urlOf(state.leader, url) }];
     }
   }
-  const [, , key, value] = url.split('/');
   return method === 'GET' ? read(key) : write(key, Number(value));
 }
 
 if (isReplica) setInterval(applyOnReplica, 500);
 
-createServer({ keepAliveTimeout: 600_000 }, async (request, response) => {
-  const [status, body, headers] = await respond(request);
-  response.writeHead(status, { 'content-type': 'application/json', ...headers });
-  response.end(JSON.stringify(body));
-}).listen(PORT, '0.0.0.0');
+serveClients(respond);

@@ -2,14 +2,11 @@
 
 import assert from 'node:assert';
 import fs from 'node:fs';
+import { persist, replay } from './journal.js';
 import { data, flaw } from './settings.js';
 
-const path = `${data}/journal`;
 const lock = `${data}/repair.lock`;
 if (flaw === 'stale-lock') assert(!fs.existsSync(lock), 'no repair is in progress');
-export const hasRestarted = fs.existsSync(path);
-const journal = fs.openSync(path, 'a');
-fs.fsyncSync(fs.openSync(data, 'r'));
 
 export const durable = { term: 0, votedFor: null };
 /** Entries are `{ term, key, value }`. Those of reads and elections have no value. */
@@ -29,10 +26,7 @@ export function store(record) {
   }
   apply(record);
   if (flaw === 'volatile-log' && record.entries) return;
-  fs.writeSync(journal, `${JSON.stringify(record)}\n`);
-  fs.fsyncSync(journal);
+  persist(record);
 }
 
-const bytes = fs.readFileSync(path);
-fs.ftruncateSync(journal, bytes.lastIndexOf('\n') + 1);
-for (const line of bytes.toString().split('\n').slice(0, -1)) apply(JSON.parse(line));
+replay(apply);

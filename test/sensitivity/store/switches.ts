@@ -33,3 +33,19 @@ export const VARIANTS = {
   'logs-panic': 'nodes log user data that contains the word "panic"',
   'no-leader': 'no node ever starts an election',
 };
+
+/** The store stays correct, but its nodes never agree on the leader in their statuses. */
+export const WRONG_STATUSES = {
+  'all-claim-to-lead': 'every node reports that it is the leader',
+  'random-role': 'every status has a random role',
+};
+
+/** The flaws of the leaderless store. */
+export const QUORUM_FLAWS = {
+  'small-read-quorum': 'R + W = N, so a read quorum can miss a write quorum',
+  'one-copy-fewer': 'a write is acknowledged by one node fewer than a majority',
+  'sloppy-quorum': 'the reachable nodes count as a quorum, however few they are',
+  'no-persistence': 'a restart loses all values',
+  'local-reads': 'a node serves reads from its own copy',
+  'no-write-back': 'a read returns a value that only a minority has, without replicating it',
+};
