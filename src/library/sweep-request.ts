@@ -27,6 +27,7 @@ export interface SweepRequest
     | 'bufferedWrites'
     | 'negativeBalances'
     | 'atLeastOnce'
+    | 'invariants'
     | 'seed'
     | 'out'
   > {

@@ -54,6 +54,7 @@ const requestSchema: JsonObject = {
     bufferedWrites: shared,
     negativeBalances: shared,
     atLeastOnce: shared,
+    invariants: shared,
     seed: shared,
     out: shared,
     timeLimitMs: shared,

@@ -130,6 +130,7 @@ export const sweepOptions = {
   bufferedWrites,
   negativeBalances,
   atLeastOnce,
+  invariants: runOptions.invariants,
   ...reportOptions,
   out,
   verbose: { ...runOptions.verbose, summary: 'list every point and every similar fault' },
