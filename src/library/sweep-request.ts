@@ -33,9 +33,13 @@ export interface SweepRequest
   > {
   /** The kinds of points. Default: those that apply. */
   readonly points?: readonly ('calls' | 'files' | 'events')[] | undefined;
-  /** Exactly these levels and `core`, all of which must be complete. Default: those that fit the time limit. */
+  /**
+   * The levels that must be complete. Each except `scenarios` includes `core`.
+   * Default: those that fit the time limit.
+   */
   readonly levels?:
     | readonly (
+        | 'scenarios'
         | 'core'
         | 'equivalent'
         | 'second-faults'

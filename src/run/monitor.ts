@@ -117,7 +117,7 @@ export class Monitor {
 
   /** Requests the status of one node. The answer is not part of any poll. */
   async status(node: NodeId): Promise<NodeStatus | null> {
-    const { status } = await this.#cluster.nodeState(node);
+    const { status } = await this.#cluster.nodeState(node, true);
     if (status !== 'running') {
       this.#errors.delete(node);
       this.#drop(node);

@@ -219,7 +219,8 @@ export interface Cluster extends Partial<ClusterAbilities> {
   /** The nodes of each zone, by its name; absent: they are all in one. */
   readonly zones?: Readonly<Record<string, readonly NodeId[]>>;
 
-  nodeState(node: NodeId): Promise<NodeState>;
+  /** With `isPoll`, a change that this cluster did not make itself may show late. */
+  nodeState(node: NodeId, isPoll?: boolean): Promise<NodeState>;
   /** Calls back when a node stops by itself, once per exit. */
   onNodeExit(callback: (exit: NodeExit) => void): void;
   /** Calls back when the runtime itself fails for good (the engine is gone). */

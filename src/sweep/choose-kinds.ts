@@ -12,6 +12,7 @@ import type { Chosen } from '../spec/choose-parts.ts';
 import { nodeNames } from '../system/node-names.ts';
 import { isReplicated, type PlannedEvents, planEvents } from './events/plan-events.ts';
 import { namesOnlyScenarios } from './events/scenario-points.ts';
+import { isScenarioLevel } from './required-levels.ts';
 import type { SweepResults } from './types.ts';
 
 const STEP_KINDS: readonly StepKind[] = ['calls', 'files'];
@@ -45,8 +46,12 @@ export interface SweptKinds {
 export function chooseKinds(request: KindRequest): SweptKinds {
   const { chosen, spec, capabilities, selection, namedLevels = [] } = request;
   const { system } = chosen;
-  if (usesFootprints(system, chosen.workload)) return footprintKinds(request);
+  if (usesFootprints(system, chosen.workload)) {
+    requireScenarios(request, undefined);
+    return footprintKinds(request);
+  }
   const events = eventsOf(request);
+  requireScenarios(request, events);
   const skipsSteps = events !== undefined && namesOnlyScenarios(selection.only);
   const isAll = selection.points?.length === pointKinds.length;
   const points = isAll && !hasServers(system) ? undefined : selection.points;
@@ -74,6 +79,12 @@ export function chooseKinds(request: KindRequest): SweptKinds {
     (kinds.includes('files') ? namedLevels : selection.levels)?.includes('files');
   if (lacks[0] && (isRequested || (kinds.length === 0 && !events)))
     throw new CapabilityError(lacks[0]);
+  if (isScenarioLevel(selection) && points !== undefined && kinds.length > 0) {
+    throw new UsageError({
+      message: `--level scenarios does not sweep ${kinds.join(' or ')}`,
+      hint: 'use --points events, or --level core',
+    });
+  }
   refuseEmptyLevels(namedLevels, [...kinds, ...(events ? ['events'] : [])]);
   if (events === undefined) refuseEventSettings(chosen);
   const notes = lacks.map(({ message, hint }) => `${message}; ${hint}`);
@@ -96,10 +107,9 @@ function footprintKinds({
   selection: { points },
   namedLevels = [],
 }: KindRequest): SweptKinds {
-  const isAllLevels = STEP_LEVELS.every((level) => namedLevels.includes(level));
   const named = [
     ...(areAllKinds(points) ? [] : (points ?? [])),
-    ...(isAllLevels ? [] : namedLevels),
+    ...(areAllLevels(namedLevels) ? [] : namedLevels),
   ];
   const other = named.find((name) => !['calls', 'core', 'equivalent'].includes(name));
   if (other !== undefined) {
@@ -155,13 +165,43 @@ function eventsOf({
   return events.scenarios.length === 0 && hasAlternative ? undefined : events;
 }
 
+function requireScenarios(
+  { chosen, spec, stored, selection, namedLevels = [] }: KindRequest,
+  events: PlannedEvents | undefined,
+): void {
+  if (!namedLevels.includes('scenarios') || areAllLevels(namedLevels)) return;
+  if (events !== undefined && events.scenarios.length > 0) return;
+  const { system, workload } = chosen;
+  const refusal = (why: string, hint: string): UsageError =>
+    new UsageError({ message: `--level scenarios: ${why}`, hint });
+  if (usesFootprints(system, workload))
+    throw refusal('a sweep without checks has no scenarios', 'use --level core');
+  if (stored !== null) throw refusal('the resumed sweep has no scenarios', 'start a new sweep');
+  if (wantsEvents(chosen, spec, selection.points))
+    throw refusal(
+      `no scenario applies to ${system.name} and its nemeses`,
+      'scenarios need one of the nemeses partition, kill and pause',
+    );
+  if (!areAllKinds(selection.points))
+    throw refusal('--points excludes the scenarios', 'use --points events');
+  throw refusal(
+    `${system.name} has no scenarios, because it is not known to be replicated`,
+    'use --level core; if it is a cluster, add --points events',
+  );
+}
+
+function areAllLevels(levels: readonly SweepLevel[]): boolean {
+  return STEP_LEVELS.every((level) => levels.includes(level));
+}
+
 /** Such a level would pass without any fault. */
 function refuseEmptyLevels(levels: readonly SweepLevel[], kinds: readonly string[]): void {
-  if (STEP_LEVELS.every((level) => levels.includes(level))) return;
+  if (areAllLevels(levels)) return;
   for (const level of levels) {
     const own = level === 'more-events' ? 'events' : STEP_KINDS.find((kind) => kind === level);
     const needed = own === undefined ? STEP_KINDS : [own];
-    if (level === 'core' || needed.some((kind) => kinds.includes(kind))) continue;
+    if (level === 'core' || level === 'scenarios' || needed.some((kind) => kinds.includes(kind)))
+      continue;
     throw new UsageError({
       message: `--level ${level}: this sweep covers only ${kinds.join(' and ')}`,
       hint: `start a sweep with --points ${own === 'events' ? own : [...kinds, ...needed]}${own === 'files' ? '; only files in volumes are swept' : ''}`,

@@ -12,7 +12,7 @@ import type {
   SweepLevel,
 } from '../run/points/types.ts';
 import { PointLabels } from './point-labels.ts';
-import { requiredLevels } from './required-levels.ts';
+import { isScenarioLevel, requiredLevels } from './required-levels.ts';
 import type { SweptPoint, TrialStatus } from './types.ts';
 
 /** One fault at one point. */
@@ -60,7 +60,9 @@ export class Ledger {
       for (const [effect, status] of entries) {
         const key = keyOf({ point: seen.point, effect });
         if (status === 'inconclusive') this.#suspects.add(key);
-        if (['passed', 'violated'].includes(status)) this.settle(key, status);
+        // To continue with `core`, the sweep has yet to learn the events of this scenario.
+        const isReopened = levels?.[effect] === 'scenarios' && !isScenarioLevel(selection);
+        if (status === 'violated' || (status === 'passed' && !isReopened)) this.settle(key, status);
       }
     }
     this.#postponed = new Set([...this.#suspects].filter((key) => !this.#statuses.has(key)));
@@ -141,8 +143,13 @@ export class Ledger {
     return status === 'violated' || status === 'inconclusive';
   }
 
+  /** Whether this sweep finds other points through this one. */
+  isPrerequisite(seen: SeenPoint): boolean {
+    return seen.isPrerequisite === true && !isScenarioLevel(this.#selection);
+  }
+
   #isSelected(seen: SeenPoint, effect: PointEffect): boolean {
-    return seen.isPrerequisite === true || isSelected(seen, effect, this.#selection);
+    return this.isPrerequisite(seen) || isSelected(seen, effect, this.#selection);
   }
 
   /** No other fault can stand for one that the user has selected as `ID:FAULT`. */
@@ -175,9 +182,10 @@ export class Ledger {
     const settings = this.#settings;
     const representatives = new Set(this.#representatives.values());
     this.#trials = this.#faults.flatMap(({ key, seen, effect }) => {
-      const level =
-        levelOf(seen, effect, settings, representatives.has(key)) ??
-        (this.#injected.has(key) || this.#isNamed(key) ? 'core' : null);
+      const level = isScenarioLevel(this.#selection)
+        ? 'scenarios'
+        : (levelOf(seen, effect, settings, representatives.has(key)) ??
+          (this.#injected.has(key) || this.#isNamed(key) ? 'core' : null));
       if (level === null) return [];
       const isEligible = !this.#hasFailedCause(seen) && this.#isSelected(seen, effect);
       const isWanted = isEligible && (settings.levels.includes(level) || this.#suspects.has(key));

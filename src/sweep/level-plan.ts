@@ -102,7 +102,8 @@ export class LevelPlan {
       const trials = this.#ledger.trials.filter(
         (each) => each.level === level && (each.isEligible || wasInjected(each)),
       );
-      const isSearched = !this.unsearched.includes(level);
+      const isSearched =
+        level === 'core' ? this.required.includes(level) : !this.unsearched.includes(level);
       if (isSearched && trials.length === 0) return [];
       const left = this.#left([level]);
       const tried = trials.filter(wasInjected).length;

@@ -20,6 +20,7 @@ import { Gaps, reasonsOf } from './gaps.ts';
 import { Ledger, type Trial } from './ledger.ts';
 import { LevelPlan } from './level-plan.ts';
 import type { PlannedSweep } from './plan-sweep.ts';
+import { isScenarioLevel } from './required-levels.ts';
 import { isResumable } from './resumable.ts';
 import { OVERTIME_MS } from './run-limit.ts';
 import { SWEEP_FILE } from './stored-sweep.ts';
@@ -51,6 +52,8 @@ export class SweepState {
   learned: Learned | undefined;
   /** The same for a sweep of events. */
   cluster: ClusterFacts | undefined;
+  /** The run that measured a failover, until it has been counted as its scenario's first turn. */
+  rehearsal: FinishedRun | undefined;
   /** Why that search did not succeed. */
   obstacles: readonly SweepGap[] = [];
   failure: { readonly error: unknown } | null = null;
@@ -75,6 +78,9 @@ export class SweepState {
     setMaxListeners(0, this.signal);
     this.learned = stored?.resume?.learned as Learned | undefined;
     this.cluster = stored?.resume?.cluster as ClusterFacts | undefined;
+    // The level `scenarios` has learned no events, so `core` begins with the first turns again.
+    if (this.cluster && stored && isScenarioLevel(stored.selection) && !isScenarioLevel(selection))
+      this.cluster = { ...this.cluster, turns: {}, sightings: {} };
     this.gaps = new Gaps(stored);
     this.notes = new Set([...notes, ...(stored?.notes ?? [])]);
     this.warnings = new Warnings(stored, this.notes);
@@ -96,7 +102,7 @@ export class SweepState {
       (trial) => this.#isBegun(trial),
     );
     this.levels.unsearched = (stored?.levels ?? []).flatMap(({ level, faults }) =>
-      faults === null ? level : [],
+      faults === null && level !== 'core' ? level : [],
     );
     this.checkers = new CheckerVerdicts(this.ledger, stored);
     this.violations = new Violations(stored, this.ledger, () => this.#elapsedMs);
@@ -390,8 +396,9 @@ export class SweepState {
     return (this.cluster?.turns[point.scenario] ?? 0) > 0;
   }
 
-  /** A scenario runs on at least two clusters. */
+  /** In `core`, a scenario may run on two clusters. */
   #attemptsLeft(trial: Trial): readonly Trial[] {
+    if (trial.level === 'scenarios') return [trial];
     return trial.effect === 'scenario' && !this.#isBegun(trial) ? [trial, trial] : [trial];
   }
 
@@ -407,7 +414,7 @@ export class SweepState {
     if (ending !== 'complete') {
       const text = `the sweep ${ENDINGS[ending]}`;
       const lacksEvents = this.ledger.trials.some(
-        ({ seen, status }) => seen.isPrerequisite && status === 'pending',
+        ({ seen, status }) => this.ledger.isPrerequisite(seen) && status === 'pending',
       );
       const begun = this.ledger.trials.filter((trial) => this.#isBegun(trial)).length;
       const progress =

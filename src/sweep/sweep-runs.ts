@@ -26,6 +26,8 @@ import type { SweepResults, SweepRun } from './types.ts';
 
 /** Scenarios have no fault in their start, so a slow one means that the host needs no further cluster. */
 const STARTS_AWAITED = 8;
+/** Stands in for a start that has not been measured yet. */
+const START_MS_GUESS = 5_000;
 
 export interface SweepRunsParts extends Ending {
   /** Absent if this system cannot start from a snapshot. */
@@ -56,7 +58,9 @@ export interface RunOptions {
   /** The run counts only if it is valid. */
   readonly isTentative?: boolean;
   /** Ends the run, and discards its results. */
-  readonly discard?: AbortSignal;
+  readonly discard?: AbortSignal | undefined;
+  /** Its start is neither watched nor faulted, so another one may overlap it. */
+  readonly hasPlainStart?: boolean;
   /** Provides `FinishedRun.faults`. */
   readonly faultsIn?: (results: RunResults) => readonly PointFault[];
 }
@@ -116,9 +120,11 @@ export class SweepRuns {
       if (name !== 'start') started.abort();
     };
     const running = this.#limit(async () => {
-      const starts = options.faultsIn ? STARTS_AWAITED : 1;
-      await this.#starts.turn(started.signal, starts * this.#parts.startMs());
-      const spec = this.#parts.signal.aborted ? null : changes();
+      const { hasPlainStart = false, discard } = options;
+      const startMs = this.#parts.startMs();
+      const turnMs = hasPlainStart ? STARTS_AWAITED * (startMs || START_MS_GUESS) : startMs;
+      await this.#starts.turn(started.signal, turnMs, hasPlainStart);
+      const spec = this.#parts.signal.aborted || discard?.aborted ? null : changes();
       return (
         spec &&
         this.#execute(purpose, spec, { ...options, observer: { ...options.observer, phase } })

@@ -22,7 +22,10 @@ export type { Damage, SkippedWrite, SweepLevel, UntestedWrite };
 export interface SweepSettings {
   /** Default: those that apply. */
   readonly points?: readonly PointKind[] | undefined;
-  /** Exactly these levels and `core`, all of which must be complete. Default: those that fit the time limit. */
+  /**
+   * The levels that must be complete. Each except `scenarios` includes `core`.
+   * Default: those that fit the time limit.
+   */
   readonly levels?: readonly SweepLevel[] | undefined;
   /** Limits the whole sweep. Runs in progress get 35 s more for their checks. Default: 10 minutes. */
   readonly timeLimitMs?: number | undefined;

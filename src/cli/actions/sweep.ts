@@ -91,7 +91,9 @@ async function sweep(
     projectFolder(registry),
   );
   const runtime = resumed?.results.runtime ?? options.runtime;
-  const chosen = chooseParts(requestOf(systemName, { ...options, config, runtime }), registry);
+  // Reading the metrics of several clusters is expensive. The `Repeat` command of a violation has them.
+  const runRequest = requestOf(systemName, { ...options, config, runtime, metrics: 'off' });
+  const chosen = chooseParts(runRequest, registry);
   const note = (text: string): void => output.progress([span('dim', 'note  '), ` ${text}`]);
   const choice = await chooseRuntime(runtime, [nodeKindOf(chosen.system, chosen)], {
     progress: note,

@@ -47,7 +47,7 @@ export const sweepOptions = {
   level: valueRow<readonly SweepLevel[] | undefined>({
     group,
     placeholder: 'names',
-    summary: `levels to complete: ${sweepLevels.join(', ')}, or all; core always runs`,
+    summary: `levels to complete: ${sweepLevels.join(', ')}, or all; each but scenarios includes core`,
     parse: someOf(sweepLevels),
     combine: (before = [], next = []) => [...new Set([...before, ...next])],
     initial: undefined,

@@ -31,6 +31,7 @@ export interface ReportedSweep {
 }
 
 export const levelContents: Readonly<Record<SweepLevel, string>> = {
+  scenarios: 'each scenario of a cluster, without faults at its events',
   core: 'actions and their background work, the files of a database, or the scenarios and rarest events of a cluster',
   equivalent: 'faults that should have the same outcome as one in core',
   'second-faults': 'steps that occur only after another fault',

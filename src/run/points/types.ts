@@ -27,8 +27,9 @@ export const faultGroups = [
 ] as const;
 export type FaultGroup = (typeof faultGroups)[number];
 
-/** In the order in which a sweep adds them. */
+/** In the order in which a sweep adds them. `core` includes `scenarios`, and then reports them as its own. */
 export const sweepLevels = [
+  'scenarios',
   'core',
   'equivalent',
   'second-faults',

@@ -8,7 +8,7 @@ export function wrapCluster(cluster: Cluster, replaced: Partial<Cluster>): Clust
     // Abilities are own properties. The core may be methods and getters of a class.
     ...cluster,
     facts: cluster.facts,
-    nodeState: (node) => cluster.nodeState(node),
+    nodeState: (node, isPoll) => cluster.nodeState(node, isPoll),
     onNodeExit: (callback) => cluster.onNodeExit(callback),
     onFailure: (callback) => cluster.onFailure(callback),
     stop: () => cluster.stop(),

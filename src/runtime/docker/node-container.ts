@@ -32,6 +32,8 @@ interface End {
 interface Life {
   /** What we asked of it, or are about to; null where nobody wants it to end. */
   asked: 'to die' | 'to end' | null;
+  /** The result of the last poll. A pause replaces the object, to discard a poll in progress too. */
+  polled: { state?: NodeState };
   /** Settles when the process has ended; null where the engine could not say how. */
   readonly ended: Promise<End | null>;
 }
@@ -110,7 +112,7 @@ export class NodeContainer {
     await call(what, this.#attachLog());
     const starting = resources.track(() => this.#container.start());
     await call(what, starting).catch(rejectWithoutProgram);
-    const life: Life = { asked: null, ended: this.#waitForEnd() };
+    const life: Life = { asked: null, polled: {}, ended: this.#waitForEnd() };
     this.#life = life;
     void this.#outputEnded.then(() => this.#checkOutputEnd(life));
     void life.ended.then((end) => {
@@ -165,13 +167,23 @@ export class NodeContainer {
 
   async pause(): Promise<void> {
     await this.#act('pausing', 'running', () => freeze(this.#container));
+    if (this.#life !== null) this.#life.polled = {};
   }
 
   async resume(): Promise<void> {
     await this.#act('resuming', 'paused', () => this.#container.unpause());
   }
 
-  async state(): Promise<NodeState> {
+  /** Inspecting is expensive, so polls reuse the state `running` until a fault or an exit. */
+  async state(isPoll = false): Promise<NodeState> {
+    const life = this.#life;
+    if (!isPoll || life === null || life.asked !== null) return this.#inspect();
+    const { polled } = life;
+    if (polled.state?.status !== 'running') polled.state = await this.#inspect();
+    return polled.state;
+  }
+
+  async #inspect(): Promise<NodeState> {
     const asked = call(`inspecting ${this.#id}`, this.#container.inspect());
     const found = await asked.catch((cause) => {
       // A node that comes back with other arguments has no container until the next one is made.

@@ -167,8 +167,8 @@ export class ProgramNode implements ClusterNode {
     });
   }
 
-  state(): Promise<NodeState> {
-    return this.#container.state();
+  state(isPoll?: boolean): Promise<NodeState> {
+    return this.#container.state(isPoll);
   }
 
   setClock(state: ClockState): Promise<void> {

@@ -286,8 +286,8 @@ export class ServerNode implements ClusterNode, StartingService {
   }
 
   /** Down once its first process is; paused only when all are. */
-  async state(): Promise<NodeState> {
-    const states = await Promise.all(this.#containers.map((container) => container.state()));
+  async state(isPoll?: boolean): Promise<NodeState> {
+    const states = await Promise.all(this.#containers.map((container) => container.state(isPoll)));
     const [first] = states;
     if (first === undefined) return { status: 'down', life: null };
     const isPaused = states.every(({ status }) => status !== 'running');

@@ -24,6 +24,8 @@ import { messageOf } from '../../base/errors.ts';
 import { createAssertionSplitter, type ReportAssertion } from './assertion-output.ts';
 
 const POLL_MS = 25;
+/** Most programs never open the file, and the watcher reports those that do. */
+const UNUSED_POLL_MS = 500;
 /** For each start of a process. Later output is discarded. */
 const BYTES_MAX = 16 * 1024 * 1024;
 const LINES_MAX = 50_000;
@@ -84,7 +86,8 @@ class FollowedPath {
     const poll = (): void => {
       this.#readAll();
       this.#replaceIfOpened();
-      this.#timer = clock.setTimer(POLL_MS, poll);
+      const isUnused = this.#files.length === 1 && this.#files[0]?.watcher !== undefined;
+      this.#timer = clock.setTimer(isUnused ? UNUSED_POLL_MS : POLL_MS, poll);
     };
     this.#timer = clock.setTimer(POLL_MS, poll);
   }

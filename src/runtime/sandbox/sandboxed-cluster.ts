@@ -119,8 +119,8 @@ export abstract class SandboxedCluster<Member extends SandboxedNode> {
     for (const callback of this.#failureCallbacks) callback(error);
   }
 
-  nodeState(node: NodeId): Promise<NodeState> {
-    return this.member(node).state();
+  nodeState(node: NodeId, isPoll?: boolean): Promise<NodeState> {
+    return this.member(node).state(isPoll);
   }
 
   #between(): NodeLinks {

@@ -5,13 +5,12 @@ import { obstaclesOfFirstScenario } from '../../verdict/assess/discovery.ts';
 import { sweepGap } from '../../verdict/assess/gaps.ts';
 import { EVENT_POLICY } from '../../verdict/assess/policy.ts';
 import { keepGaps } from '../../verdict/assess/replacement.ts';
+import { isScenarioLevel } from '../required-levels.ts';
 import type { SweepState } from '../state.ts';
-import { runScenarios } from './event-runs.ts';
+import { runFirstScenario } from './first-runs.ts';
 import type { PlannedEvents } from './plan-events.ts';
 import { namesOnlyScenarios, scenarioPoint } from './scenario-points.ts';
 
-/** The run without faults lasts for this many operations, within these limits. */
-const CONTROL = { operations: 200, minimumMs: 5_000, maximumMs: 15_000 };
 const NO_ROLES =
   'no single node reported that it leads, so the nodes take turns in place of roles, and no failover was measured';
 const NO_FAILOVER = 'no other node took over from the leader, so failover was not tested';
@@ -26,12 +25,8 @@ export async function discoverCluster(
     state.obstacles = [sweepGap('no scenario applies to this system and its nemeses')];
     return;
   }
-  const neededMs = Math.ceil(CONTROL.operations / (rate ?? CONTROL.operations)) * 1_000;
-  const timeLimitMs = Math.min(CONTROL.maximumMs, Math.max(CONTROL.minimumMs, neededMs));
-  state.report('running the workload without faults');
-  if (!state.acceptControl(await state.runs.run('control', () => ({ timeLimitMs, rate })))) return;
   const task = { point: scenarioPoint(first.name, true), effect: 'scenario', turn: 0 } as const;
-  const rehearsal = await runScenarios(state, 'explore', [task]);
+  const rehearsal = await runFirstScenario(state, task, rate);
   if (rehearsal === null) return;
   const { scenarios: [record] = [], durationsMs } = rehearsal.results;
   state.obstacles = obstaclesOfFirstScenario(rehearsal);
@@ -44,7 +39,7 @@ export async function discoverCluster(
     failoverMs,
     startMs: Math.ceil(durationsMs.start ?? 0),
     turns: {},
-    sightings: {},
+    sightings: isScenarioLevel(state.sweep.selection) ? undefined : {},
   };
   if (!hasLeader) state.notes.add(NO_ROLES + (state.sweep.chosen.system.source ? ADD_STATUS : ''));
   if (failoverMs !== undefined)
@@ -59,4 +54,7 @@ export async function discoverCluster(
     isPrerequisite,
   }));
   state.ledger.add({ points, tried: {} });
+  if (rehearsal.results.verdict === 'unknown') return;
+  const point = scenarioPoint(first.name, hasLeader);
+  state.rehearsal = { ...rehearsal, faults: [{ point, effect: 'scenario' }] };
 }

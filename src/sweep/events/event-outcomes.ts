@@ -8,23 +8,30 @@ import { EVENT_POLICY } from '../../verdict/assess/policy.ts';
 import { keepGaps } from '../../verdict/assess/replacement.ts';
 import type { Decision, ScenarioRun } from '../../verdict/assess/types.ts';
 import { assess } from '../../verdict/assess.ts';
+import { isScenarioLevel } from '../required-levels.ts';
 import type { SweepState } from '../state.ts';
 import type { FinishedRun } from '../sweep-runs.ts';
 import { faultsOf } from '../violations.ts';
 import { type EventFault, type EventTask, runScenarios } from './event-runs.ts';
+import { Repetitions } from './repetitions.ts';
 import { faultsOfScenario, needsOwnCluster } from './scenario-points.ts';
 import { mainViolationOf } from './symptoms.ts';
 
-/** Each scenario runs on this many clusters, or without roles once for each node. */
+/** In `core`, a scenario runs on up to this many clusters, or without roles once for each node. */
 const TURNS = 2;
 
 export class EventOutcomes {
+  readonly repetitions: Repetitions;
   readonly #state: SweepState;
-  /** The faults whose last run did not pass. */
-  readonly #alone = new Set<string>();
+  /**
+   * The faults whose last run did not pass. If another fault was its likely cause, the value is the
+   * violation's signature: once that is confirmed, this fault may share one more run.
+   */
+  readonly #alone = new Map<string, string | undefined>();
 
   constructor(state: SweepState) {
     this.#state = state;
+    this.repetitions = new Repetitions(state);
   }
 
   get #isRequested(): boolean {
@@ -43,7 +50,9 @@ export class EventOutcomes {
   }
 
   runsAlone(task: EventTask): boolean {
-    return this.#alone.has(keyOf(task)) || needsOwnCluster(task.point);
+    const signature = this.#alone.get(keyOf(task));
+    const isExplained = signature !== undefined && this.#state.violations.explains(signature);
+    return (this.#alone.has(keyOf(task)) && !isExplained) || needsOwnCluster(task.point);
   }
 
   /** The likely causes of violations come first, and repetitions last. */
@@ -72,7 +81,10 @@ export class EventOutcomes {
   #describe(run: FinishedRun, tasks: readonly EventTask[]): ScenarioRun {
     const { cluster, sweep } = this.#state;
     const expectsLeader = cluster?.hasLeader === true;
-    const turns = Math.max(TURNS, expectsLeader ? 0 : sweep.planned.spec.nodes);
+    const turns = Math.max(
+      isScenarioLevel(sweep.selection) ? 1 : TURNS,
+      expectsLeader ? 0 : sweep.planned.spec.nodes,
+    );
     return {
       ...run,
       kind: 'scenarios',
@@ -90,13 +102,25 @@ export class EventOutcomes {
   #schedule(decision: Decision, task: EventTask, run: FinishedRun, index: number): void {
     const step = decision.kind === 'retry' ? decision.cause : decision.kind;
     if (step === 'pass' || step === 'next-turn')
-      this.#finishTurn(task, run.results.scenarios?.[index] as ScenarioRecord);
-    if (step === 'try-alone' || step === 'inconclusive') this.#alone.add(keyOf(task));
+      this.#finishTurn(task, run.results.scenarios?.[index] as ScenarioRecord, run.name);
+    if (step === 'next-turn') this.repetitions.propose(task);
+    if (step === 'try-alone' || step === 'inconclusive') this.#setApart(decision, task, run);
     if (step === 'skip') this.#learnFromSkip(task);
     if (decision.kind === 'try-alone' && decision.isLikelyCause) this.#noteLikelyCause(task, run);
   }
 
-  #finishTurn(task: EventTask, { events, lacksFailover, hasMoreEvents }: ScenarioRecord): void {
+  #setApart(decision: Decision, task: EventTask, { results }: FinishedRun): void {
+    const key = keyOf(task);
+    const isBystander =
+      decision.kind === 'try-alone' && !decision.isLikelyCause && !this.#alone.has(key);
+    this.#alone.set(key, isBystander ? mainViolationOf(results)?.signature : undefined);
+  }
+
+  #finishTurn(
+    task: EventTask,
+    { events, lacksFailover, hasMoreEvents }: ScenarioRecord,
+    run: string,
+  ): void {
     const state = this.#state;
     const { cluster, notes } = state;
     const { scenario, phase } = task.point;
@@ -115,7 +139,7 @@ export class EventOutcomes {
       turns: { ...turns, [scenario]: task.turn + 1 },
       sightings: sightings && {
         ...sightings,
-        [scenario]: [...(sightings[scenario] ?? []), events],
+        [scenario]: [...(sightings[scenario] ?? []), events.map((each) => ({ ...each, run }))],
       },
     };
   }

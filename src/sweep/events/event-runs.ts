@@ -2,15 +2,21 @@
 
 import { SCENARIO } from '../../../nemeses/index.ts';
 import { stepsAfterEvent } from '../../../nemeses/scenario/catalog.ts';
-import { stepFaultRecords } from '../../../nemeses/scenario/step-faults.ts';
+import { faultsIn, stepFaultRecords } from '../../../nemeses/scenario/step-faults.ts';
 import { type EventPoint, type PointFault, triggerOf } from '../../faults/vocabulary/point.ts';
-import type { ScenarioParams, ScenarioTrigger } from '../../faults/vocabulary/scenario.ts';
+import {
+  type ScenarioParams,
+  type ScenarioTrigger,
+  watchesFiles,
+} from '../../faults/vocabulary/scenario.ts';
 import { runDefaults } from '../../run/defaults.ts';
 import type { RunSpec } from '../../run/types.ts';
 import type { PlannedFault } from '../../runtime/faults.ts';
+import { isScenarioLevel } from '../required-levels.ts';
 import type { SweepState } from '../state.ts';
 import type { FinishedRun } from '../sweep-runs.ts';
 import type { SweepRun } from '../types.ts';
+import { RUN_LENGTH, totalLength } from './batches.ts';
 import { type PlannedEvents, withPossiblePromotions } from './plan-events.ts';
 import { scenarioPoint } from './scenario-points.ts';
 
@@ -30,6 +36,7 @@ export function runScenarios(
   state: SweepState,
   purpose: SweepRun['purpose'],
   tasks: readonly EventTask[],
+  discard?: AbortSignal,
 ): Promise<FinishedRun | null> {
   const faultInjected = ({ id }: PlannedFault): void => {
     const task = tasks.find((_, index) => id.startsWith(`${idAt(index)}.`));
@@ -41,6 +48,8 @@ export function runScenarios(
     else state.noteInjected(task, isRepeated ? `again on another cluster: ${text}` : text);
   };
   return state.runs.run(purpose, () => (state.isLate ? null : specOf(state, tasks)), {
+    discard,
+    hasPlainStart: true,
     observer: {
       faultInjected,
       isHurried: () => state.isLate && state.sweep.runtime.name !== 'sim',
@@ -64,29 +73,43 @@ function specOf(state: SweepState, tasks: readonly EventTask[]): Partial<RunSpec
   const events = state.sweep.events as PlannedEvents;
   const { failoverWithinMs = 0, withinMs = 0 } = state.sweep.chosen.system.recovery ?? {};
   const timeLimitMs =
-    LIMIT_FAILOVERS * Math.max(runDefaults.failoverWithinMs, failoverWithinMs, withinMs);
+    Math.ceil(totalLength(tasks) / RUN_LENGTH.usual) *
+    LIMIT_FAILOVERS *
+    Math.max(runDefaults.failoverWithinMs, failoverWithinMs, withinMs);
   // A plan with one scenario may become a regression test, which must not pass without its event.
   const plan = tasks.map((task, index) => ({
     ...{ id: idAt(index), kind: SCENARIO, at: 0, until: timeLimitMs },
     ...(tasks.length > 1 && { mayMiss: true as const }),
-    params: paramsOf(task, events, state.cluster?.failoverMs),
+    params: paramsOf(task, state),
   }));
   return { plan, timeLimitMs, rate: events.rate };
 }
 
-function paramsOf(
-  task: EventTask,
-  events: PlannedEvents,
-  failoverMs: number | undefined,
-): ScenarioParams {
+/** Whether the task's cluster needs Ordeal's file system, which slows down all of its tasks. */
+export function needsFileSystem(task: EventTask, state: SweepState): boolean {
+  const params = paramsOf(task, state);
+  return watchesFiles(params) || faultsIn(params).includes('power');
+}
+
+function paramsOf(task: EventTask, { sweep, cluster }: SweepState): ScenarioParams {
+  const events = sweep.events as PlannedEvents;
+  const failoverMs = cluster?.failoverMs;
   const { scenario: name } = task.point;
   const trigger = triggerFor(task, events);
+  const steps = events.scenarios.find((each) => each.name === name)?.steps ?? [];
+  // File operations are events to learn, and signs of a snapshot. A node that is about to be killed
+  // must not perform another one.
+  const needsFiles =
+    steps.some((step) => 'await' in step && step.await === 'snapshot') ||
+    (trigger === null
+      ? !isScenarioLevel(sweep.selection)
+      : stepFaultRecords[trigger.inject].stops === true);
   return {
     name,
     turn: task.turn,
     ...(failoverMs !== undefined && { failoverMs }),
-    ...(events.watchesFiles && { watchFiles: true }),
-    steps: events.scenarios.find((each) => each.name === name)?.steps ?? [],
+    ...(events.watchesFiles && needsFiles && { watchFiles: true }),
+    steps,
     ...(trigger && { trigger }),
   };
 }

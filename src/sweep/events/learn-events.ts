@@ -11,8 +11,13 @@ import { pointId } from '../../run/points/selection.ts';
 import type { SeenPoint } from '../../run/points/types.ts';
 import { needsOwnCluster } from './scenario-points.ts';
 
+interface RunSighting extends Sighting {
+  /** Identifies the cluster. Absent in the sweeps of earlier versions. */
+  readonly run?: string;
+}
+
 /** By scenario, the events of each of its turns. */
-export type ScenarioSightings = Readonly<Record<string, readonly (readonly Sighting[])[]>>;
+export type ScenarioSightings = Readonly<Record<string, readonly (readonly RunSighting[])[]>>;
 
 export interface LearningSettings {
   readonly faults: readonly StepFault[];
@@ -27,8 +32,10 @@ interface Candidate extends Sighting {
   readonly occurrences: number;
   readonly total: number;
   readonly fallback?: string | undefined;
-  /** For a moment: how many turns of its scenario did not show it. */
+  /** How many turns of its scenario did not show it. A second turn that was left out counts too. */
   readonly absences: number;
+  /** It occurred with this role in only one turn of one scenario, perhaps by chance. */
+  readonly isDoubtful?: boolean;
 }
 
 /** How many events of each source belong to `core`. */
@@ -42,6 +49,8 @@ const CORE_EVENTS: Readonly<Record<EventSource, number>> = {
 const CORE_EVENTS_PER_SCENARIO = { shared: 4, own: 1 };
 const OWN_CLUSTER_MS = 3_600_000;
 const POINTS_MAX = 200;
+/** An event of fewer scenarios may be chance, and one of a single cluster may contain a random value. */
+const COMMON = { scenarios: 4, clusters: 2 };
 /** A log line or file operation that occurs more often in a scenario is not rare. */
 const RARE_COUNT_MAX = 50;
 /** A fault cannot be aimed between two log lines that are closer than this. */
@@ -61,7 +70,7 @@ export function learnEvents(
       a.occurrences - b.occurrences ||
       Number(keyOf(a) > keyOf(b)) - 0.5,
   );
-  const core = coreOf(ranked);
+  const core = coreOf(ranked.filter(({ isDoubtful }) => !isDoubtful));
   return ranked
     .filter((each, rank) => rank < POINTS_MAX || core.has(each))
     .map((each) => pointOf(each, core.has(each), settings))
@@ -77,16 +86,39 @@ function costOf(candidate: Pick<Candidate, 'scenario' | 'afterMs'>): number {
   return candidate.afterMs + (needsOwnCluster(candidate) ? OWN_CLUSTER_MS : 0);
 }
 
-function isEcho({ source, event }: Candidate): boolean {
-  return source === 'logs' && ECHO.test(event);
+function isEcho({ event }: Sighting): boolean {
+  return splitEvent(event)[0] === 'logs' && ECHO.test(event);
 }
 
-/** An event counts if one scenario showed it on two clusters, which also rules out random values. */
+/** Never a moment, because a sweep must reach those, and so needs their most reliable scenario. */
+function commonEvents(sightings: ScenarioSightings): ReadonlySet<string> {
+  const places = new Map<string, { scenarios: Set<string>; runs: Set<string | undefined> }>();
+  const common = new Set<string>();
+  for (const [scenario, turns] of Object.entries(sightings)) {
+    for (const { event, run } of turns.flat()) {
+      const { scenarios, runs } = places.get(event) ?? { scenarios: new Set(), runs: new Set() };
+      places.set(event, { scenarios: scenarios.add(scenario), runs: runs.add(run) });
+      const isCommon = scenarios.size >= COMMON.scenarios && runs.size >= COMMON.clusters;
+      if (isCommon && splitEvent(event)[0] !== 'moment') common.add(event);
+    }
+  }
+  return common;
+}
+
+/** The scenarios whose events can be learned only from two turns. */
+export function scenariosWithRareEvents(sightings: ScenarioSightings): readonly string[] {
+  const common = commonEvents(sightings);
+  const isRare = (each: Sighting): boolean => !common.has(each.event) && !isEcho(each);
+  return Object.keys(sightings).filter((name) => sightings[name]?.flat().some(isRare));
+}
+
+/** An event counts if one scenario showed it on two clusters, or if it is common and that ran once. */
 function candidatesOf(sightings: ScenarioSightings): readonly Candidate[] {
   const counts = new Map<string, number>();
   for (const each of Object.values(sightings).flat(2))
     for (const key of [keyOf(each), each.event])
       counts.set(key, (counts.get(key) ?? 0) + each.count);
+  const common = commonEvents(sightings);
   const ways = new Map<string, readonly Candidate[]>();
   for (const [scenario, turns] of Object.entries(sightings)) {
     const earlier = new Map<string, Sighting>();
@@ -96,13 +128,20 @@ function candidatesOf(sightings: ScenarioSightings): readonly Candidate[] {
         const [source] = splitEvent(sighting.event);
         const twin = earlier.get(key);
         earlier.set(key, sighting);
-        if (source !== 'moment' && (twin === undefined || sighting.count > RARE_COUNT_MAX))
+        const isSingle = turns.length === 1 && common.has(sighting.event);
+        if (
+          source !== 'moment' &&
+          ((twin === undefined && !isSingle) || sighting.count > RARE_COUNT_MAX)
+        )
           continue;
         const absences =
-          source === 'moment' ? turns.filter((each) => !each.map(keyOf).includes(key)).length : 0;
+          source === 'moment'
+            ? turns.filter((each) => !each.map(keyOf).includes(key)).length
+            : Number(isSingle);
         const way = {
           ...{ ...sighting, source, scenario, turn, absences },
-          hasLeader: sighting.hasLeader && twin?.hasLeader === true,
+          hasLeader: sighting.hasLeader && (twin?.hasLeader ?? isSingle),
+          isDoubtful: isSingle && counts.get(key) === sighting.count,
           occurrences: counts.get(key) ?? 0,
           total: counts.get(sighting.event) ?? 0,
         };

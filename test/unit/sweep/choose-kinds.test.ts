@@ -2,6 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { registryFor } from '../../../src/registry/open.ts';
+import { sweepLevels } from '../../../src/run/points/types.ts';
 import { chooseParts } from '../../../src/spec/choose-parts.ts';
 import { planSweep } from '../../../src/sweep/plan-sweep.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -40,4 +41,21 @@ it.each(['rate', 'concurrency'])('refuses --%s without events', async (name) => 
   await expect(plan({ system: 'etcd', [name]: 10 }, { points: ['files'] })).rejects.toThrow(
     `--${name} applies only`,
   );
+});
+
+it.each([
+  [{ nodes: 1 }, undefined, 'etcd has no scenarios, because it is not known to be replicated'],
+  [{}, ['calls'], '--points excludes the scenarios'],
+  [{}, ALL, 'does not sweep calls or files'],
+])('refuses --level scenarios with %j and the points %j', async (request, points, text) => {
+  const planning = plan({ system: 'etcd', ...request }, { levels: ['scenarios'], points });
+  await expect(planning).rejects.toMatchObject({
+    code: 'usage',
+    message: expect.stringContaining(text),
+  });
+});
+
+it('accepts --level all for a system without scenarios', async () => {
+  const { kinds } = await plan({ system: 'etcd', nodes: 1 }, { levels: sweepLevels });
+  expect(kinds).toEqual(['calls', 'files']);
 });

@@ -1,6 +1,5 @@
 // A sweep whose runs have scripted results.
 
-import { expect } from 'vitest';
 import { PointTable } from '../../../src/run/points/point-table.ts';
 import { keyOf } from '../../../src/run/points/selection.ts';
 import { SweepState } from '../../../src/sweep/state.ts';
@@ -94,7 +93,7 @@ export async function sweep({
     },
   );
   await performRuns(state);
-  expect(state.failure).toBeNull();
+  if (state.failure !== null) throw state.failure.error;
   state.save(true);
   const results = readSweep(directory);
   const statuses = results.points.map(({ point, trials }) => [point.id, trials.error]);

@@ -13,7 +13,8 @@ export interface SandboxedNode {
   terminate(): Promise<void>;
   pause(): Promise<void>;
   resume(): Promise<void>;
-  state(): Promise<NodeState>;
+  /** See `Cluster.nodeState`. */
+  state(isPoll?: boolean): Promise<NodeState>;
 }
 
 export function createSandboxedProcesses(

@@ -1,0 +1,86 @@
+// How a sweep of events saves starts and repetitions.
+
+import { describe, expect, it } from 'vitest';
+import { scenarios } from '../../../nemeses/scenario/catalog.ts';
+import { sleep } from '../../../src/base/clock.ts';
+import { nextBatch } from '../../../src/sweep/events/batches.ts';
+import { StartQueue } from '../../../src/sweep/start-queue.ts';
+import { createVirtualClock } from '../../support/virtual-clock.ts';
+import { doubt, LOST, NAMES, sighting, sweepEvents } from './scripted-events.ts';
+
+const MORE = [...NAMES, 'leader-paused', 'two-failovers'];
+const events = {
+  scenarios: scenarios.filter(({ name }) => MORE.includes(name)),
+  faults: ['isolate', 'kill'],
+  rate: 40,
+};
+
+describe('the second turn of a scenario', () => {
+  const record = ({ name }) => ({
+    events: [sighting('logs voting'), ...(name === 'bridge' ? [sighting('logs rare', 2)] : [])],
+  });
+
+  it.each([1, 6])('with %d jobs, needs a rare event or several elections', async (jobs) => {
+    const { verdict, performed, triggers } = await sweepEvents({ events, record, jobs });
+    const repeated = performed.filter(({ turn, trigger }) => turn === 1 && !trigger);
+    expect(verdict).toBe('valid');
+    expect(repeated.map(({ name }) => name).sort()).toEqual(['bridge', 'two-failovers']);
+    expect(new Set(triggers.map(({ event }) => event))).toEqual(
+      new Set(['logs rare', 'logs voting']),
+    );
+  });
+
+  it('must pass once it has begun', async () => {
+    const result = (plan) =>
+      plan.some(({ name, turn }) => name === 'bridge' && turn === 1) &&
+      doubt('fault-without-evidence');
+    expect((await sweepEvents({ events, record, result })).verdict).toBe('unknown');
+  });
+});
+
+it.each([
+  ['two-failovers', 1],
+  ['leader-killed', 4],
+])('finds %s as the cause, after trying %d scenarios alone', async (cause, count) => {
+  const alone = new Set();
+  const result = (plan) => {
+    if (plan.length === 1) alone.add(plan[0].name);
+    return plan.some(({ name }) => name === cause) && LOST;
+  };
+  const { violations, counts } = await sweepEvents({
+    events,
+    result,
+    selection: { levels: ['scenarios'] },
+  });
+  expect(violations).toMatchObject([{ faults: [{ point: { scenario: cause } }] }]);
+  expect([counts.passed, alone.size - 1]).toEqual([4, count]);
+});
+
+it.each([
+  [36, 0, true, 6],
+  [6, 30, true, 6],
+  [600, 0, true, 7],
+  [36, 0, false, 3],
+  [3, 0, false, 1],
+])(
+  'with %d waiting, %d running and slow starts %s, a run gets %d faults',
+  (left, begun, savesStarts, size) => {
+    const tasks = (length) => Array(length).fill({ point: { phase: 'event' } });
+    const capacity = { jobs: 6, running: tasks(begun), savesStarts };
+    expect(nextBatch(tasks(left), () => true, capacity)).toHaveLength(size);
+  },
+);
+
+it.each([
+  [1, true, 2],
+  [0.1, true, 1],
+  [1, false, 1],
+])('with %d of 2 cores idle and overlap %s, %d clusters start', async (idle, mayOverlap, count) => {
+  const clock = createVirtualClock();
+  const queue = new StartQueue({ clock, cores: 2, idleMs: () => (idle * clock.now()) / 1e6 });
+  let starting = 0;
+  for (let index = 0; index < 4; index++)
+    void queue.turn(new AbortController().signal, 60_000, mayOverlap).then(() => starting++);
+  await clock.runUntilSettled(sleep(clock, 5_000));
+  expect(starting).toBe(count);
+});
