@@ -91,8 +91,8 @@ async function sweep(
     projectFolder(registry),
   );
   const runtime = resumed?.results.runtime ?? options.runtime;
-  // Reading the metrics of several clusters is expensive. The `Repeat` command of a violation has them.
-  const runRequest = requestOf(systemName, { ...options, config, runtime, metrics: 'off' });
+  // A sweep has no such flag, and unlike a run, it reads no metrics by default.
+  const { metrics, ...runRequest } = requestOf(systemName, { ...options, config, runtime });
   const chosen = chooseParts(runRequest, registry);
   const note = (text: string): void => output.progress([span('dim', 'note  '), ` ${text}`]);
   const choice = await chooseRuntime(runtime, [nodeKindOf(chosen.system, chosen)], {
