@@ -1,6 +1,10 @@
-// The scenarios of a sweep. Each ends by healing all faults, and waiting for the recovery.
+// The scenarios of a sweep, the simplest first. Each ends by healing all faults, and waiting
+// for the recovery.
 
-import type { ScenarioStep } from '../../src/faults/vocabulary/scenario.ts';
+import type { CastRole, ScenarioStep, StepFault } from '../../src/faults/vocabulary/scenario.ts';
+
+/** `hidden`: no leader was found, but the config does not say that there is none. */
+export type LeaderKind = 'known' | 'hidden' | 'none';
 
 export interface Scenario {
   readonly name: string;
@@ -9,6 +13,10 @@ export interface Scenario {
   readonly steps: readonly ScenarioStep[];
   /** Default: 2. */
   readonly nodesMin?: number;
+  /** A shard with one replica suffices despite `nodesMin`, because other shards vote. */
+  readonly suitsPair?: true;
+  /** The clusters that it applies to. Default: those with a known or hidden leader. */
+  readonly leaders?: readonly LeaderKind[];
   /** It is a plain failover, which can be measured. */
   readonly isRehearsal?: true;
 }
@@ -22,6 +30,26 @@ const instant: ScenarioStep = { await: 'time', failovers: 0.1 };
 const isolateLeader: ScenarioStep = { inject: 'isolate', on: 'leader' };
 /** Afterwards, only a bare majority has the latest writes. */
 const lag: readonly ScenarioStep[] = [{ inject: 'isolate', on: 'minority' }, writes];
+const reads: ScenarioStep = { await: 'reads' };
+const snapshot: ScenarioStep = { await: 'snapshot', restart: true };
+
+const WITHOUT_LEADER: readonly LeaderKind[] = ['hidden', 'none'];
+const ANY: readonly LeaderKind[] = ['known', ...WITHOUT_LEADER];
+
+/** The next minority leaves before the stale one returns, so that it cannot repair the stale one. */
+function swap(inject: StepFault, stale: CastRole, next: CastRole): readonly ScenarioStep[] {
+  return [{ inject, on: next }, { heal: stale }, reads, writes];
+}
+
+/** A write can hide a stale value before any client reads it, so the quorum changes twice. */
+function quorumChanges(inject: StepFault): readonly ScenarioStep[] {
+  return [
+    { inject, on: 'minority' },
+    writes,
+    ...swap(inject, 'minority', 'leader-side'),
+    ...swap(inject, 'leader-side', 'minority'),
+  ];
+}
 
 export const scenarios: readonly Scenario[] = [
   {
@@ -41,6 +69,41 @@ export const scenarios: readonly Scenario[] = [
     clause: 'the leader is paused beyond its lease',
     steps: [{ inject: 'pause', on: 'leader' }, ...failover],
     isRehearsal: true,
+  },
+  {
+    name: 'exact-quorum',
+    clause: 'exactly a quorum of the nodes is connected',
+    steps: [...lag, reads],
+    leaders: WITHOUT_LEADER,
+  },
+  {
+    name: 'minority-paused',
+    clause: 'a minority of the nodes is paused',
+    steps: [{ inject: 'pause', on: 'minority' }, writes, reads],
+    leaders: ['none'],
+  },
+  {
+    name: 'below-quorum',
+    clause: 'one node fewer than a quorum is connected',
+    steps: [
+      { inject: 'isolate', on: 'minority' },
+      isolateLeader,
+      { await: 'time', failovers: 1.5 },
+    ],
+    nodesMin: 3,
+    leaders: WITHOUT_LEADER,
+  },
+  {
+    name: 'all-restart',
+    clause: 'all nodes restart at once',
+    steps: [writes, { inject: 'kill', on: 'all' }, instant],
+    leaders: WITHOUT_LEADER,
+  },
+  {
+    name: 'all-lose-power',
+    clause: 'all nodes lose power at once',
+    steps: [writes, { inject: 'power', on: 'all' }, instant],
+    leaders: WITHOUT_LEADER,
   },
   {
     name: 'leader-wakes-alone',
@@ -77,6 +140,21 @@ export const scenarios: readonly Scenario[] = [
       { await: 'time', failovers: 2.5 },
     ],
     nodesMin: 3,
+    leaders: ANY,
+  },
+  {
+    name: 'quorum-changes',
+    clause: 'one quorum acknowledges writes, and another one serves the next reads',
+    steps: quorumChanges('isolate'),
+    nodesMin: 3,
+    leaders: WITHOUT_LEADER,
+  },
+  {
+    name: 'quorum-restarts',
+    clause: 'a minority misses writes, and restarts just as another one is killed',
+    steps: quorumChanges('kill'),
+    nodesMin: 3,
+    leaders: WITHOUT_LEADER,
   },
   {
     name: 'two-failovers',
@@ -95,6 +173,7 @@ export const scenarios: readonly Scenario[] = [
     clause: 'an isolated leader is replaced and returns',
     steps: [isolateLeader, ...failover, ...recovery, { promote: 'leader' }],
     nodesMin: 3,
+    suitsPair: true,
   },
   {
     // It restarts with an uncommitted tail, and returns before a snapshot could replace its state.
@@ -109,6 +188,7 @@ export const scenarios: readonly Scenario[] = [
       { promote: 'leader' },
     ],
     nodesMin: 3,
+    suitsPair: true,
   },
   {
     name: 'stale-node-returns',
@@ -124,12 +204,7 @@ export const scenarios: readonly Scenario[] = [
   {
     name: 'follower-behind',
     clause: 'a follower falls far behind and returns',
-    steps: [
-      { inject: 'isolate', on: 'follower' },
-      { await: 'snapshot' },
-      ...recovery,
-      { promote: 'follower' },
-    ],
+    steps: [{ inject: 'isolate', on: 'follower' }, snapshot, ...recovery, { promote: 'follower' }],
   },
   {
     name: 'former-leader-behind',
@@ -137,7 +212,7 @@ export const scenarios: readonly Scenario[] = [
     steps: [
       isolateLeader,
       { await: 'failover' },
-      { await: 'snapshot' },
+      snapshot,
       ...recovery,
       { inject: 'kill', on: 'leader' },
       instant,
@@ -145,6 +220,7 @@ export const scenarios: readonly Scenario[] = [
       { promote: 'leader' },
     ],
     nodesMin: 3,
+    suitsPair: true,
   },
   {
     name: 'full-restart',
@@ -211,6 +287,7 @@ export const scenarios: readonly Scenario[] = [
       ...failover,
     ],
     nodesMin: 1,
+    leaders: ANY,
   },
   {
     name: 'leader-regains-power-first',
@@ -235,26 +312,47 @@ export const scenarios: readonly Scenario[] = [
       isolateLeader,
       { heal: 'leader', only: 'clock-ahead' },
       { inject: 'clock-back', on: 'leader' },
-      ...possibleFailover,
+      { await: 'failover', failovers: 4 },
+      writes,
     ],
+  },
+  {
+    name: 'node-clock-jumps',
+    clause: 'the clock of one node jumps ahead, and then back',
+    steps: [
+      { inject: 'clock-ahead', on: 'follower' },
+      writes,
+      { heal: 'all' },
+      { inject: 'clock-back', on: 'follower' },
+      writes,
+      reads,
+    ],
+    leaders: ['none'],
   },
   {
     name: 'disk-wiped',
     clause: 'a follower returns with an empty disk',
     steps: [{ inject: 'wipe', on: 'follower' }, writes, ...recovery, { promote: 'follower' }],
+    leaders: ANY,
   },
   {
     name: 'node-joins-in-failover',
     clause: 'a node is added during a failover',
     steps: [{ inject: 'add-node', on: 'all' }, isolateLeader, ...possibleFailover],
+    leaders: ANY,
   },
   {
     name: 'node-leaves-in-failover',
     clause: 'a follower is removed during a failover',
     steps: [{ inject: 'remove-node', on: 'follower' }, isolateLeader, ...possibleFailover],
     nodesMin: 3,
+    leaders: ANY,
   },
 ];
+
+export function suits({ leaders = ['known', 'hidden'] }: Scenario, kind: LeaderKind): boolean {
+  return leaders.includes(kind);
+}
 
 export function scenarioNamed(name: string): Scenario | undefined {
   return scenarios.find((each) => each.name === name);

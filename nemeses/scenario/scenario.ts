@@ -16,7 +16,7 @@ import { faultsIn, stepFaultRecords, unaimedFields } from './step-faults.ts';
 const FIELDS: Readonly<Record<string, readonly string[]>> = {
   inject: ['on', 'from'],
   heal: ['only'],
-  await: ['failovers'],
+  await: ['failovers', 'restart'],
   promote: [],
 };
 
@@ -81,6 +81,8 @@ function stepProblems(
     if (name === 'from' && 'inject' in step && stepFaultRecords[step.inject].nemesis !== partition)
       return { field: path, message: `does not apply to ${step.inject}` };
     if (name === 'failovers' && 'await' in step && !['failover', 'time'].includes(step.await))
+      return { field: path, message: `does not apply to ${step.await}` };
+    if (name === 'restart' && 'await' in step && step.await !== 'snapshot')
       return { field: path, message: `does not apply to ${step.await}` };
     if (value !== 'there' || hasThere) return [];
     return { field: path, message: 'can be "there" only in the steps of a trigger' };

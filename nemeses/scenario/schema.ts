@@ -30,6 +30,7 @@ const step = objectSchema(
     only: fault,
     await: { enum: stepConditions },
     failovers: { type: 'number', minimum: 0, maximum: 100 },
+    restart: { type: 'boolean' },
     promote: role,
   },
 );
@@ -48,6 +49,7 @@ export const scenarioSchema: JsonObject = objectSchema(
     ),
     failoverMs: { type: 'integer', minimum: 1 },
     turn: { type: 'integer', minimum: 0 },
+    ignoreRoles: { type: 'boolean' },
     watchFiles: { type: 'boolean' },
   },
 );

@@ -23,6 +23,8 @@ export interface StepFaultRecord {
   readonly disables: boolean;
   /** It kills its targets. */
   readonly stops?: true;
+  /** A correct cluster may elect no new leader during it. */
+  readonly mayPreventFailover?: true;
   /** It changes its cluster for good, or needs a cluster that is set up for it. */
   readonly needsOwnCluster?: true;
 }
@@ -50,8 +52,8 @@ const besideService = { disables: false, needsOwnCluster: true } as const;
 
 export const stepFaultRecords: Readonly<Record<StepFault, StepFaultRecord>> = {
   isolate: cut(cutBetween),
-  'cut-outbound': cut(cutOneWay),
-  'cut-inbound': cut((nodes, peers) => cutOneWay(peers, nodes)),
+  'cut-outbound': { ...cut(cutOneWay), mayPreventFailover: true },
+  'cut-inbound': { ...cut((nodes, peers) => cutOneWay(peers, nodes)), mayPreventFailover: true },
   kill: { ...aimed(kill), stops: true },
   pause: aimed(pause),
   power: { ...aimed(power, { unsynced: 'lost' }), stops: true },
@@ -62,14 +64,23 @@ export const stepFaultRecords: Readonly<Record<StepFault, StepFaultRecord>> = {
     nemesis: membership,
     fields: () => ({ params: { change: 'add' } }),
     ...besideService,
+    mayPreventFailover: true,
   },
-  'remove-node': { ...aimed(membership, { change: 'remove' }), ...besideService },
+  'remove-node': {
+    ...aimed(membership, { change: 'remove' }),
+    ...besideService,
+    mayPreventFailover: true,
+  },
 };
 
 /** The faults that a scenario may inject, in order. */
 export function faultsIn({ steps, trigger }: ScenarioParams): readonly StepFault[] {
-  return [...steps, ...(trigger ? [trigger, ...(trigger.steps ?? [])] : [])].flatMap((step) =>
-    'inject' in step ? [step.inject] : 'promote' in step ? (['isolate'] as const) : [],
+  return [...steps, ...(trigger ? [trigger, ...(trigger.steps ?? [])] : [])].flatMap(
+    (step): StepFault | [] => {
+      if ('inject' in step) return step.inject;
+      if ('promote' in step) return 'isolate';
+      return 'await' in step && step.restart ? 'kill' : [];
+    },
   );
 }
 

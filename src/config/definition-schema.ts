@@ -39,7 +39,13 @@ const plain: JsonObject = { type: ['string', 'number', 'boolean', 'null'] };
 
 const option = object(
   { name, default: { type: ['number', 'string'] } },
-  { summary: string, choices: listOf(string), minimum: number, drawn: either(range, someNames) },
+  {
+    summary: string,
+    choices: listOf(string),
+    minimum: number,
+    drawn: either(range, someNames),
+    scenarioDefault: { type: ['number', 'string'] },
+  },
 );
 
 const experiment: JsonObject = {

@@ -3,7 +3,7 @@
 import { scenarioOf } from '../../nemeses/index.ts';
 import { formatDuration, formatElapsed } from '../base/duration.ts';
 import { count } from '../base/text.ts';
-import { type ScenarioRecord, suggestsSnapshot } from '../faults/vocabulary/scenario.ts';
+import type { ScenarioRecord } from '../faults/vocabulary/scenario.ts';
 import type { FaultRecord, RunResults, RunSpec } from '../run/types.ts';
 import type { FaultPlan, PlannedFault } from '../runtime/faults.ts';
 
@@ -48,7 +48,9 @@ export function scenarioNotes(
   return [false, true].flatMap((isWarning) => {
     const texts = plan.flatMap((fault) => {
       const record = scenarios.find(({ id }) => id === fault.id);
-      return isWarning === (record?.outcome !== 'performed') ? scenarioText(fault, record) : [];
+      return isWarning === (record?.outcome !== 'performed' || record.unmet !== undefined)
+        ? scenarioText(fault, record)
+        : [];
     });
     const title = `${count(texts.length, 'scenario')} ${isWarning ? 'not completed' : 'performed'}`;
     return texts.length === 0 ? [] : { text: `${title}: ${texts.join(', ')}`, isWarning };
@@ -56,21 +58,17 @@ export function scenarioNotes(
 }
 
 function scenarioText(fault: PlannedFault, record: ScenarioRecord | undefined): string {
-  const { name, trigger, steps = [] } = scenarioOf(fault) ?? {};
+  const { name, trigger } = scenarioOf(fault) ?? {};
   const label = name === undefined ? fault.id : `${fault.id} ${name}`;
   if (record === undefined) return `${label} (not started)`;
   // The run's violation or doubt gives the cause.
   if (record.outcome === 'unfinished') return `${label} (ended early)`;
   if (record.reason !== undefined) return `${label} (${record.reason})`;
-  const lacksSnapshot =
-    trigger === undefined &&
-    steps.some((step) => 'await' in step && step.await === 'snapshot') &&
-    !record.hasMoreEvents &&
-    !record.events.some(({ event }) => suggestsSnapshot(event));
+  if (record.unmet !== undefined) return `${label} (not reached)`;
   const remarks = [
     ...(trigger && record.there ? [`triggered by "${trigger.event}" on ${record.there}`] : []),
     ...(record.lacksFailover ? ['no new leader served'] : []),
-    ...(lacksSnapshot ? ['no snapshot was seen'] : []),
+    ...(record.install ? [`${record.install.node} installed a snapshot`] : []),
   ];
   return remarks.length === 0 ? label : `${label} (${remarks.join('; ')})`;
 }

@@ -275,6 +275,7 @@ export interface RunWarning {
     | 'request-unanswered'
     | 'faults-omitted'
     | 'moment-untested'
+    | 'scenario-not-reached'
     | 'action-untested'
     | 'nemesis-untested'
     | 'nemesis-unavailable'

@@ -18,6 +18,11 @@ export function warn({ warnings, dependencies }: WarnedRun, warning: RunWarning)
   if (ANNOUNCED.has(warning.code)) dependencies.observer.warning?.(warning.text);
 }
 
+export function unreachedWarning(scenario: string, reason: string): RunWarning {
+  const text = `scenario ${scenario} was not reached: ${reason}`;
+  return { code: 'scenario-not-reached', text, subject: scenario };
+}
+
 export function withWarnings(results: RunResults, added: readonly RunWarning[]): RunResults {
   if (added.length === 0) return results;
   return { ...results, warnings: [...(results.warnings ?? []), ...added] };

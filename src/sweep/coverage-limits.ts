@@ -43,7 +43,10 @@ export function coverageLimits(results: SweepResults): readonly CoverageLimit[] 
   ];
 }
 
-function unreached({ counts: { 'not-reached': faults } }: SweepResults): readonly CoverageLimit[] {
+/** Each scenario that was not reached has its own warning. */
+function unreached({ counts, points }: SweepResults): readonly CoverageLimit[] {
+  const scenarios = points.filter(({ trials }) => trials.scenario === 'not-reached');
+  const faults = counts['not-reached'] - scenarios.length;
   const text = `${count(faults, 'fault')} could not be injected, because the point did not occur again`;
   return faults === 0 ? [] : [{ code: 'point-not-reached', text }];
 }

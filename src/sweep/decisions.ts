@@ -16,6 +16,7 @@ interface DecidedState {
   readonly gaps: Gaps;
   readonly notes: Set<string>;
   noteInconclusive(key: string, why: readonly SweepGap[]): void;
+  noteUnmet(key: string, why: string): void;
   noteSkipped(key: string, why: string): void;
 }
 
@@ -58,6 +59,9 @@ export class Decisions {
           break;
         case 'skip':
           state.noteSkipped(decision.fault, decision.text);
+          break;
+        case 'unmet':
+          state.noteUnmet(decision.fault, decision.text);
           break;
         case 'suspect':
           ledger.suspect(decision.fault);

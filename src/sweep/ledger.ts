@@ -305,7 +305,9 @@ export class Ledger {
   }
 }
 
-export function wasInjected({ status }: Trial): boolean {
+/** A scenario that lacked its premise still had its faults and its checks. */
+export function wasInjected({ status, effect }: Trial): boolean {
+  if (status === 'not-reached') return effect === 'scenario';
   return ['passed', 'violated', 'inconclusive'].includes(status);
 }
 

@@ -3,12 +3,13 @@
 import { setMaxListeners } from 'node:events';
 import { hostMonotonicMs } from '../base/clock.ts';
 import { count } from '../base/text.ts';
-import type { PointFault } from '../faults/vocabulary/point.ts';
+import type { EventPoint, PointFault } from '../faults/vocabulary/point.ts';
 import { levelOfPoint } from '../run/points/levels.ts';
 import { keyOf } from '../run/points/selection.ts';
 import type { Exploration, Explored, Learned } from '../run/points/types.ts';
 import { writeRunFile } from '../run/stored-run.ts';
 import type { RunSpec } from '../run/types.ts';
+import { unreachedWarning } from '../run/warnings.ts';
 import { obstaclesOfControl } from '../verdict/assess/discovery.ts';
 import { CheckerVerdicts } from './checker-verdicts.ts';
 import { Costs } from './costs.ts';
@@ -17,7 +18,7 @@ import type { ClusterFacts } from './events/cluster-facts.ts';
 import { symptomOf } from './events/symptoms.ts';
 import { FootprintFindings } from './footprint-findings.ts';
 import { Gaps, reasonsOf } from './gaps.ts';
-import { Ledger, type Trial } from './ledger.ts';
+import { Ledger, type Trial, wasInjected } from './ledger.ts';
 import { LevelPlan } from './level-plan.ts';
 import type { PlannedSweep } from './plan-sweep.ts';
 import { isScenarioLevel } from './required-levels.ts';
@@ -284,6 +285,12 @@ export class SweepState {
     for (const text of reasonsOf(gaps)) this.#observer.warning?.(text);
   }
 
+  noteUnmet(key: string, why: string): void {
+    const [{ point }] = this.ledger.chainOf(key) as [PointFault];
+    this.warnings.add(unreachedWarning((point as EventPoint).scenario, why));
+    this.ledger.settle(key, 'not-reached');
+  }
+
   noteSkipped(key: string, why: string): void {
     const { ledger } = this;
     const [fault] = ledger.chainOf(key) as [PointFault];
@@ -301,9 +308,9 @@ export class SweepState {
 
   report(activity: string): void {
     const { ledger } = this;
-    const { passed, violated, inconclusive, pending } = ledger.counts;
+    const { pending } = ledger.counts;
     for (const key of this.#injected) if (ledger.statusOf(key)) this.#injected.delete(key);
-    const settled = passed + violated + inconclusive;
+    const settled = ledger.trials.filter(wasInjected).length;
     this.#observer.progress?.({
       points: new Set(ledger.trials.map(({ seen }) => seen.point.id)).size,
       tried: settled + this.#injected.size,
@@ -410,7 +417,7 @@ export class SweepState {
   }
 
   #shortfalls(ending: SweepResults['ending']): readonly string[] {
-    const { passed, violated, inconclusive, pending, skipped } = this.ledger.counts;
+    const { pending, skipped } = this.ledger.counts;
     if (ending !== 'complete') {
       const text = `the sweep ${ENDINGS[ending]}`;
       const lacksEvents = this.ledger.trials.some(
@@ -425,7 +432,7 @@ export class SweepState {
         return [`${text} before it had found all points${progress}`];
       return [pending === 0 ? text : `${text} with ${count(pending, 'fault')} left to try`];
     }
-    if (passed + violated + inconclusive > 0)
+    if (this.ledger.trials.some(wasInjected))
       return [
         ...this.ledger.unmatched.map((flag) => `no point matches ${flag}`),
         ...this.ledger.untestedFlags.map((flag) => `no fault that matches ${flag} was injected`),

@@ -135,6 +135,8 @@ const cluster = object(
   { hasLeader: flag, startMs: time, turns: record(whole) },
   {
     failoverMs: positive,
+    topology: object({ kind: text, source: text }),
+    unreached: record(text),
     storesNothing: flag,
     isLearned: flag,
     sightings: record(list(list(sighting))),

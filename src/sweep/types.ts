@@ -47,7 +47,7 @@ export interface SweepSettings {
  * - `passed`: the fault was injected, and the checks held.
  * - `violated`: it caused a violation.
  * - `inconclusive`: it was injected, but its run was `unknown`.
- * - `not-reached`: the point did not occur again, even on a fresh cluster.
+ * - `not-reached`: the point did not occur again, even on a fresh cluster, or a scenario lacked its premise.
  * - `skipped`: `only` or `shard` excludes it, the fault that leads to its point has failed, its
  *   level is optional and was not completed, or it has nothing to act on in this system.
  * - `pending`: it is still to be tried.

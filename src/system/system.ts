@@ -251,6 +251,8 @@ export interface SystemOption {
   readonly summary: string;
   /** The default value. It also determines the type: a number, or one of `choices`. */
   readonly default: number | string;
+  /** The default in the scenarios of a sweep, such as a short interval between snapshots. */
+  readonly scenarioDefault?: number | string;
   readonly choices?: readonly string[];
   /** The minimum of a numeric option. Default: 0. */
   readonly minimum?: number;

@@ -41,6 +41,7 @@ export const limitLabels: Readonly<Record<LimitCode, Label | null>> = {
   'level-not-covered': { general: 'some levels', of: (name) => `level ${name}` },
   'points-not-swept': { general: 'some points', of: (name) => `faults at ${name}` },
   'scenario-skipped': { general: 'some faults at events', of: (name) => `scenario ${name}` },
+  'scenario-not-reached': { general: 'some scenarios', of: (name) => `scenario ${name}` },
   'events-unseen': { general: 'some events', of: (name) => `faults at ${name}` },
   'point-not-reached': { general: 'points that did not recur' },
   'nemesis-untested': { general: 'some nemeses', of: (name) => `${name} faults` },

@@ -43,6 +43,7 @@ export const reasons: Readonly<Record<ReasonCode, Reason>> = {
   'faults-met-nothing': reason('untested', { isDerived: true }),
   'fault-without-evidence': reason('untested', { isDerived: true }),
   'fault-not-carried-out': reason('untested'),
+  'topology-unconfirmed': reason('untested'),
   'no-message-cut': reason('untested'),
   'no-used-link-hit': reason('untested'),
   'no-stored-data-hit': reason('untested'),
@@ -68,7 +69,6 @@ export const reasons: Readonly<Record<ReasonCode, Reason>> = {
 
   'rehearsal-failed': reason('setup'),
   'action-untested': reason('setup'),
-  'topology-unconfirmed': reason('setup'),
   'no-checker': reason('setup', { isDerived: true, isAcceptable: false }),
   'client-answered-late': reason('setup'),
   'client-misspoke': reason('setup'),

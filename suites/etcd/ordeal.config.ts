@@ -73,6 +73,8 @@ const etcd = defineSystem({
       name: 'snapshot-count',
       summary: 'log entries between snapshots',
       default: 100_000,
+      // A lagging member misses about 60 writes.
+      scenarioDefault: 30,
     },
     {
       name: 'watches',

@@ -27,7 +27,7 @@ it('is accessible, shows markup as text, and filters its points', async () => {
   expect(await rows.locator('dt, dd').allTextContents()).toEqual([
     'violated',
     'lost-reply (violation 1), kill (violation 1)',
-    'not reached again',
+    'not reached',
     'hold',
   ]);
   await page.getByLabel('Status').selectOption('equivalent');

@@ -47,6 +47,15 @@ it('lets the nodes of a leaderless system take turns', async () => {
   });
 });
 
+it('aims at quorums, and does not pass a snapshot scenario without a snapshot', async () => {
+  const { results } = await sweep('quorum-register --only quorum-changes --only follower-behind');
+  expect(results).toMatchObject({
+    verdict: 'valid',
+    counts: { passed: 1, 'not-reached': 1 },
+    warnings: [{ code: 'scenario-not-reached', subject: 'follower-behind' }],
+  });
+});
+
 const isolate = { inject: 'isolate', on: 'leader' };
 
 it.each([

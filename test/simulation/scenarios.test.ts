@@ -36,19 +36,43 @@ test('the wiped node has data, and is the `follower` of later steps', async () =
   expect([verdict, wiped]).toEqual(['valid', paused]);
 });
 
-test('the report says that no snapshot was seen', async () => {
-  const parts = { system: 'quorum-register', rate: 5 };
-  expect((await run([isolate, { await: 'snapshot' }], parts)).note).toContain('no snapshot');
+const pauseAll = { inject: 'pause', on: 'all' };
+const behind = [{ inject: 'isolate', on: 'follower' }, { await: 'snapshot' }];
+const shortLog = { options: { snapshotEntries: 10, keepEntries: 1 } };
+/** The nodes take snapshots, but their log still reaches back to the follower's. */
+const longLog = { options: { snapshotEntries: 10, keepEntries: 1_000 } };
+
+test.each([
+  ['no snapshot', behind, longLog],
+  ['no new leader', [pauseAll, { await: 'failover' }], {}],
+  ['no node missed one', [pauseAll, writes], {}],
+  ['no read', [pauseAll, { await: 'reads' }], {}],
+])('a scenario is not reached, with the limit "%s"', async (text, steps, parts) => {
+  expect(await run(steps, parts)).toMatchObject({
+    note: '1 scenario not completed: s1 (not reached)',
+    warnings: expect.arrayContaining([
+      { code: 'scenario-not-reached', subject: 's1', text: expect.stringContaining(text) },
+    ]),
+  });
 });
 
-test('the report says that no failover happened', async () => {
-  const { note } = await run([{ inject: 'pause', on: 'all' }, { await: 'failover' }]);
-  expect(note).toContain('no new leader');
+test('the report names the node that installed a snapshot', async () => {
+  expect((await run(behind, shortLog)).note).toMatch(/performed: s1 \(n\d installed a snapshot/);
+});
+
+test.each([
+  ['logs snapshot-installed', 'valid'],
+  ['logs typo', 'unknown'],
+])('if the install is declared as "%s", the run is %s', async (event, verdict) => {
+  const moments = [{ name: 'snapshot-installed', summary: '', event }];
+  const systems = new Map([['raft-kv', { ...bundled.systems.get('raft-kv'), moments }]]);
+  expect((await run(behind, shortLog, { ...bundled, systems })).verdict).toBe(verdict);
 });
 
 test.each([
   [{ inject: 'kill', on: 'leader', from: 'others' }, 'from'],
   [{ await: 'writes', failovers: 3 }, 'failovers'],
+  [{ await: 'writes', restart: true }, 'restart'],
 ])('%j is refused, because %s would be ignored', (step, name) => {
   expect(scenario.problems({ params: { steps: [step] } })).toMatchObject([
     { field: `params/steps/0/${name}` },

@@ -4,7 +4,8 @@
 import type { NodeId } from '../../node/types.ts';
 
 /**
- * The roles are assigned when a scenario begins, except for the last two.
+ * The roles are assigned when a scenario begins, except for the last two. With shards, only the nodes
+ * of the busiest shard have roles. Without a leader, the node whose turn it is takes that role.
  * - `minority`: as many followers as a quorum can lose. `follower` is one of them.
  * - `others`: the remaining followers, which form a majority with the leader.
  * - `leader-side`: a minority that consists of the leader and some of the `others`.
@@ -38,7 +39,14 @@ export const stepFaults = [
 ] as const;
 export type StepFault = (typeof stepFaults)[number];
 
-export const stepConditions = ['failover', 'writes', 'snapshot', 'recovery', 'time'] as const;
+export const stepConditions = [
+  'failover',
+  'writes',
+  'reads',
+  'snapshot',
+  'recovery',
+  'time',
+] as const;
 export type StepCondition = (typeof stepConditions)[number];
 
 /** Consecutive injections begin together. */
@@ -59,6 +67,8 @@ export interface AwaitStep {
   readonly await: StepCondition;
   /** The length of `time` (default: 1), or the limit of a `failover` that need not happen. */
   readonly failovers?: number;
+  /** After a `snapshot`, restarts the serving nodes, which drops the log that they hold in memory. */
+  readonly restart?: boolean;
 }
 
 /** Tries to make a node the leader, so that clients see its copy of the data. */
@@ -99,6 +109,8 @@ export interface ScenarioParams {
   readonly failoverMs?: number;
   /** Rotates the followers or, without a leader, all nodes. */
   readonly turn?: number;
+  /** The nodes take turns even if one of them leads. One scenario sets it for its whole plan. */
+  readonly ignoreRoles?: boolean;
   /** Whether the file operations of servers are observed. A `file` trigger implies it. */
   readonly watchFiles?: boolean;
 }
@@ -112,6 +124,27 @@ export interface Sighting {
   readonly afterMs: number;
   /** Whether another node led at the first one. */
   readonly hasLeader: boolean;
+}
+
+/** A system that declares this moment promises that a lagging node installs a snapshot. */
+export const INSTALL_MOMENT = 'snapshot-installed';
+
+/** The facts that steps rely on. `roles` and `shard`: the faults targeted the intended nodes. */
+export type Premise =
+  | 'roles'
+  | 'shard'
+  | 'failover'
+  | 'writes'
+  | 'reads'
+  | 'snapshot'
+  | 'promotion';
+
+export interface UnmetPremise {
+  readonly premise: Premise;
+  /** With the remedy. */
+  readonly reason: string;
+  /** Set if the config promises it, so that the result is `unknown`. */
+  readonly isPromised?: true;
 }
 
 /** One scenario as it was performed. The ids of its faults begin with its own and a dot. */
@@ -134,6 +167,10 @@ export interface ScenarioRecord {
   readonly isPromoted?: boolean;
   /** Set if an awaited failover did not happen, and the system does not guarantee it. */
   readonly lacksFailover?: true;
+  /** Its first premise that did not occur. Such a scenario is not reached, even if it was performed. */
+  readonly unmet?: UnmetPremise;
+  /** The event which proved that a lagging node installed a snapshot. */
+  readonly install?: { readonly node: NodeId; readonly event: string };
   /** Empty if it has a trigger. */
   readonly events: readonly Sighting[];
   /** Set if there were too many different events to record all. */
@@ -145,11 +182,6 @@ export type EventSource = 'becomes' | 'moment' | 'logs' | 'file';
 export function splitEvent(event: string): readonly [source: EventSource, text: string] {
   const space = event.indexOf(' ');
   return [event.slice(0, space) as EventSource, event.slice(space + 1)];
-}
-
-/** Whether an event suggests that a node takes or installs a snapshot. */
-export function suggestsSnapshot(event: string): boolean {
-  return /snap|compact|checkpoint|full resync|^file rename /i.test(event);
 }
 
 export function watchesFiles({ watchFiles, trigger }: ScenarioParams): boolean {

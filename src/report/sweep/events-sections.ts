@@ -34,7 +34,7 @@ export function eventsSection(results: SweepResults): Markup {
   const columns = ['Role', 'Event', 'Scenario', 'Occurrences'];
   return markup`<section id="events"><h2>Events</h2>
 <p>Faults:${tallyPills(events)}</p>
-<p class="hint">The rarest events come first. For each cell, Ordeal repeats the scenario and injects the fault just after the event. <b>Skipped</b>: the fault was not tested. <b>Not reached again</b>: the event did not recur. <b>n/a</b>: the fault does not apply, because no other node led at the event, or this sweep cannot use that fault. To sweep one event again, pass its id to <code>--only</code>.</p>
+<p class="hint">The rarest events come first. For each cell, Ordeal repeats the scenario and injects the fault just after the event. <b>Skipped</b>: the fault was not tested. <b>Not reached</b>: the event did not recur. <b>n/a</b>: the fault does not apply, because no other node led at the event, or this sweep cannot use that fault. To sweep one event again, pass its id to <code>--only</code>.</p>
 <div class="scroll" tabindex="0" role="group" aria-label="Events"><table class="event-faults">
 <colgroup span="${columns.length}"></colgroup>${TARGETS.map(() => markup`<colgroup span="${triggerFaults.length}"></colgroup>`)}
 <thead><tr>${columns.map((title) => markup`<th scope="col" rowspan="2">${title}</th>`)}${TARGETS.map((target) => markup`<th scope="colgroup" colspan="${triggerFaults.length}">Fault on the ${target}</th>`)}</tr>

@@ -80,15 +80,17 @@ function stepText(step: ScenarioStep, hasRoles: boolean): string {
   return step.heal === 'all' ? `Heal all ${faults}` : `Heal the ${faults} of ${nodes(step.heal)}`;
 }
 
-function waitText({ await: condition, failovers }: AwaitStep, hasRoles: boolean): string {
+function waitText({ await: condition, failovers, restart }: AwaitStep, hasRoles: boolean): string {
   const time = `${(failovers ?? 1) === 1 ? '' : `${failovers} times `}the duration of a failover`;
   switch (condition) {
     case 'time':
       return `Wait for ${time}`;
     case 'writes':
       return 'Wait for some acknowledged writes';
+    case 'reads':
+      return 'Wait for some successful reads';
     case 'snapshot':
-      return 'Wait for a snapshot';
+      return `Wait for a snapshot${restart ? ', and restart the serving nodes if they log one' : ''}`;
     case 'recovery':
       return 'Wait until the cluster serves again';
     case 'failover':

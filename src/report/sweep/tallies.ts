@@ -18,7 +18,7 @@ export const statusTexts: Readonly<Record<ShownStatus, string>> = {
   violated: 'violated',
   inconclusive: 'inconclusive',
   pending: 'left to try',
-  'not-reached': 'not reached again',
+  'not-reached': 'not reached',
   passed: 'passed',
   equivalent: 'equivalent',
   skipped: 'skipped',

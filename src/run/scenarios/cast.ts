@@ -66,6 +66,10 @@ export class Cast {
     for (const node of nodes) this.#disturbed.add(node);
   }
 
+  noteRecovered(nodes: readonly NodeId[]): void {
+    for (const node of nodes) this.#disturbed.delete(node);
+  }
+
   /** It follows the steps. A polled role would lag behind the log, by a different time in each run. */
   roleOf(node: NodeId): EventRole {
     const isDisturbed = this.#disturbed.has(node);

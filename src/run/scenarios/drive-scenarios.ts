@@ -5,7 +5,12 @@ import { faultsIn } from '../../../nemeses/scenario/step-faults.ts';
 import { OVER, sleep } from '../../base/clock.ts';
 import { needsOf } from '../../faults/capabilities.ts';
 import type { FaultController } from '../../faults/controller.ts';
-import type { ScenarioParams, ScenarioRecord } from '../../faults/vocabulary/scenario.ts';
+import {
+  INSTALL_MOMENT,
+  type ScenarioParams,
+  type ScenarioRecord,
+  type UnmetPremise,
+} from '../../faults/vocabulary/scenario.ts';
 import { disturbsClocks } from '../../runtime/clocks/wrong-clocks.ts';
 import type { PlannedFault } from '../../runtime/faults.ts';
 import { declaresLeader, mustFailOver } from '../failover-promise.ts';
@@ -13,13 +18,18 @@ import type { LiveRun } from '../live-run.ts';
 import { expectsLeader } from '../stages/failover.ts';
 import { isKnownInvalid } from '../stages/known-violation.ts';
 import type { PreparedRun } from '../stages/prepare.ts';
+import { learnTopology } from '../topology/learn.ts';
 import type { Doubt } from '../types.ts';
+import { unreachedWarning, warn } from '../warnings.ts';
 import { Cast } from './cast.ts';
 import type { EventFeed } from './event-feed.ts';
 import { Execution } from './execution.ts';
 import { FailoverTiming } from './failover-timing.ts';
+import { describeUnmet } from './premises.ts';
 import { ScenarioFaults } from './scenario-faults.ts';
 import type { ScenarioRun } from './scenario-run.ts';
+import { Scope } from './scope.ts';
+import { SnapshotWatch } from './snapshot-watch.ts';
 import { Waits } from './waits.ts';
 
 /** A deposed leader needs some time to notice. */
@@ -32,6 +42,7 @@ interface Context {
   readonly live: LiveRun;
   readonly controller: FaultController;
   readonly feed: EventFeed;
+  readonly scope: Scope;
   readonly timing: FailoverTiming;
 }
 
@@ -48,15 +59,25 @@ export async function driveScenarios(
     sleep(cluster.clock, Math.max(0, timeMs - (cluster.clock.now() - start) / 1e6), signal);
   if (needsOf(run.plan).some(disturbsClocks)) await controller.readClocks();
   await recovery?.awaitService(run.spec.timeLimitMs / 2);
-  const leaders = reactions.leadership.leaders.length;
+  await learnTopology(run, live);
   if (reactions.leadership.lastElected === null && expectsLeader(run, live)) {
     const text = "no node reported a leader's role; check `status` and `leaderRole`";
     const isGap = declaresLeader(run) || mustFailOver(run, live);
     (isGap ? run.doubts : run.warnings).push({ code: 'no-failover', text });
     if (isGap) return;
   }
-  const hasLeader = leaders <= 1 && reactions.leadership.lastElected !== null;
-  const context = { run, live, controller, feed, timing: new FailoverTiming(run, live, hasLeader) };
+  const scope = new Scope(
+    live,
+    run.plan.some((fault) => scenarioOf(fault)?.ignoreRoles),
+  );
+  const context = {
+    run,
+    live,
+    controller,
+    feed,
+    scope,
+    timing: new FailoverTiming(run, live, scope),
+  };
   for (const fault of run.plan) {
     await until(fault.at, signals.work);
     if (signals.work.aborted || recovery?.failure || isKnownInvalid(run, live)) return;
@@ -75,14 +96,17 @@ async function perform(
   context: Context,
   signal: AbortSignal,
 ): Promise<ScenarioRecord> {
-  const { run, live, controller, feed, timing } = context;
+  const { run, live, controller, feed, scope, timing } = context;
   const params = scenarioOf(fault) as ScenarioParams;
   const from = live.recording.recorder.history.length;
   timing.plan(params.failoverMs, fault.mayMiss === true);
   const cast = await castFor(params, context, signal);
-  const faults = new ScenarioFaults(fault.id, live, controller, cast);
-  const waits = new Waits(run, live, faults);
-  const execution = new Execution(params, { live, cast, faults, waits, timing }, feed);
+  const faults = new ScenarioFaults(fault.id, live, controller, cast, scope);
+  const waits = new Waits(run, live, faults, scope);
+  const { moments = [] } = run.dependencies.system;
+  const snapshots = new SnapshotWatch(moments.some(({ name }) => name === INSTALL_MOMENT));
+  const parts = { live, scope, cast, faults, waits, timing, snapshots };
+  const execution = new Execution(params, parts, feed);
   if (fault === run.plan[0]) await waits.writes(WARM_UP.writes, WARM_UP.limitMs, signal);
   await execution.run(signal);
   const { steps, sightings } = execution;
@@ -95,16 +119,33 @@ async function perform(
     const text = `scenario ${params.name ?? fault.id}: ${outcome.reason}`;
     run.doubts.push({ code: obstacle?.code ?? 'fault-not-carried-out', text });
   }
+  // The premise of a trigger is its event.
+  const premise = outcome.outcome === 'performed' && !params.trigger ? steps.unmet : undefined;
+  const unmet = premise && describeUnmet(premise, parts);
+  if (unmet !== undefined) reportUnmet(run, fault, unmet);
   return {
     ...{ id: fault.id, ...outcome, from, until: live.recording.recorder.history.length },
-    hasLeader: timing.hasLeader,
+    hasLeader: scope.hasLeader,
     ...(timing.measuredMs !== undefined && { failoverMs: timing.measuredMs }),
     ...(cast.there !== null && { there: cast.there }),
     ...(steps.isPromoted !== undefined && { isPromoted: steps.isPromoted }),
     ...(steps.lacksFailover && { lacksFailover: true }),
+    ...(unmet && { unmet }),
+    ...(snapshots.install && { install: snapshots.install }),
     events: sightings.all,
     ...(sightings.isTruncated && { hasMoreEvents: true }),
   };
+}
+
+function reportUnmet(
+  run: PreparedRun,
+  fault: PlannedFault,
+  { reason, isPromised }: UnmetPremise,
+): void {
+  const warning = unreachedWarning(scenarioOf(fault)?.name ?? fault.id, reason);
+  if (isPromised && !fault.mayMiss)
+    run.doubts.push({ code: 'fault-not-carried-out', text: warning.text });
+  else warn(run, warning);
 }
 
 const OUT_OF_TIME: Doubt = {
@@ -131,17 +172,17 @@ function outcomeOf(
 
 async function castFor(
   params: ScenarioParams,
-  { live, timing }: Context,
+  { live, scope, timing }: Context,
   signal: AbortSignal,
 ): Promise<Cast> {
-  const { reactions, monitor, roster, clients, cluster } = live;
+  const { reactions, monitor, clients, cluster } = live;
   const hasOneLeader = (): boolean => reactions.leadership.leaders.length === 1;
-  if (timing.hasLeader) await monitor.until(hasOneLeader, timing.of(ONE_LEADER_FAILOVERS), signal);
+  if (scope.hasLeader) await monitor.until(hasOneLeader, timing.of(ONE_LEADER_FAILOVERS), signal);
   const { leaders, lastElected } = reactions.leadership;
   const leader = hasOneLeader() ? (leaders[0] ?? null) : lastElected;
   return new Cast({
-    nodes: roster.members,
-    leader: timing.hasLeader ? leader : null,
+    nodes: scope.nodes,
+    leader: scope.hasLeader ? leader : null,
     turn: params.turn ?? 0,
     preferred: clients.renewal.clientNodes,
     wipeable: faultsIn(params).includes('wipe') ? cluster.disks?.spareDisks : undefined,

@@ -7,7 +7,6 @@ import {
   type ScenarioParams,
   type ScenarioTrigger,
   splitEvent,
-  suggestsSnapshot,
 } from '../../faults/vocabulary/scenario.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { EventFeed } from './event-feed.ts';
@@ -50,7 +49,7 @@ export class Execution {
       await this.#injecting;
     }
     if (this.#injecting === null) return;
-    this.steps.isPromoted = undefined;
+    this.steps.interrupt();
     await faults.heal((fault) => fault.trigger === undefined);
     await this.steps.perform(trigger?.steps ?? [], signal);
   }
@@ -64,11 +63,16 @@ export class Execution {
   }
 
   #observe(node: NodeId, event: string, line?: string): void {
-    const { live, cast, faults, waits, timing } = this.#parts;
+    const { live, cast, faults, snapshots, scope } = this.#parts;
     const { trigger } = this.#params;
     const role = cast.roleOf(node);
-    const leader = timing.hasLeader && faults.latestLeader !== node ? faults.latestLeader : null;
-    if (suggestsSnapshot(event)) waits.noteSnapshot(node);
+    const leader = scope.hasLeader && faults.latestLeader !== node ? faults.latestLeader : null;
+    snapshots.observe(
+      node,
+      event,
+      live.cluster.clock.now(),
+      scope.hasLeader ? faults.leader : null,
+    );
     if (trigger === undefined) {
       const afterMs = Math.round((live.cluster.clock.now() - this.#startedAt) / 1e6);
       this.sightings.add({ event, role, afterMs, hasLeader: leader !== null });

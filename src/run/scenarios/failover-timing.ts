@@ -9,44 +9,59 @@ import { coreOf } from '../parts.ts';
 import { NODES_MIN, scaleRecovery } from '../stages/failover.ts';
 import type { PreparedRun } from '../stages/prepare.ts';
 import type { Doubt } from '../types.ts';
+import type { Scope } from './scope.ts';
 
 /** A lucky election must not make the later faults too short for any other. */
 const FAILOVER_MS_MIN = 1_000;
+/** An election, a second one after a split vote, and time for the clients to find the winner. */
+export const USUAL_FAILOVERS = 3;
+/** Servers may first have to start and reconnect, which the measured failover does not include. */
+const RESTART_MS = 12_000;
 
 export class FailoverTiming {
-  /** False if the nodes take turns in place of roles. */
-  readonly hasLeader: boolean;
   /** The first failover of this run. */
   measuredMs: number | undefined;
   readonly #run: PreparedRun;
   readonly #live: LiveRun;
+  readonly #scope: Scope;
   #plannedMs: number | undefined;
   #isExploring = false;
   #hasWaitedInVain = false;
 
-  constructor(run: PreparedRun, live: LiveRun, hasLeader: boolean) {
+  constructor(run: PreparedRun, live: LiveRun, scope: Scope) {
     this.#run = run;
     this.#live = live;
-    this.hasLeader = hasLeader;
+    this.#scope = scope;
   }
 
   get failsOver(): boolean {
     const { spec, dependencies } = this.#run;
     const isAutomatic = dependencies.system.recovery?.automaticFailover !== false;
-    return this.hasLeader && isAutomatic && spec.nodes >= NODES_MIN;
+    const { hasLeader, lacksReplica } = this.#scope;
+    return hasLeader && !lacksReplica && isAutomatic && spec.nodes >= NODES_MIN;
   }
 
   /**
    * Whether the next failover gets the whole limit. The first one of a user's cluster does, and so
-   * does each one if the system declares that a majority suffices.
+   * does each one if the system declares that a majority suffices. A shard may need more than that.
    */
   get awaitsFailover(): boolean {
     const { spec, dependencies } = this.#run;
     if (!this.failsOver) return false;
-    if (coreOf(dependencies.system, spec) === 'majority') return true;
-    const isFirst = (this.#plannedMs ?? this.measuredMs) === undefined;
-    if (!isFirst || dependencies.system.recovery === undefined) return false;
+    if (coreOf(dependencies.system, spec) === 'majority' && !this.#scope.isShard) return true;
+    if (this.hasFailedOver || dependencies.system.recovery === undefined) return false;
     return mustFailOver(this.#run, this.#live) || !(this.#hasWaitedInVain || this.#isExploring);
+  }
+
+  /** In this run, or earlier in its sweep. */
+  get hasFailedOver(): boolean {
+    return (this.#plannedMs ?? this.measuredMs) !== undefined;
+  }
+
+  /** How long a quorum gets to serve again, if the config does not promise that it does. */
+  get patienceMs(): number {
+    const isLikely = this.hasFailedOver || !this.#scope.hasLeader;
+    return Math.max(this.of(USUAL_FAILOVERS), isLikely ? RESTART_MS : 0);
   }
 
   /** Call it if the whole limit has passed. Returns a reason for `unknown`, or adds a warning. */

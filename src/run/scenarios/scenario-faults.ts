@@ -7,6 +7,7 @@ import type { CastRole, StepFault } from '../../faults/vocabulary/scenario.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { LiveRun } from '../live-run.ts';
 import type { Cast } from './cast.ts';
+import type { Scope } from './scope.ts';
 
 /** A smaller cluster has no node for some roles. */
 const FULL_CAST = 3;
@@ -25,16 +26,20 @@ export interface ScenarioFault {
 export class ScenarioFaults {
   /** When the latest fault that disables a node began, in nanoseconds since the start of the run. */
   disabledAt = 0;
+  /** Whether any fault so far can keep a correct cluster from electing a leader. */
+  mayPreventFailover = false;
   readonly #id: string;
   readonly #live: LiveRun;
   readonly #controller: FaultController;
   readonly #cast: Cast;
+  readonly #scope: Scope;
   readonly #active = new Map<string, ScenarioFault>();
   #omission: string | undefined;
   #count = 0;
   #procedures = 0;
 
-  constructor(id: string, live: LiveRun, controller: FaultController, cast: Cast) {
+  constructor(id: string, live: LiveRun, controller: FaultController, cast: Cast, scope: Scope) {
+    this.#scope = scope;
     this.#id = id;
     this.#live = live;
     this.#controller = controller;
@@ -51,6 +56,15 @@ export class ScenarioFaults {
       stepFaultRecords[name].disables ? nodes : [],
     );
     return this.#live.roster.members.filter((node) => !disabled.includes(node));
+  }
+
+  /** The available nodes among those that the scenario applies to. */
+  get remaining(): readonly NodeId[] {
+    return this.available.filter((node) => this.#scope.nodes.includes(node));
+  }
+
+  get hasQuorum(): boolean {
+    return this.remaining.length >= this.#scope.quorum;
   }
 
   /** The available node that claims to lead; of several, the one that was elected last. */
@@ -78,16 +92,17 @@ export class ScenarioFaults {
   async inject(fault: ScenarioFault): Promise<void> {
     const { cluster, roster, signals, failures } = this.#live;
     const { name, nodes, on, trigger } = fault;
-    const { nemesis, fields, disables } = stepFaultRecords[name];
+    const { nemesis, fields, disables, mayPreventFailover = false } = stepFaultRecords[name];
     const peers = (fault.peers ?? roster.active).filter((node) => !nodes.includes(node));
     if (nodes.length === 0 || (peers.length === 0 && nemesis.nodesMin !== undefined)) {
-      if (on !== undefined && (roster.members.length >= FULL_CAST || trigger !== undefined))
+      if (on !== undefined && (this.#scope.nodes.length >= FULL_CAST || trigger !== undefined))
         this.#omission ??= `${name} on ${on} leaves no node on the other side`;
       return;
     }
     const id = `${this.#id}.${++this.#count}`;
     const at = Math.floor(cluster.clock.now() / 1e6);
     const planned = { id, kind: nemesis.name, at, until: at + 1, ...fields(nodes, peers) };
+    this.mayPreventFailover ||= mayPreventFailover;
     if (disables) {
       this.disabledAt = cluster.clock.now();
       this.#cast.noteFault(nodes);

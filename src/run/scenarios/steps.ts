@@ -1,23 +1,41 @@
-// Performs the steps of one scenario.
+// Performs the steps of one scenario, and notes the premises that did not occur.
 
-import { majorityOf } from '../../../nemeses/parts/targets.ts';
+import { stepFaultRecords } from '../../../nemeses/scenario/step-faults.ts';
 import { sleep } from '../../base/clock.ts';
 import { allEnded } from '../../faults/control/pacing.ts';
-import type { AwaitStep, ScenarioStep } from '../../faults/vocabulary/scenario.ts';
+import type {
+  AwaitStep,
+  HealStep,
+  InjectStep,
+  Premise,
+  ScenarioStep,
+} from '../../faults/vocabulary/scenario.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { LiveRun } from '../live-run.ts';
 import type { Doubt } from '../types.ts';
 import type { Cast } from './cast.ts';
-import type { FailoverTiming } from './failover-timing.ts';
-import type { ScenarioFaults } from './scenario-faults.ts';
+import { type FailoverTiming, USUAL_FAILOVERS } from './failover-timing.ts';
+import type { ScenarioFault, ScenarioFaults } from './scenario-faults.ts';
+import type { Scope } from './scope.ts';
+import type { SnapshotWatch } from './snapshot-watch.ts';
 import type { Waits } from './waits.ts';
 
-/** Enough to change every key that is in use, and for reads to follow. */
-const WRITES = 15;
-const PROMOTION = { attempts: 2, leadFailovers: 0.12, electionFailovers: 4 };
+/** Enough to read or change every key that is in use. */
+const OPERATIONS = 15;
+/** After a trigger, a promotion is not a premise, so it gets fewer attempts. */
+const PROMOTION = {
+  attempts: 3,
+  attemptsAfterTrigger: 2,
+  leadFailovers: 0.12,
+  electionFailovers: 4,
+};
+/** A leader retries an unreachable follower with a backoff, which is up to 10 s in hashicorp/raft. */
+const INSTALL_MS = 12_000;
 
 export interface StepParts {
   readonly live: LiveRun;
+  readonly scope: Scope;
+  readonly snapshots: SnapshotWatch;
   readonly cast: Cast;
   readonly faults: ScenarioFaults;
   readonly waits: Waits;
@@ -30,9 +48,30 @@ export class Steps {
   isPromoted: boolean | undefined;
   lacksFailover = false;
   readonly #parts: StepParts;
+  /** In the order of the steps. */
+  readonly #unmet = new Set<Premise>();
+  #hasTargetedLeader = false;
+  #awaitsInstall = false;
+  /** The last wait for service was in vain, and no fault has been healed since. */
+  #isStalled = false;
+  #promotionAttempts = PROMOTION.attempts;
 
   constructor(parts: StepParts) {
     this.#parts = parts;
+  }
+
+  /** The first premise that did not occur. A single node has no peer that could go on without it. */
+  get unmet(): Premise | undefined {
+    const { live, snapshots } = this.#parts;
+    if (live.roster.members.length === 1) return undefined;
+    return [...this.#unmet].find((each) => each !== 'snapshot' || snapshots.install === undefined);
+  }
+
+  /** Call it before the steps of a trigger. */
+  interrupt(): void {
+    this.isPromoted = undefined;
+    this.#awaitsInstall = false;
+    this.#promotionAttempts = PROMOTION.attemptsAfterTrigger;
   }
 
   /** Ends with a recovery. After the signal, it only completes the injections and healings in progress. */
@@ -44,28 +83,48 @@ export class Steps {
   }
 
   #perform(step: ScenarioStep, signal: AbortSignal): Promise<unknown> {
-    const { cast, faults } = this.#parts;
+    const { cast } = this.#parts;
     if ('await' in step) return this.#await(step, signal);
     if ('promote' in step) return this.#promote(cast.nodesOf(step.promote)[0], signal);
-    if ('heal' in step) {
-      const { heal, only } = step;
-      return faults.heal(
-        ({ on, name }) => (heal === 'all' || heal === on) && name === (only ?? name),
-      );
-    }
-    const { inject: name, on, from } = step;
-    return faults.inject({ name, on, nodes: cast.nodesOf(on), peers: from && cast.nodesOf(from) });
+    return 'heal' in step ? this.#heal(step) : this.#inject(step);
   }
 
-  #await({ await: condition, failovers }: AwaitStep, signal: AbortSignal): Promise<unknown> {
-    const { live, waits, timing } = this.#parts;
+  #inject({ inject: name, on, from }: InjectStep): Promise<void> {
+    const { scope, cast, faults, snapshots } = this.#parts;
+    const nodes = cast.nodesOf(on);
+    if (scope.hasLeader && !this.#hasTargetedLeader && ['leader', 'leader-side'].includes(on)) {
+      this.#hasTargetedLeader = true;
+      if (faults.leader !== null && !nodes.includes(faults.leader)) this.#unmet.add('roles');
+    }
+    if (!scope.knowsFollowers && !['leader', 'successor', 'all'].includes(on))
+      this.#unmet.add('shard');
+    if (stepFaultRecords[name].stops) snapshots.noteStopped(nodes);
+    return faults.inject({ name, on, nodes, peers: from && cast.nodesOf(from) });
+  }
+
+  #heal({ heal, only }: HealStep): Promise<void> {
+    const { cast, faults, snapshots } = this.#parts;
+    this.#isStalled = false;
+    // A snapshot can arrive before the healing has returned.
+    snapshots.noteAvailable(cast.nodesOf(heal));
+    return faults.heal(
+      ({ on, name }) => (heal === 'all' || heal === on) && name === (only ?? name),
+    );
+  }
+
+  #await(
+    { await: condition, failovers, restart }: AwaitStep,
+    signal: AbortSignal,
+  ): Promise<unknown> {
+    const { live, timing } = this.#parts;
     switch (condition) {
       case 'time':
         return sleep(live.cluster.clock, timing.of(failovers ?? 1), signal);
       case 'writes':
-        return waits.writes(WRITES, timing.writesMs, signal);
+      case 'reads':
+        return this.#awaitOperations(condition, signal);
       case 'snapshot':
-        return waits.snapshot(signal);
+        return this.#awaitSnapshot(restart === true, signal);
       case 'recovery':
         return this.#awaitRecovery(signal);
       case 'failover':
@@ -73,30 +132,85 @@ export class Steps {
     }
   }
 
+  async #awaitOperations(kind: 'writes' | 'reads', signal: AbortSignal): Promise<void> {
+    const { waits, timing } = this.#parts;
+    if (this.#isStalled || (await this.#serves(kind, signal)))
+      await waits[kind](OPERATIONS - 1, timing.writesMs, signal);
+  }
+
+  /** Waits for one successful operation, as a premise. */
+  async #serves(kind: 'writes' | 'reads', signal: AbortSignal): Promise<boolean> {
+    const { faults, waits, timing } = this.#parts;
+    const limitMs = Math.max(timing.writesMs, faults.hasQuorum ? timing.patienceMs : 0);
+    if (await waits[kind](1, limitMs, signal)) return true;
+    this.#unmet.add(kind);
+    this.#isStalled = true;
+    return false;
+  }
+
+  async #awaitSnapshot(restarts: boolean, signal: AbortSignal): Promise<void> {
+    const { scope, faults, waits, snapshots } = this.#parts;
+    const nodes = faults.remaining;
+    snapshots.noteAway(scope.nodes.filter((node) => !nodes.includes(node)));
+    const isServing = !this.#isStalled && (await this.#serves('writes', signal));
+    this.#unmet.add('snapshot');
+    if (!isServing) return;
+    await waits.snapshot(snapshots, signal);
+    this.#awaitsInstall = snapshots.isInstallLikely;
+    if (restarts && this.#awaitsInstall && faults.hasQuorum && !signal.aborted)
+      await this.#restart(nodes, signal);
+  }
+
+  async #restart(nodes: readonly NodeId[], signal: AbortSignal): Promise<void> {
+    const { scope, cast, faults, waits, timing } = this.#parts;
+    const kill: ScenarioFault = { name: 'kill', nodes };
+    await faults.inject(kill);
+    await faults.heal((fault) => fault === kill);
+    await waits.writes(1, timing.patienceMs, signal, scope.hasLeader);
+    cast.noteRecovered(nodes);
+    if (scope.hasLeader && faults.leader !== null) cast.noteLeader(faults.leader);
+  }
+
   async #awaitRecovery(signal: AbortSignal): Promise<void> {
-    if ((await this.#parts.waits.recovery(signal)) || signal.aborted) return;
+    const { waits, snapshots } = this.#parts;
+    // A node that forwards its requests serves before it has caught up.
+    const limitMs = this.#awaitsInstall ? INSTALL_MS : 0;
+    this.#awaitsInstall = false;
+    await waits.until(() => snapshots.install !== undefined, limitMs, signal);
+    if ((await waits.recovery(signal)) || signal.aborted) return;
     this.obstacle = { code: 'no-recovery', text: 'the cluster did not serve again' };
   }
 
   async #awaitFailover(failovers: number | undefined, signal: AbortSignal): Promise<void> {
-    const { live, cast, faults, waits, timing } = this.#parts;
-    const { clock } = live.cluster;
-    if (!timing.hasLeader) {
-      await allEnded([sleep(clock, timing.of(1), signal), waits.writes(1, timing.of(2), signal)]);
+    const { live, scope, faults, waits, timing } = this.#parts;
+    const isPremise = failovers === undefined || !faults.mayPreventFailover;
+    if (!scope.hasLeader) {
+      const serving = isPremise
+        ? this.#serves('writes', signal)
+        : waits.writes(1, timing.of(2), signal);
+      await allEnded([sleep(live.cluster.clock, timing.of(1), signal), serving]);
+      this.#isStalled = !(await serving);
       return;
     }
-    const hasQuorum = faults.available.length >= majorityOf(live.roster.members.length);
-    const isExpected = failovers === undefined && hasQuorum;
+    const isExpected = failovers === undefined && faults.hasQuorum && !this.#unmet.has('shard');
     const isAwaited = isExpected && timing.awaitsFailover;
-    const limitMs = isAwaited ? timing.withinMs : timing.of(failovers ?? 3);
+    const usualMs = isExpected ? timing.patienceMs : timing.of(failovers ?? USUAL_FAILOVERS);
+    const limitMs = isAwaited ? timing.withinMs : faults.remaining.length === 0 ? 0 : usualMs;
+    if ((await this.#awaitLeader(limitMs, signal)) || signal.aborted) return;
+    this.#isStalled = true;
+    if (isAwaited) this.obstacle = timing.reportMissingFailover();
+    if (isPremise) this.#unmet.add('failover');
+    this.lacksFailover ||= failovers === undefined && this.obstacle === null;
+  }
+
+  /** Resolves to whether an available node leads, and a write succeeded. */
+  async #awaitLeader(limitMs: number, signal: AbortSignal): Promise<boolean> {
+    const { live, cast, faults, waits, timing } = this.#parts;
     const hadLeader = faults.leader !== null;
-    if (await waits.writes(1, limitMs, signal, true)) {
-      if (faults.leader !== null) cast.noteLeader(faults.leader);
-      if (!hadLeader) timing.noteFailover((clock.now() - faults.disabledAt) / 1e6);
-    } else if (failovers === undefined && !signal.aborted) {
-      if (isAwaited) this.obstacle = timing.reportMissingFailover();
-      this.lacksFailover ||= this.obstacle === null;
-    }
+    if (!(await waits.writes(1, limitMs, signal, true))) return false;
+    if (faults.leader !== null) cast.noteLeader(faults.leader);
+    if (!hadLeader) timing.noteFailover((live.cluster.clock.now() - faults.disabledAt) / 1e6);
+    return true;
   }
 
   /**
@@ -104,25 +218,28 @@ export class Steps {
    * prefers the most recent log then has to choose it.
    */
   async #promote(node: NodeId | undefined, signal: AbortSignal): Promise<void> {
-    const { live, faults, waits, timing } = this.#parts;
+    const { live, scope, faults, waits, timing } = this.#parts;
     if (node === undefined || !timing.failsOver) return;
+    if (!scope.knowsFollowers) return void this.#unmet.add('shard');
     const mayGoOn = (): boolean => !signal.aborted && this.obstacle === null;
-    for (let attempt = 0; attempt < PROMOTION.attempts && faults.leader !== node; attempt++) {
+    for (let attempt = 0; attempt < this.#promotionAttempts && faults.leader !== node; attempt++) {
       if (attempt > 0) await this.perform([], signal);
       // A returning node may start an election only now.
       await waits.writes(1, timing.of(PROMOTION.electionFailovers), signal, true);
-      const { leader, available } = faults;
+      const { leader, remaining } = faults;
       if (leader === null || leader === node || !mayGoOn()) break;
-      const rest = available.filter((each) => each !== leader && each !== node);
+      const rest = remaining.filter((each) => each !== leader && each !== node);
       await faults.inject({ name: 'isolate', nodes: [leader], peers: rest });
       await sleep(live.cluster.clock, timing.of(PROMOTION.leadFailovers), signal);
       if (!mayGoOn()) return;
-      const spare = rest.slice(majorityOf(live.roster.members.length) - 1);
+      const spare = rest.slice(scope.quorum - 1);
       await faults.inject({ name: 'isolate', nodes: [leader, ...spare] });
-      await this.#awaitFailover(PROMOTION.electionFailovers, signal);
+      await this.#awaitLeader(timing.of(PROMOTION.electionFailovers), signal);
+      if (!timing.hasFailedOver) break;
     }
     this.isPromoted = faults.leader === node;
-    await waits.writes(WRITES, timing.writesMs, signal);
+    if (!this.isPromoted) this.#unmet.add('promotion');
+    await waits.writes(OPERATIONS, timing.writesMs, signal);
   }
 }
 

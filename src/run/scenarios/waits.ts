@@ -1,19 +1,19 @@
 // Waits for the reactions of a cluster during a scenario.
 
 import { OVER, sleep, within } from '../../base/clock.ts';
-import type { NodeId } from '../../node/types.ts';
+import type { Op } from '../../history/types.ts';
 import { appliesTo } from '../../system/maintenance.ts';
 import type { LiveRun } from '../live-run.ts';
 import type { PreparedRun } from '../stages/prepare.ts';
 import { changesState } from '../untested.ts';
 import { warn } from '../warnings.ts';
 import type { ScenarioFaults } from './scenario-faults.ts';
+import type { Scope } from './scope.ts';
+import type { SnapshotWatch } from './snapshot-watch.ts';
 
 const TICK_MS = 20;
 /** A node that is away gets this far behind, unless that takes longer than the limit. */
 const LAG = { writes: 60, snapshots: 2, limitMs: 15_000 };
-/** The events of one snapshot lie within this time. */
-const SNAPSHOT_NS = 400e6;
 const MAINTENANCE_MS = 10_000;
 const PROCEDURE_MS = 60_000;
 const RECOVERY_WRITES = 10;
@@ -22,10 +22,10 @@ export class Waits {
   readonly #run: PreparedRun;
   readonly #live: LiveRun;
   readonly #faults: ScenarioFaults;
-  #snapshots = 0;
-  #snapshotAt = 0;
+  readonly #scope: Scope;
 
-  constructor(run: PreparedRun, live: LiveRun, faults: ScenarioFaults) {
+  constructor(run: PreparedRun, live: LiveRun, faults: ScenarioFaults, scope: Scope) {
+    this.#scope = scope;
     this.#run = run;
     this.#live = live;
     this.#faults = faults;
@@ -52,6 +52,7 @@ export class Waits {
     let seen = 0;
     this.#live.reactions.watchWrites((_, op) => {
       if (op.f === 'txn' && !changesState(op, operations)) return;
+      if (!this.#scope.includes(op)) return;
       if (op.node === undefined || faults.available.includes(op.node)) seen++;
       // The regular poll may be half a second away.
       if (needsLeader && seen === count)
@@ -61,27 +62,42 @@ export class Waits {
     return this.until(holds, limitMs, signal).finally(() => end.abort(OVER));
   }
 
-  noteSnapshot(node: NodeId): void {
-    const now = this.#live.cluster.clock.now();
-    if (now < this.#snapshotAt + SNAPSHOT_NS || node !== (this.#faults.leader ?? node)) return;
-    this.#snapshotAt = now;
-    this.#snapshots++;
+  /** Waits for new reads on available nodes. In a workload without reads, any operation counts. */
+  reads(count: number, limitMs: number, signal: AbortSignal): Promise<boolean> {
+    const { operations } = this.#run.dependencies.workload;
+    const { recorder } = this.#live.recording;
+    const isRead = (op: Op): boolean =>
+      op.process !== 'nemesis' && (op.f === 'txn' || !changesState(op, operations));
+    let hasReads = false;
+    for (const op of recorder.history) hasReads ||= isRead(op);
+    const invoked = new Set<Op['process']>();
+    let [next, seen] = [recorder.history.length, 0];
+    const holds = (): boolean => {
+      for (const op of recorder.history.slice(next)) {
+        next++;
+        if (op.type === 'invoke') invoked.add(op.process);
+        if (op.type !== 'ok' || !invoked.has(op.process) || (hasReads && !isRead(op))) continue;
+        if (op.node === undefined || this.#faults.available.includes(op.node)) seen++;
+      }
+      return seen >= count;
+    };
+    return this.until(holds, limitMs, signal);
   }
 
   /** Waits until the available nodes have probably discarded log entries that the others lack. */
-  async snapshot(signal: AbortSignal): Promise<void> {
+  async snapshot(snapshots: SnapshotWatch, signal: AbortSignal): Promise<void> {
     const { clock } = this.#live.cluster;
-    const [start, before] = [clock.now(), this.#snapshots];
-    if (!(await this.writes(LAG.writes, LAG.limitMs, signal))) return;
+    const [start, before] = [clock.now(), snapshots.taken];
+    await this.writes(LAG.writes, LAG.limitMs, signal);
     await this.#maintain(signal);
     const leftMs = LAG.limitMs - (clock.now() - start) / 1e6;
-    await this.until(() => this.#snapshots >= before + LAG.snapshots, leftMs, signal);
+    await this.until(() => snapshots.taken >= before + LAG.snapshots, leftMs, signal);
   }
 
   async #maintain(signal: AbortSignal): Promise<void> {
     const { system, workload } = this.#run.dependencies;
     const { cluster, monitor } = this.#live;
-    for (const node of this.#faults.available) {
+    for (const node of this.#faults.remaining) {
       for (const command of system.maintenance ?? []) {
         if (signal.aborted || !appliesTo(command, node, workload.name)) continue;
         const perform = (limit: AbortSignal): Promise<void> =>

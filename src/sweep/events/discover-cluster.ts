@@ -7,14 +7,12 @@ import { EVENT_POLICY } from '../../verdict/assess/policy.ts';
 import { keepGaps } from '../../verdict/assess/replacement.ts';
 import { isScenarioLevel } from '../required-levels.ts';
 import type { SweepState } from '../state.ts';
+import { adoptTopology } from './cluster-topology.ts';
 import { runFirstScenario } from './first-runs.ts';
 import type { PlannedEvents } from './plan-events.ts';
 import { namesOnlyScenarios, scenarioPoint } from './scenario-points.ts';
 
-const NO_ROLES =
-  'no single node reported that it leads, so the nodes take turns in place of roles, and no failover was measured';
 const NO_FAILOVER = 'no other node took over from the leader, so failover was not tested';
-const ADD_STATUS = '; if the system has a leader, report it with `status`';
 
 export async function discoverCluster(
   state: SweepState,
@@ -41,14 +39,14 @@ export async function discoverCluster(
     turns: {},
     sightings: isScenarioLevel(state.sweep.selection) ? undefined : {},
   };
-  if (!hasLeader) state.notes.add(NO_ROLES + (state.sweep.chosen.system.source ? ADD_STATUS : ''));
+  const applicable = adoptTopology(state, rehearsal.results, scenarios);
   if (failoverMs !== undefined)
     state.notes.add(`the scenarios are scaled to a failover of ${formatElapsed(failoverMs)}`);
   else if (hasLeader && first.isRehearsal)
     state.warnings.add({ code: 'no-failover', text: NO_FAILOVER });
   // Any scenario may be the only one that shows a selected event.
   const isPrerequisite = !namesOnlyScenarios(state.sweep.selection.only);
-  const points = scenarios.map(({ name }) => ({
+  const points = applicable.map(({ name }) => ({
     point: scenarioPoint(name, hasLeader),
     effects: ['scenario' as const],
     isPrerequisite,

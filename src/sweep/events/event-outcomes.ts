@@ -12,6 +12,7 @@ import { isScenarioLevel } from '../required-levels.ts';
 import type { SweepState } from '../state.ts';
 import type { FinishedRun } from '../sweep-runs.ts';
 import { faultsOf } from '../violations.ts';
+import { unreachedAfter, whyUnreached } from './cluster-facts.ts';
 import { type EventFault, type EventTask, runScenarios } from './event-runs.ts';
 import { Repetitions } from './repetitions.ts';
 import { faultsOfScenario, needsOwnCluster } from './scenario-points.ts';
@@ -88,20 +89,22 @@ export class EventOutcomes {
     return {
       ...run,
       kind: 'scenarios',
-      planned: tasks.map((task) => ({
+      planned: tasks.map((task, index) => ({
         fault: keyOf(task),
         isAtMoment: splitEvent(task.point.event ?? '')[0] === 'moment',
+        unreached: whyUnreached(cluster, task, run.results.scenarios?.[index]),
         hasMoreTurns: task.point.phase === 'scenario' && task.turn + 1 < turns,
       })),
       injected: faultsOf(run).map(keyOf),
       expectsLeader,
+      topology: cluster?.topology,
       isRequested: this.#isRequested,
     };
   }
 
   #schedule(decision: Decision, task: EventTask, run: FinishedRun, index: number): void {
     const step = decision.kind === 'retry' ? decision.cause : decision.kind;
-    if (step === 'pass' || step === 'next-turn')
+    if (step === 'pass' || step === 'next-turn' || step === 'unmet')
       this.#finishTurn(task, run.results.scenarios?.[index] as ScenarioRecord, run.name);
     if (step === 'next-turn') this.repetitions.propose(task);
     if (step === 'try-alone' || step === 'inconclusive') this.#setApart(decision, task, run);
@@ -116,16 +119,12 @@ export class EventOutcomes {
     this.#alone.set(key, isBystander ? mainViolationOf(results)?.signature : undefined);
   }
 
-  #finishTurn(
-    task: EventTask,
-    { events, lacksFailover, hasMoreEvents }: ScenarioRecord,
-    run: string,
-  ): void {
+  #finishTurn(task: EventTask, record: ScenarioRecord, run: string): void {
+    const { events, hasMoreEvents } = record;
     const state = this.#state;
-    const { cluster, notes } = state;
+    const { cluster } = state;
     const { scenario, phase } = task.point;
     this.#alone.delete(keyOf(task));
-    if (lacksFailover) notes.add(`no new leader served during the scenario ${scenario}`);
     if (hasMoreEvents)
       state.warnings.note({
         code: 'events-unseen',
@@ -136,6 +135,7 @@ export class EventOutcomes {
     state.cluster = {
       ...cluster,
       isLearned: false,
+      unreached: unreachedAfter(cluster, task, record),
       turns: { ...turns, [scenario]: task.turn + 1 },
       sightings: sightings && {
         ...sightings,

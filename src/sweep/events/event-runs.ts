@@ -82,7 +82,7 @@ function specOf(state: SweepState, tasks: readonly EventTask[]): Partial<RunSpec
     ...(tasks.length > 1 && { mayMiss: true as const }),
     params: paramsOf(task, state),
   }));
-  return { plan, timeLimitMs, rate: events.rate };
+  return { plan, timeLimitMs, rate: events.rate, options: events.options };
 }
 
 /** Whether the task's cluster needs Ordeal's file system, which slows down all of its tasks. */
@@ -107,6 +107,8 @@ function paramsOf(task: EventTask, { sweep, cluster }: SweepState): ScenarioPara
   return {
     name,
     turn: task.turn,
+    // The turns must cover all nodes, even if a later cluster shows a leader.
+    ...(cluster?.hasLeader === false && { ignoreRoles: true }),
     ...(failoverMs !== undefined && { failoverMs }),
     ...(events.watchesFiles && needsFiles && { watchFiles: true }),
     steps,

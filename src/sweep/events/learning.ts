@@ -1,6 +1,6 @@
 // Adds the events to a sweep once its scenarios are done, and notes what the scenarios did not reach.
 
-import { type Sighting, splitEvent, suggestsSnapshot } from '../../faults/vocabulary/scenario.ts';
+import { type Sighting, splitEvent } from '../../faults/vocabulary/scenario.ts';
 import { sweepGap } from '../../verdict/assess/gaps.ts';
 import type { SweepState } from '../state.ts';
 import { learnEvents } from './learn-events.ts';
@@ -8,8 +8,6 @@ import { namesOnlyScenarios } from './scenario-points.ts';
 
 const NO_LOG =
   'the nodes logged nothing during the scenarios; a more verbose log on stdout or stderr gives more events';
-const NO_SNAPSHOT =
-  'no node was seen to install a snapshot; if the system has snapshots, configure one every 20 to 50 writes, and a short log';
 
 export function learnFromScenarios(state: SweepState): void {
   const { cluster, ledger, sweep } = state;
@@ -26,7 +24,7 @@ export function learnFromScenarios(state: SweepState): void {
   // A resumed sweep tries these scenarios again, and then has to learn their events.
   const mayGrow = scenarios.some(({ status }) => ['inconclusive', 'skipped'].includes(status));
   state.cluster = { ...cluster, isLearned: true, sightings: mayGrow ? sightings : undefined };
-  if (scenarios.every(({ status }) => ['passed', 'skipped'].includes(status))) {
+  if (scenarios.every(({ status }) => ['passed', 'skipped', 'not-reached'].includes(status))) {
     const seen = Object.values(sightings).flat(2);
     noteUnseenEvents(seen, state);
     noteUnseenMoments(seen, state);
@@ -49,12 +47,7 @@ function noteUnseenMoments(seen: readonly Sighting[], { sweep, warnings, gaps }:
   }
 }
 
-function noteUnseenEvents(seen: readonly Sighting[], { cluster, warnings }: SweepState): void {
-  // Nodes also take snapshots of their own, so only an event that healthy followers lack is a sign.
-  const usual = new Set(seen.flatMap(({ event, role }) => (role === 'follower' ? event : [])));
-  const hasInstalled = seen.some(({ event }) => suggestsSnapshot(event) && !usual.has(event));
+function noteUnseenEvents(seen: readonly Sighting[], { warnings }: SweepState): void {
   if (!seen.some(({ event }) => splitEvent(event)[0] === 'logs'))
     warnings.note({ code: 'events-unseen', text: NO_LOG, subject: 'log lines' });
-  if (!hasInstalled && cluster?.hasLeader)
-    warnings.note({ code: 'events-unseen', text: NO_SNAPSHOT, subject: 'snapshots' });
 }

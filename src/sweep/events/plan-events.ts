@@ -1,6 +1,6 @@
 // Decides whether a system is swept by its events, and which scenarios and faults apply to it.
 
-import { type Scenario, scenarios } from '../../../nemeses/scenario/catalog.ts';
+import { type Scenario, scenarios, suits } from '../../../nemeses/scenario/catalog.ts';
 import {
   faultsIn,
   stepFaultRecords,
@@ -17,6 +17,7 @@ import type { RunSpec, RunWarning } from '../../run/types.ts';
 import type { Capabilities } from '../../runtime/types.ts';
 import type { Chosen } from '../../spec/choose-parts.ts';
 import { suppliedLoad } from '../../spec/load-settings.ts';
+import { systemOptionsFrom, systemOptionsText } from '../../spec/system-options.ts';
 import { hasCustomNemeses } from '../../system/application-nemeses.ts';
 import { nodeNames } from '../../system/node-names.ts';
 
@@ -28,6 +29,8 @@ export interface PlannedEvents {
   readonly faults: readonly StepFault[];
   readonly watchesFiles: boolean;
   readonly rate: RunSpec['rate'];
+  /** The system's options in scenarios. */
+  readonly options: RunSpec['options'];
   readonly notes: readonly string[];
   /** For the nemeses that this runtime does not support. */
   readonly warnings: readonly RunWarning[];
@@ -63,20 +66,46 @@ export function planEvents(
       warnings.push({ code: 'nemesis-unavailable', text, subject: nemesis.name });
     return false;
   });
+  const { system } = chosen;
+  // The first cluster may then show a leader, which needs fewer scenarios.
+  const kind = system.recovery?.topology === 'leaderless' ? 'none' : 'hidden';
+  // Only servers are known to keep a longer log in memory than on disk.
+  const mayRestart = faults.includes('kill') && hasServers(system);
   const possible = scenarios
+    .filter((scenario) => suits(scenario, kind))
+    .map((scenario) =>
+      mayRestart ? scenario : { ...scenario, steps: scenario.steps.map(withoutRestart) },
+    )
     .map((scenario) => ({ ...scenario, steps: withPossiblePromotions(scenario.steps, faults) }))
     .filter(({ nodesMin = 2 }) => spec.nodes >= nodesMin)
     .filter((scenario) => faultsIn(scenario).every((name) => faults.includes(name)));
-  refuseUnused(chosen, possible, [...notes]);
+  const certain = possible.filter((scenario) => kind === 'none' || suits(scenario, 'known'));
+  refuseUnused(chosen, certain, [...notes]);
   const isDefaultRate = suppliedLoad(chosen).rate === undefined && hasServers(chosen.system);
+  const defaults = scenarioDefaults(chosen, spec);
+  if (Object.keys(defaults).length > 0)
+    notes.add(`the scenarios run with --option ${systemOptionsText(defaults)}`);
   return {
     scenarios: possible,
+    options: { ...defaults, ...spec.options },
     faults,
     watchesFiles: missingFor('file-faults', capabilities) === null,
     rate: isDefaultRate ? RATE : spec.rate,
     notes: [...notes],
     warnings,
   };
+}
+
+/** For the options that the user has not set. */
+function scenarioDefaults({ system }: Chosen, { options }: RunSpec): RunSpec['options'] {
+  const entries = (system.options ?? []).flatMap(({ name, scenarioDefault }) =>
+    scenarioDefault === undefined || name in options ? [] : [[name, scenarioDefault]],
+  );
+  return systemOptionsFrom(Object.fromEntries(entries), system);
+}
+
+function withoutRestart(step: ScenarioStep): ScenarioStep {
+  return 'await' in step && step.restart ? { await: step.await } : step;
 }
 
 export function withPossiblePromotions(

@@ -48,7 +48,10 @@ export class Repetitions {
     for (const [fault, scenario] of this.#optional) {
       if (needed.includes(scenario)) continue;
       this.#optional.delete(fault);
-      decisions.apply([{ kind: 'pass', fault }]);
+      const text = cluster?.unreached?.[scenario];
+      decisions.apply([
+        text === undefined ? { kind: 'pass', fault } : { kind: 'unmet', fault, text },
+      ]);
     }
   }
 }

@@ -13,6 +13,10 @@ import { whyInconclusive } from './unanswered.ts';
 
 /** A moment may depend on chance, and one that is not reached makes the sweep `unknown`. */
 const MOMENT_MISSES_MAX = 8;
+/** An election during a cluster's start can hide its topology, but hardly three times in a row. */
+const TOPOLOGY_MISSES_MAX = 3;
+const OTHER_TOPOLOGY =
+  'its clusters did not show the topology of the first one; report each role with `status`';
 const NO_LEADER =
   'no single node reported that it leads, so the faults had arbitrary targets; check `status`';
 const SUSPECT_MISSED = 'a run with this fault did not pass, and its event did not recur';
@@ -68,7 +72,10 @@ function ofInconclusiveRun(
     const begun = planned.slice(0, scenarios.length);
     return [...suspects, ...begun.map(({ fault }): Decision => ({ kind: 'try-alone', fault }))];
   }
-  if (isOnlyUntested && scenarios.some(({ outcome }) => outcome !== 'performed'))
+  if (
+    isOnlyUntested &&
+    scenarios.some(({ outcome, unmet }) => outcome !== 'performed' || unmet?.isPromised)
+  )
     return [ofScenario(run, 0, earlier, policy)];
   const [{ fault }] = planned as [PlannedScenario];
   return [...suspects, afterInconclusive(fault, whyInconclusive(run), earlier)];
@@ -84,11 +91,12 @@ function ofScenario(
   const planned = run.planned[index] as PlannedScenario;
   const record = run.results.scenarios?.[index] as ScenarioRecord;
   const { fault } = planned;
-  if (run.expectsLeader && !record.hasLeader)
-    return afterInconclusive(fault, [sweepGap(`${NO_LEADER} (${run.name})`)], earlier);
+  const hasChanged = run.topology !== undefined && run.topology.kind !== run.results.topology?.kind;
+  if (run.expectsLeader && (!record.hasLeader || hasChanged))
+    return ofOtherTopology(run, fault, earlier);
   switch (record.outcome) {
     case 'performed':
-      return ofPerformed(planned, earlier, policy);
+      return ofPerformed(planned, record, earlier, policy);
     case 'missed':
       return ofMissedEvent(planned, earlier, policy);
     case 'impossible':
@@ -98,15 +106,32 @@ function ofScenario(
   }
 }
 
+/** A `status` promises a leader. One that was inferred from writes is not promised. */
+function ofOtherTopology(run: ScenarioRun, fault: string, earlier: FaultHistory): Decision {
+  const { retries, isSuspect } = earlier(fault);
+  if (retries('missed') + 1 < TOPOLOGY_MISSES_MAX) return { kind: 'retry', fault, cause: 'missed' };
+  return run.topology?.source === 'writes' && !isSuspect
+    ? { kind: 'skip', fault, text: OTHER_TOPOLOGY }
+    : { kind: 'inconclusive', fault, gaps: [sweepGap(`${NO_LEADER} (${run.name})`)] };
+}
+
 function ofPerformed(
-  { fault, hasMoreTurns }: PlannedScenario,
+  { fault, hasMoreTurns, unreached }: PlannedScenario,
+  { unmet }: ScenarioRecord,
   earlier: FaultHistory,
   policy: TrialPolicy,
 ): Decision {
   const { isLikelyCause, retries } = earlier(fault);
+  if (unmet?.isPromised) return afterInconclusive(fault, [sweepGap(unmet.reason)], earlier);
+  // The other premises have had their attempts within the run.
+  if (unmet?.premise === 'roles' && retries('missed') + 1 < policy.missesMax)
+    return { kind: 'retry', fault, cause: 'missed' };
   if (isLikelyCause && retries('not-reproduced') + 1 < policy.confirmations)
     return { kind: 'retry', fault, cause: 'not-reproduced' };
-  return hasMoreTurns ? { kind: 'retry', fault, cause: 'next-turn' } : { kind: 'pass', fault };
+  if (hasMoreTurns) return { kind: 'retry', fault, cause: 'next-turn' };
+  return unreached === undefined
+    ? { kind: 'pass', fault }
+    : { kind: 'unmet', fault, text: unreached };
 }
 
 function ofMissedEvent(

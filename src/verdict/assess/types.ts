@@ -53,6 +53,8 @@ export interface PlannedScenario {
   readonly isAtMoment: boolean;
   /** Whether it must also pass on another cluster, or with other nodes. */
   readonly hasMoreTurns: boolean;
+  /** Why its premise has not occurred, in this run and its earlier turns. */
+  readonly unreached?: string | undefined;
 }
 
 /** A run of scenarios, and of faults at their events. */
@@ -63,6 +65,8 @@ export interface ScenarioRun extends NamedRun {
   /** For each scenario that began: its fault, or the plain scenario if its event did not occur. */
   readonly injected: readonly string[];
   readonly expectsLeader: boolean;
+  /** That of the sweep's first cluster. */
+  readonly topology?: Pick<NonNullable<RunResults['topology']>, 'kind' | 'source'> | undefined;
   /** Whether the user named the nemeses. */
   readonly isRequested: boolean;
 }
@@ -82,11 +86,11 @@ export interface FaultFacts {
 
 export type FaultHistory = (fault: string) => FaultFacts;
 
-/** Gives a fault its status. */
+/** Gives a fault its status. `unmet`: a scenario was performed, but its premise did not occur. */
 type Settlement =
   | { readonly kind: 'pass' | 'violated' | 'not-reached'; readonly fault: string }
   | { readonly kind: 'inconclusive'; readonly fault: string; readonly gaps: readonly SweepGap[] }
-  | { readonly kind: 'skip'; readonly fault: string; readonly text: string };
+  | { readonly kind: 'skip' | 'unmet'; readonly fault: string; readonly text: string };
 
 /** Leaves a fault pending. */
 type Postponement =

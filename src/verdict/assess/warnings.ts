@@ -12,6 +12,7 @@ type Scope = 'run' | 'workload' | 'attempt' | 'sweep';
 
 const scopes: Readonly<Partial<Record<SweepWarning['code'], Scope>>> = {
   'faults-omitted': 'run',
+  'topology-unknown': 'run',
   'moment-untested': 'run',
   'nemesis-untested': 'run',
   'service-untested': 'run',
@@ -19,6 +20,7 @@ const scopes: Readonly<Partial<Record<SweepWarning['code'], Scope>>> = {
   'action-untested': 'workload',
   'rule-untested': 'workload',
   'check-warning': 'workload',
+  'scenario-not-reached': 'attempt',
   'scenario-skipped': 'attempt',
 };
 

@@ -91,7 +91,7 @@ it('summarises scenarios and events in a terminal', () => {
   const lines = terminalSweep({ ...sweep, page: null, resume: null, extend: null });
   expect(lines.map(plainText).join('\n')).toMatchInlineSnapshot(`
     "invalid  1 violation found in shop (sweep of events on sim, 2 runs, 12.0s, seed 1)
-      3 scenarios and 4 faults at 2 events: 2 violated, 1 left to try, 1 not reached again, 2 passed, 1 skipped
+      3 scenarios and 4 faults at 2 events: 2 violated, 1 left to try, 1 not reached, 2 passed, 1 skipped
       limit: 1 fault could not be injected, because the point did not occur again
 
     1. SENTENCE
@@ -108,9 +108,9 @@ it('summarises scenarios and events in a terminal', () => {
       1 passed
 
     Events
-      4 faults at 2 events: 1 violated, 1 not reached again, 1 passed, 1 skipped (violation 1)
+      4 faults at 2 events: 1 violated, 1 not reached, 1 passed, 1 skipped (violation 1)
 
-    Not reached again
+    Not reached
       e1  \`<img> saved\` (a follower, scenario bridge): kill-leader
 
     Files   D"
@@ -131,7 +131,7 @@ it('tabulates scenarios, and events against faults', () => {
       "full-restart|all nodes restart, and the leader is late|left to try||",
       "Role|Event|Scenario|Occurrences|Fault on the node|Fault on the leader|",
       "power loss|kill|isolate|pause|power loss|kill|isolate|pause|",
-      "a follower|logs &#60;img&#62; saved e1|bridge|2|violation 1|skipped|n/a|n/a|n/a|not reached again|n/a|n/a|",
+      "a follower|logs &#60;img&#62; saved e1|bridge|2|violation 1|skipped|n/a|n/a|n/a|not reached|n/a|n/a|",
       "a follower|logs a \`b\` e2|bridge|9|n/a|passed|n/a|n/a|n/a|n/a|n/a|n/a|",
     ]
   `);

@@ -227,7 +227,7 @@ it('shows the other violations of a run', () => {
 it('prints the findings', () => {
   expect(terminalSweep(reported(found)).map(plainText).join('\n')).toMatchInlineSnapshot(`
     "invalid  1 violation found in shop (sweep of calls on sim, 2 runs, 12.0s, seed 1)
-      4 faults at 2 points: 2 violated, 1 not reached again, 1 passed
+      4 faults at 2 points: 2 violated, 1 not reached, 1 passed
       2 of 3 writes swept
       checkers: charged-once invalid, stats valid
       limit: 1 fault could not be injected, because the point did not occur again
@@ -257,10 +257,10 @@ it('prints the findings', () => {
         Id  footprints/untested:login
 
     Actions
-      order   1 point: 2 violated, 1 not reached again (violation 1)
+      order   1 point: 2 violated, 1 not reached (violation 1)
       refund  1 point: 1 passed
 
-    Not reached again
+    Not reached
       c0ffee  \`COMMIT\` after \`INSERT INTO charges\` (app → db, in the action \`order\`): hold
 
     note: app → mail is encrypted

@@ -19,7 +19,7 @@ function printed(results: SweepResults, isVerbose = false): string {
 it('names the violations and the gaps in coverage', () => {
   expect(printed(sampleSweep(2_000))).toMatchInlineSnapshot(`
     "invalid  1 violation found in shop (sweep of calls on sim, 2 runs, 12.0s, seed 1)
-      4,003 faults at 2,001 points: 2 violated, 2,000 left to try, 1 not reached again, 2,000 passed
+      4,003 faults at 2,001 points: 2 violated, 2,000 left to try, 1 not reached, 2,000 passed
       checkers: charged-once invalid, stats valid
       incomplete: the time limit was reached
       limit: 1 fault could not be injected, because the point did not occur again
@@ -32,7 +32,7 @@ it('names the violations and the gaps in coverage', () => {
        Repeat  REPEAT
 
     Actions
-      order     1 point: 2 violated, 1 not reached again (violation 1)
+      order     1 point: 2 violated, 1 not reached (violation 1)
       refund-0  200 points: 200 left to try, 200 passed
       refund-1  200 points: 200 left to try, 200 passed
       refund-2  200 points: 200 left to try, 200 passed
@@ -50,7 +50,7 @@ it('names the violations and the gaps in coverage', () => {
       p2  \`UPDATE t2\` after \`INSERT INTO charges\` (app → db, in the action \`refund-0\`): kill
       and 1,997 more, listed in the report
 
-    Not reached again
+    Not reached
       c0ffee  \`COMMIT\` after \`INSERT INTO charges\` (app → db, in the action \`order\`): hold
 
     note: app → mail is encrypted
@@ -63,7 +63,7 @@ it('names the violations and the gaps in coverage', () => {
 it('names unfinished levels, opaque links, suspects and equivalent faults', () => {
   expect(printed(withLevels(sampleSweep(0)))).toMatchInlineSnapshot(`
     "invalid  1 violation found in shop (sweep of calls on sim, 2 runs, 12.0s, seed 1)
-      6 faults at 2 points: 2 violated, 1 not reached again, 1 passed, 1 equivalent, 1 skipped
+      6 faults at 2 points: 2 violated, 1 not reached, 1 passed, 1 equivalent, 1 skipped
       checkers: charged-once invalid, stats valid
       incomplete: the time limit was reached
       limit: level equivalent is incomplete (8 of 9 faults tried, about 4 s left): add \`--level equivalent\`
@@ -83,7 +83,7 @@ it('names unfinished levels, opaque links, suspects and equivalent faults', () =
       \`shipped\` failed after \`XACK\` was lost
 
     Actions
-      order              1 point: 2 violated, 1 not reached again (violation 1)
+      order              1 point: 2 violated, 1 not reached (violation 1)
       (background work)  1 point: 1 passed, 1 equivalent, 1 skipped
 
     Levels
@@ -92,7 +92,7 @@ it('names unfinished levels, opaque links, suspects and equivalent faults', () =
       startup     not run     5,463 faults, about 3 h
       files       not run     faults not counted
 
-    Not reached again
+    Not reached
       c0ffee  \`COMMIT\` after \`INSERT INTO charges\` (app → db, in the action \`order\`): hold
 
     note: app → mail is encrypted

@@ -1,0 +1,41 @@
+// Says which premise of a scenario did not occur, and how the user can bring it about.
+
+import {
+  INSTALL_MOMENT,
+  type Premise,
+  type UnmetPremise,
+} from '../../faults/vocabulary/scenario.ts';
+import type { StepParts } from './steps.ts';
+
+const NO_REPLICA = 'the busiest shard has no replica; give each shard one';
+const SHORT_LOG =
+  'configure a snapshot every 20 to 50 writes and a short log (in Nomad and Consul: raft_snapshot_threshold, raft_snapshot_interval and raft_trailing_logs), or add a `maintenance` command that truncates the log';
+
+export function describeUnmet(premise: Premise, parts: StepParts): UnmetPremise {
+  if (parts.scope.lacksReplica) return { premise, reason: NO_REPLICA };
+  const isPromised = premise === 'snapshot' && parts.snapshots.isDeclared;
+  return { premise, reason: reasonFor(premise, parts), ...(isPromised && { isPromised }) };
+}
+
+function reasonFor(premise: Premise, { timing, snapshots }: StepParts): string {
+  switch (premise) {
+    case 'roles':
+      return 'another node had become the leader before the fault; use fewer --jobs, or a longer election timeout';
+    case 'shard':
+      return 'the replicas of the busiest shard are unknown; report each role and shard with `status`';
+    case 'failover':
+      return timing.failsOver
+        ? 'no new leader served a write; if a failover needs more time, set `failoverWithin` and `progress: majority`'
+        : 'no new leader served a write; that needs automatic failover, and at least three nodes';
+    case 'writes':
+      return 'the remaining nodes acknowledged no write, so no node missed one; if they need more time, raise `failoverWithin` or --rate';
+    case 'reads':
+      return 'the remaining nodes served no read; if they need more time, raise `failoverWithin` or --rate';
+    case 'snapshot':
+      return snapshots.isDeclared
+        ? `the lagging node did not show the moment ${INSTALL_MOMENT}; correct its event, or ${SHORT_LOG}`
+        : `no snapshot was seen to be installed on the lagging node; ${SHORT_LOG}; if the node logs an install, declare that line as the moment ${INSTALL_MOMENT}`;
+    case 'promotion':
+      return 'the node did not win an election, so clients may not have read its data; try again, and give all nodes the same election priority';
+  }
+}
