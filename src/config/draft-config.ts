@@ -8,7 +8,7 @@ import { LIMITS } from '../base/input/limits.ts';
 import { readHead, readText } from '../base/input/read-file.ts';
 import { chooseServices } from './compose/choose-services.ts';
 import { explainChoice } from './compose/explain-choice.ts';
-import { offersFailover } from './compose/failover.ts';
+import { createsReplicatedShards, offersFailover } from './compose/failover.ts';
 import { findCluster } from './compose/find-cluster.ts';
 import { openProject } from './compose/open-project.ts';
 import { exposedBy } from './compose/ports.ts';
@@ -25,6 +25,8 @@ export interface ConfigDraft {
   readonly choices?: readonly string[];
   /** Whether there is a client in it; else only recovery is judged. */
   readonly hasClient: boolean;
+  /** Whether the services were recognised as a replicated store. */
+  readonly isCluster?: boolean;
 }
 
 /** Where it takes connections cannot be seen. */
@@ -86,6 +88,10 @@ function forCompose(folder: string, compose: string, without: readonly string[])
   const clientServices = cluster?.members ?? choice.clientServices;
   const name = systemNameOf(project.name ?? folder);
   const served = clientServices.flatMap((service) => project.services.get(service) ?? []);
+  const hasReplicatedShards =
+    client === 'redis' &&
+    cluster !== null &&
+    [...project.services.values()].some(createsReplicatedShards);
   const lines = [
     `compose: ./${compose}`,
     ...(without.length === 0 ? [] : [`without: ${yamlList(without)}`]),
@@ -100,7 +106,7 @@ function forCompose(folder: string, compose: string, without: readonly string[])
           `clientServices: ${yamlList(clientServices)}`,
         ]),
     ...(client === null ? [] : [`client: ${client}`]),
-    ...(offersFailover(client, served) ? FAILOVER : []),
+    ...(offersFailover(client, served) || hasReplicatedShards ? FAILOVER : []),
   ];
   const withoutClient = cluster
     ? CLUSTER + NO_CLIENT
@@ -112,6 +118,7 @@ function forCompose(folder: string, compose: string, without: readonly string[])
     name: 'ordeal.yaml',
     system: name,
     hasClient: client !== null,
+    isCluster: cluster !== null,
     seen: `${compose} with ${nodes.join(', ')}`,
     choices: explainChoice(project, nodes, clientServices),
     text: `${SCHEMA}systems:\n  ${name}:\n${lines.map((line) => `    ${line}\n`).join('')}${advice}`,

@@ -43,11 +43,17 @@ export async function connect(
   return client;
 }
 
+/** A field of the reply to INFO or CLUSTER INFO. */
+export function infoField(reply: string, name: string): string | undefined {
+  return new RegExp(`^${name}:(.*?)\\r?$`, 'm').exec(reply)?.[1];
+}
+
 /** The connections of one client, each made anew once it has broken. */
 export class Connections {
   readonly #links: Links;
   readonly #open = new Map<string, Redis>();
   readonly #nodes = new WeakMap<Redis, NodeId>();
+  readonly #clustered = new WeakSet<Redis>();
   /** Includes those in their handshake, which would continue when a paused server resumes. */
   readonly #all = new Set<Redis>();
   /** The connections of the last lookup, if there is only one node. */
@@ -62,6 +68,19 @@ export class Connections {
     return this.#links.nodes;
   }
 
+  /** Otherwise the servers are those of the suite, which has sentinels and no Redis Cluster. */
+  get #isQuerying(): boolean {
+    return this.#links.options['primary'] === 'asked';
+  }
+
+  isClustered(client: Redis): boolean {
+    return this.#clustered.has(client);
+  }
+
+  nodeOf(client: Redis): NodeId | undefined {
+    return this.#nodes.get(client);
+  }
+
   async to(port: string, node = this.#links.home): Promise<Redis> {
     const name = `${port} ${node}`;
     const known = this.#open.get(name);
@@ -69,6 +88,7 @@ export class Connections {
     known?.disconnect();
     this.#open.delete(name);
     const made = await connect(this.#links, port, node, (client) => this.#track(client));
+    if (this.#isQuerying && (await isClusterMember(made))) this.#clustered.add(made);
     this.#open.set(name, made);
     this.#nodes.set(made, node);
     return made;
@@ -76,7 +96,7 @@ export class Connections {
 
   /** Records the node of a connection as that of the current operation. */
   use(client: Redis): Redis {
-    const node = this.#nodes.get(client);
+    const node = this.nodeOf(client);
     if (node !== undefined) this.#links.routedTo?.(node);
     return client;
   }
@@ -87,9 +107,9 @@ export class Connections {
     client.once('end', () => this.#all.delete(client));
   }
 
-  /** The primary, as the sentinel beside this client's node knows it, or who says that it is. */
+  /** The server to send a write to. In a Redis Cluster, it may redirect the write. */
   async primary(): Promise<Redis> {
-    if (this.#links.options['primary'] === 'asked') return this.#whoeverLeads();
+    if (this.#isQuerying) return this.#findWritable();
     // A single node cannot fail over, so the answer holds until a connection breaks.
     const only = this.#only;
     if (only?.sentinel.status === 'ready' && only.primary.status === 'ready') return only.primary;
@@ -101,16 +121,18 @@ export class Connections {
     return primary;
   }
 
-  async #whoeverLeads(): Promise<Redis> {
+  async #findWritable(): Promise<Redis> {
     // The home node is asked first, so that each of two primaries gets clients.
     const asked = [...new Set([this.#links.home, ...this.nodes])].map(async (node) => {
       const client = await this.to('redis', node);
-      const [role] = await client.role();
-      if (role !== 'master') throw new Error(`${node} is a ${role}`);
+      const takesWrites = this.isClustered(client)
+        ? infoField(await client.cluster('INFO'), 'cluster_state') === 'ok'
+        : (await client.role())[0] === 'master';
+      if (!takesWrites) throw new Error(`${node} takes no writes`);
       return client;
     });
     return Promise.any(asked).catch((cause) => {
-      // Nothing was asked of anybody, as if there had been no connection.
+      // The operation was not sent, so it fails as definitely as a refused connection.
       throw Object.assign(new Error('no primary answers', { cause }), { code: 'ECONNREFUSED' });
     });
   }
@@ -122,5 +144,17 @@ export class Connections {
       client.disconnect();
       client.stream?.destroy();
     }
+  }
+}
+
+/** Rejects if the reply leaves that open, because all clients must agree on the names of keys. */
+async function isClusterMember(client: Redis): Promise<boolean> {
+  try {
+    await client.cluster('INFO');
+    return true;
+  } catch (error) {
+    if (/^(ERR|NOPERM) /.test((error as Error).message)) return false;
+    client.disconnect();
+    throw error;
   }
 }

@@ -3,12 +3,14 @@
 
 import type { Redis } from 'ioredis';
 import { defineConfig, defineSystem, fail, info, type NodeId, ok } from 'ordeal';
+import { siblingKey } from './cluster.ts';
 import { Connections, connect } from './connections.ts';
 import { findings } from './findings.ts';
 import { maintenance } from './maintenance.ts';
 import { Redirects } from './redirects.ts';
 import { Redlock } from './redlock.ts';
 import { FIRST_PORT, PROGRAM, server } from './server.ts';
+import { status } from './status.ts';
 import { programOf, upgrade } from './upgrade.ts';
 
 /** Sentinels say where the primary is by its address: each node has a port of its own. */
@@ -60,25 +62,7 @@ const redis = defineSystem({
       },
     };
   },
-  async status(node) {
-    const client = await connect(node, 'redis');
-    try {
-      const text = await client.info();
-      const field = (name: string) => new RegExp(`^${name}:(.*?)\\r?$`, 'm').exec(text)?.[1];
-      // In a Compose stack, a sentinel is a node of its own.
-      if (field('sentinel_masters') !== undefined) return { role: 'sentinel' };
-      const isPrimary = field('role') === 'master';
-      return {
-        ...(isPrimary ? { role: 'primary', leader: node.home } : { role: 'replica' }),
-        details: {
-          version: field('valkey_version') ?? field('redis_version') ?? '',
-          link: field('master_link_status') ?? '',
-        },
-      };
-    } finally {
-      client.disconnect();
-    }
-  },
+  status,
   async clock(node) {
     const client = await connect(node, 'redis');
     try {
@@ -148,34 +132,33 @@ const redis = defineSystem({
     return {
       set: {
         add: (set, element, { timeoutMs }) =>
-          redirects.run(set, primary, async (server) => {
-            await server.sadd(set, element);
+          redirects.run(set, primary, async (server, name) => {
+            await server.sadd(name, element);
             return confirmed(server, timeoutMs);
           }),
         read: (set, { timeoutMs, onHome }) =>
-          redirects.run(set, onHome ? home : primary, async (server) => {
-            const elements = (await server.smembers(set)).map(Number);
+          redirects.run(set, onHome ? home : primary, async (server, name) => {
+            const elements = (await server.smembers(name)).map(Number);
             if (onHome) return elements;
-            // A replica that has this write has everything that was read. The braces keep the
-            // key in the set's cluster slot.
-            if (Number(wait) > 0) await server.incr(`{${set}}reads`);
+            // A replica that has this write has everything that was read.
+            if (Number(wait) > 0) await server.incr(siblingKey(name, 'reads'));
             return (await isConfirmed(server, timeoutMs)) ? elements : fail('unconfirmed');
           }),
       },
       register: {
         read: (key, call) =>
-          redirects.run(key, call?.onHome ? home : readable, async (server) => {
-            const value = await server.get(key);
+          redirects.run(key, call?.onHome ? home : readable, async (server, name) => {
+            const value = await server.get(name);
             return value === null ? null : Number(value);
           }),
         write: (key, value, { timeoutMs }) =>
-          redirects.run(key, primary, async (server) => {
-            await server.set(key, value);
+          redirects.run(key, primary, async (server, name) => {
+            await server.set(name, value);
             return confirmed(server, timeoutMs);
           }),
         cas: (key, [from, to], { timeoutMs }) =>
-          redirects.run(key, primary, async (server) => {
-            const done = await server.eval(COMPARE_AND_SET, 1, key, from ?? '', to);
+          redirects.run(key, primary, async (server, name) => {
+            const done = await server.eval(COMPARE_AND_SET, 1, name, from ?? '', to);
             return done === 1 ? confirmed(server, timeoutMs) : fail('precondition');
           }),
       },

@@ -3,6 +3,7 @@
 
 import type { Redis } from 'ioredis';
 import { attempt, type NodeId, type Outcome } from 'ordeal';
+import { clusterKey, membersOf } from './cluster.ts';
 import type { Connections } from './connections.ts';
 
 const REDIRECTS_MAX = 5;
@@ -10,11 +11,12 @@ const REDIRECT = /^(MOVED|ASK) \d+ (\S*)/;
 /** Errors with which a cluster node declines a command. */
 const DECLINED = /^(MOVED|ASK|CLUSTERDOWN|TRYAGAIN) /;
 
-type Command<T> = (server: Redis) => Promise<T | Outcome<T>>;
+/** `name` is the key's name on that server. */
+type Command<T> = (server: Redis, name: string) => Promise<T | Outcome<T>>;
 
 export class Redirects {
   readonly #connections: Connections;
-  /** The last known owner of each key that was redirected. */
+  /** The last known owner of each key. An isolated primary gets requests until one fails. */
   readonly #owners = new Map<string, NodeId>();
 
   constructor(connections: Connections) {
@@ -37,9 +39,12 @@ export class Redirects {
     // It is remembered again if it answers.
     this.#owners.delete(key);
     let server = await (owner === undefined ? first() : this.#connections.to('redis', owner));
+    const isClustered = this.#connections.isClustered(server);
+    if (isClustered) owner = this.#connections.nodeOf(server);
+    const name = isClustered ? clusterKey(key) : key;
     for (let redirects = 0; ; redirects++) {
       try {
-        const result = await command(this.#connections.use(server));
+        const result = await command(this.#connections.use(server), name);
         if (owner !== undefined) this.#owners.set(key, owner);
         return result;
       } catch (error) {
@@ -58,7 +63,8 @@ export class Redirects {
    * cluster ids identify them from anywhere.
    */
   async #nodeAt(address: string, source: Redis): Promise<NodeId> {
-    const id = clusterIdAt(address, String(await source.call('CLUSTER', 'NODES')));
+    const members = membersOf(String(await source.call('CLUSTER', 'NODES')));
+    const id = members.find(({ addresses }) => addresses.includes(address))?.id;
     return Promise.any(
       this.#connections.nodes.map(async (node) => {
         const server = await this.#connections.to('redis', node);
@@ -67,13 +73,4 @@ export class Redirects {
       }),
     );
   }
-}
-
-/** Each line of CLUSTER NODES starts with `id ip:port@bus-port[,hostname]`. */
-function clusterIdAt(address: string, nodes: string): string | undefined {
-  for (const line of nodes.split('\n')) {
-    const [, id, ip, port, hostname] = /^(\S+) (\S*):(\d+)@\d+,?([^, ]*)/.exec(line) ?? [];
-    if (address === `${ip}:${port}` || address === `${hostname}:${port}`) return id;
-  }
-  return undefined;
 }

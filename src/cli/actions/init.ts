@@ -38,7 +38,7 @@ export async function run(
       hint: 'run init in the directory of your Compose file, Dockerfile or program; for a demo, try ordeal run raft-kv',
     });
   }
-  const { name, text, system, seen, hasClient, choices } = draft;
+  const { name, text, system, seen, hasClient, isCluster, choices } = draft;
   if (present !== undefined && present !== name) {
     const hint = `move or delete ${present} first: a directory can have only one config file`;
     throw new UsageError({ message: `cannot write ${name}: ${present} already exists`, hint });
@@ -48,10 +48,15 @@ export async function run(
   const { systems } = await registryFor([system], join(folder, name));
   const missing = systems.get(system)?.missingPackages ?? [];
   const install = span('command', `npm install --save-dev ${missing.join(' ')}`);
+  const gate: Line = [
+    span('command', `npx --no ordeal sweep ${system} --level scenarios`),
+    ` as the gate in CI${hasClient ? '' : ', once the config has a client'}`,
+  ];
   const steps: readonly Line[] = [
     ...(missing.length === 0 ? [] : [[install, ' to install the dependencies of the client']]),
     [span('command', `npx --no ordeal validate ${system}`), ' to test the config'],
     [span('command', `npx --no ordeal run ${system}`), judged],
+    ...(isCluster ? [gate] : []),
   ];
   output.result([
     [`Found ${seen}; wrote ${name}.`],

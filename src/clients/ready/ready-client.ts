@@ -114,23 +114,18 @@ export function readyClientWith(
       return { ...answer, role: isLeaderRole(answer.role) ? 'leader' : 'follower' };
     } catch (error) {
       // The server is up. The system's setup may create the account; if not, `setup` reports this.
-      if (isLoginRefusal(error)) return { role: 'node' };
+      if (isLoginRefusal(error) || withholdsRole(error)) return { role: 'node' };
       throw error;
     }
   };
   /** Several primaries at the start may be unrelated servers, of which clients must use only one. */
   let onlyHome: NodeId | undefined;
-  const firstOfSeveralPrimaries = async (
-    cluster: HookLinks,
-    signal: AbortSignal,
-  ): Promise<NodeId | undefined> => {
+  const survey = async (cluster: HookLinks, signal: AbortSignal): Promise<Survey> => {
     // The etcd client uses any member, and does not look for a primary.
-    if (cluster.nodes.length < 2 || name === 'etcd') return undefined;
-    const statuses = await Promise.all(
+    if (cluster.nodes.length < 2 || name === 'etcd') return [];
+    return Promise.all(
       cluster.nodes.map((home) => status({ ...cluster, home }, signal).catch(() => null)),
     );
-    const primaries = cluster.nodes.filter((_, index) => isLeaderRole(statuses[index]?.role));
-    return primaries.length > 1 ? primaries[0] : undefined;
   };
   const open: ClientMaker = async (links) => {
     const system = await databaseOf(name);
@@ -164,7 +159,12 @@ export function readyClientWith(
       for (;;) {
         try {
           await login.attempt((user) => system.setup?.(adapt(cluster, system, user), signal));
-          onlyHome = await firstOfSeveralPrimaries(cluster, signal);
+          let statuses = await survey(cluster, signal);
+          while (isForming(statuses) && !signal.aborted && clock.now() < end) {
+            await sleep(clock, SETUP_EVERY_MS, signal);
+            statuses = await survey(cluster, signal);
+          }
+          onlyHome = firstUnrelatedPrimary(cluster.nodes, statuses);
           return;
         } catch (error) {
           await sleep(clock, SETUP_EVERY_MS, signal);
@@ -173,6 +173,26 @@ export function readyClientWith(
       }
     },
   });
+}
+
+/** The status of each node, in the order of the nodes. */
+type Survey = readonly (StatusAnswer | null)[];
+
+/** Redis takes writes several seconds before its replicas could replace a primary. */
+function isForming(statuses: Survey): boolean {
+  return statuses.some((status) => status?.details?.['awaits'] !== undefined);
+}
+
+function firstUnrelatedPrimary(nodes: readonly NodeId[], statuses: Survey): NodeId | undefined {
+  const primaries = nodes.filter(
+    (_, index) => isLeaderRole(statuses[index]?.role) && statuses[index]?.shard === undefined,
+  );
+  return primaries.length > 1 ? primaries[0] : undefined;
+}
+
+/** Whether a server answered ioredis without a role: an ACL forbids INFO, or it is not Redis. */
+function withholdsRole(error: unknown): boolean {
+  return error instanceof Error && ['ReplyError', 'ParserError'].includes(error.name);
 }
 
 async function databaseOf(name: string): Promise<SystemDefinition> {

@@ -1,6 +1,13 @@
 // Infers from the services of a Compose file whether their database replaces a lost primary.
 
-import { clientOfService, imageNameOf, isSentinel, runsPatroni, wordsOf } from './known-images.ts';
+import {
+  clientOfService,
+  imageNameOf,
+  isSentinel,
+  runsPatroni,
+  settingsOf,
+  wordsOf,
+} from './known-images.ts';
 import type { ComposeService } from './types.ts';
 
 const POSTGRESQL_MANAGER = /repmgr|stolon|auto[_-]failover/;
@@ -24,6 +31,21 @@ export function offersFailover(client: string | null, served: readonly ComposeSe
     default:
       return false;
   }
+}
+
+/** Whether a service creates a Redis Cluster with replicas, by `redis-cli` or Bitnami's variable. */
+export function createsReplicatedShards(service: ComposeService): boolean {
+  return /cluster[_-]replicas[\s="']+[1-9]/i.test(settingsOf(service));
+}
+
+/** Whether a whole project is a Redis primary and its replicas, with nothing that could promote one. */
+export function hasFixedRedisPrimary(all: readonly ComposeService[]): boolean {
+  const settings = all.map((each) => `${each.name} ${settingsOf(each)}`).join('\n');
+  return (
+    all.every((each) => clientOfService(each) === 'redis') &&
+    /--(replicaof|slaveof)\b|_REPLICATION_MODE=/.test(settings) &&
+    !/sentinel/i.test(settings)
+  );
 }
 
 export function isReplicated(services: readonly ComposeService[]): boolean {

@@ -3,7 +3,7 @@
 
 import type { ServiceChoice } from './choose-services.ts';
 import { instancesOf } from './composed-nodes.ts';
-import { imageNameOf, programOf, runsPatroni, wordsOf } from './known-images.ts';
+import { imageNameOf, programOf, runsPatroni, settingsOf } from './known-images.ts';
 import { isProxy, isStore, isTool } from './service-kinds.ts';
 import type { ComposeProject, ComposeService } from './types.ts';
 
@@ -55,11 +55,6 @@ function customMembers(nodes: readonly ComposeService[]): readonly ComposeServic
 
 function isCoordinator(service: ComposeService): boolean {
   return COORDINATOR.test(`${imageNameOf(service) ?? service.name} ${programOf(service)}`);
-}
-
-function settingsOf(service: ComposeService): string {
-  const variables = Object.entries(service.process.env).map(([name, value]) => `${name}=${value}`);
-  return [wordsOf(service).join(' '), ...variables].join('\n');
 }
 
 /** Whether its command or a variable names another member as a peer, as in `--join kv1:7000`. */

@@ -42,6 +42,12 @@ export function wordsOf({ process: { args, container } }: ComposeService): reado
   return [...(container?.entrypoint ?? []), ...args];
 }
 
+/** Its command, and a line for each of its variables. */
+export function settingsOf(service: ComposeService): string {
+  const variables = Object.entries(service.process.env).map(([name, value]) => `${name}=${value}`);
+  return [wordsOf(service).join(' '), ...variables].join('\n');
+}
+
 /** Whether its command names a database's command-line tool, and no server. */
 export function mentionsTool(service: ComposeService): boolean {
   const words = wordsOf(service).join(' ');

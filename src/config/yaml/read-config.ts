@@ -48,6 +48,7 @@ import { configSchema } from './config-schema.ts';
 import { readMembership } from './read-membership.ts';
 import { readNode, readProgram } from './read-node.ts';
 import {
+  type ClientServices,
   failoverOfClient,
   readReadyClient,
   readyClientName,
@@ -154,7 +155,7 @@ export function readComposeSystem(at: LocatedValue, file: LocatedFile, folder: s
   const client = rules?.client ?? clientOf(at, all, folder);
   const names = clientServices ?? services;
   const served = names ? all.filter(({ name }) => names.includes(name)) : likelyNodes(all);
-  return { definition: definitionOf(at.key, system, { node }, client, served), rules };
+  return { definition: definitionOf(at.key, system, { node }, client, { all, served }), rules };
 }
 
 function readProgramSystem(at: LocatedValue, node: LocatedValue, folder: string): ReadSystem {
@@ -307,7 +308,7 @@ function definitionOf(
   { clientServices, ready, status, progress, options = [], metrics, ...system }: YamlSystem,
   nodes: Pick<SystemDefinition, 'node' | 'nodes'>,
   client: ClientMaker | null,
-  served: readonly ComposeService[] = [],
+  services: ClientServices = { all: [], served: [] },
 ): SystemDefinition {
   const { summary, clock, statusTimeoutMs, disks, alerts = {} } = system;
   const isApplication =
@@ -324,9 +325,9 @@ function definitionOf(
     name,
     ...nodes,
     ...(summary === undefined ? {} : { summary }),
-    ...failoverOfClient(client, served),
+    ...failoverOfClient(client, services.served),
     ...(ask === undefined
-      ? statusOfClient(client, served, automaticFailover === true)
+      ? statusOfClient(client, services, automaticFailover === true)
       : { status: askStatus(ask, status && ready) }),
     ...(roles === undefined ? {} : { roles }),
     ...(statusTimeoutMs === undefined ? {} : { statusTimeoutMs }),

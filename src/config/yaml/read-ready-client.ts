@@ -3,6 +3,7 @@
 
 import { hintFor } from '../../base/suggest.ts';
 import type { ClientMaker } from '../../clients/client-maker.ts';
+import { SENTINEL } from '../../clients/known-servers.ts';
 import {
   type ReadyClientMaker,
   readyClients,
@@ -11,8 +12,15 @@ import {
 import { fillKnown } from '../../clients/template.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
 import { type Credentials, credentialsOf, patroniCredentials } from '../compose/credentials.ts';
-import { isReplicated, offersFailover } from '../compose/failover.ts';
-import { clientOfService, imageNameOf, runsPatroni } from '../compose/known-images.ts';
+import { hasFixedRedisPrimary, isReplicated, offersFailover } from '../compose/failover.ts';
+import {
+  clientOfService,
+  databaseOf,
+  imageNameOf,
+  isSentinel,
+  runsPatroni,
+  wordsOf,
+} from '../compose/known-images.ts';
 import type { ComposeService } from '../compose/types.ts';
 import type { SystemDefinition } from '../definition.ts';
 import { ConfigVariables } from '../variables.ts';
@@ -69,16 +77,25 @@ function inferLogin(client: string, services: readonly ComposeService[]): Creden
   };
 }
 
-/** What a client adds to a system without a status request. `served` are its Compose services. */
+/** Both are empty for a system without a Compose file. */
+export interface ClientServices {
+  readonly all: readonly ComposeService[];
+  /** The services that receive the client's requests. */
+  readonly served: readonly ComposeService[];
+}
+
+/** What a client adds to a system without a status request. */
 export function statusOfClient(
   client: ClientMaker | null,
-  served: readonly ComposeService[],
+  { all, served }: ClientServices,
   requiresFailover: boolean,
 ): Pick<SystemDefinition, 'status' | 'roles' | 'automaticFailover'> {
   const { status, roles, database } = (client ?? {}) as Partial<ReadyClientMaker>;
   const reported = { ...(status && { status }), ...(roles && { roles }) };
-  // Roles change the faults of a run, which Redis configs without this setting do not expect.
-  if (database === 'redis' && !requiresFailover) return {};
+  if (database === 'redis' && !requiresFailover && served.length > 0) {
+    if (!isReplicated(served) || !served.every(isRedisServer)) return {};
+    return { ...reported, ...(hasFixedRedisPrimary(all) && { automaticFailover: false }) };
+  }
   if (database !== 'postgresql') return reported;
   if (!isReplicated(served) || !served.every(isPostgresqlServer)) return {};
   // PostgreSQL itself never promotes a standby.
@@ -95,11 +112,20 @@ export function failoverOfClient(
   return offersFailover(database, served) ? { automaticFailover: true } : {};
 }
 
-/** A proxy would report the role of the server behind it. */
 function isPostgresqlServer(service: ComposeService): boolean {
   if (clientOfService(service) === 'postgresql' || runsPatroni(service)) return true;
+  return service.ports.includes(5432) && !mayBeProxy(service);
+}
+
+function isRedisServer(service: ComposeService): boolean {
+  const words = wordsOf(service);
+  if (databaseOf(service) === 'redis' || isSentinel(words)) return true;
+  if (words.some((word) => /(redis|valkey)-server/.test(word))) return true;
+  return service.ports.some((port) => [6379, SENTINEL].includes(port)) && !mayBeProxy(service);
+}
+
+/** A proxy would report the role of the server behind it. */
+function mayBeProxy(service: ComposeService): boolean {
   const names = `${service.name} ${imageNameOf(service) ?? ''}`;
-  return (
-    service.ports.includes(5432) && !/proxy|pool|bouncer|pgcat|odyssey|nginx|envoy/.test(names)
-  );
+  return /proxy|pool|bouncer|pgcat|odyssey|nginx|envoy|predixy|nutcracker/.test(names);
 }

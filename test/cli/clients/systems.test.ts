@@ -39,13 +39,18 @@ it.each(Object.entries(programs))('%s', async (name, program) => {
 it('the Redis client follows the redirections of a cluster', async () => {
   if (!isThere('redis-server', 'the client for redis')) return;
   const words = 'run my-redis-cluster --runtime process --nemesis none --time-limit 2s --json';
-  const { stdout, stderr } = await ordeal([...words.split(' '), '--config', config, '--out', runs]);
+  const rest = ['--nodes', '3', '--workload', 'register', '--config', config, '--out', runs];
+  const { stdout, stderr } = await ordeal([...words.split(' '), ...rest]);
   const { verdict, directory } = JSON.parse(stdout);
   expect(verdict, stderr).toBe('valid');
   const history = readHistoryFile(join(directory, 'history.jsonl'));
   expect(history.filter(({ error }) => error && error.code !== 'precondition')).toEqual([]);
   const written = history.filter(({ type, f }) => type === 'ok' && f === 'write');
   expect(new Set(written.map(({ key }) => key)).size).toBeGreaterThan(2);
+  const owners = (...keys: string[]) =>
+    new Set(written.filter(({ key }) => keys.includes(key)).map(({ node }) => node)).size;
+  expect(owners('k1', 'k3', 'k5')).toBe(1);
+  expect(owners('k1', 'k2', 'k4')).toBeGreaterThan(1);
 });
 
 it('a connection that is used on after an info is seen, where clients are watched', async () => {

@@ -141,6 +141,17 @@ it('asks only replicated servers for roles, and expects no failover of plain Pos
 });
 
 it.each([
+  [{ image: 'redis' }, ['db'], true],
+  [{ image: 'custom', command: 'valkey-server /conf', expose: [7000] }, ['db'], true],
+  [{ image: 'redis', deploy: { replicas: 1 } }, ['db'], false],
+  [{ image: 'haproxy', expose: [6379] }, ['db'], false],
+  [{ image: 'redis' }, ['db', 'etcd'], false],
+])('the Redis client asks %j among %j for roles: %s', (db, nodes, expected) => {
+  const { status } = definitionOf('redis', { deploy: { replicas: 2 }, ...db }, { nodes });
+  expect(status !== undefined).toBe(expected);
+});
+
+it.each([
   [{ name: 'etcd', user: 'root' }, 'the etcd client does not support user'],
   [{ name: 'redis', database: 'shop' }, 'database: expected a number, got "shop"'],
   [{ name: 'postgres' }, "unknown bundled client 'postgres'"],

@@ -29,11 +29,22 @@ async function systemFrom(folder: string) {
   return { seen: draft.seen, workloads: system?.workloads, nodes: system?.nodes.default };
 }
 
+const creating = (replicas: number) => ({
+  create: {
+    image: 'redis',
+    command: `redis-cli --cluster create db-1:6379 --cluster-replicas ${replicas}`,
+  },
+});
+const replica = { image: 'redis', command: 'redis-server --replicaof db-1 6379' };
+
 it.each([
   ['etcd', {}, true],
   ['patroni', {}, true],
   ['redis', { watch: { image: 'redis', command: 'redis-sentinel /conf' } }, true],
   ['redis', {}, undefined],
+  ['valkey', creating(1), true],
+  ['valkey', creating(0), undefined],
+  ['redis', { replica }, false],
   ['postgres', {}, false],
 ])('a cluster of %s beside %j has automaticFailover: %s', async (image, others, expected) => {
   const services = { db: { image, deploy: { replicas: 3 } }, ...others };
@@ -41,7 +52,8 @@ it.each([
   await systemFrom(folder);
   const system = (await loadConfig(join(folder, 'ordeal.yaml'))).systems.get('store');
   expect(system.recovery.automaticFailover).toBe(expected);
-  expect(system.reportsRoles).toBe(expected !== undefined);
+  expect(system.reportsRoles).toBe(true);
+  expect((await draftConfig(folder, askPort)).isCluster).toBe(true);
 });
 
 it('a Compose file of a database that it knows', async () => {
