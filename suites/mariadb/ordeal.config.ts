@@ -211,6 +211,7 @@ const mariadb = defineSystem({
   summary: 'a relational database; multiple nodes form a Galera Cluster',
   packages: ['mysql2'],
   roles: ['synced', 'apart'],
+  topology: 'leaderless',
   node({ id, nodes, host, data, life, options }) {
     const others = life === 1 && id === nodes[0] ? '' : nodes.map(host).join();
     const galera = [

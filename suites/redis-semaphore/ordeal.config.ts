@@ -42,6 +42,7 @@ const redisSemaphore = defineSystem({
   summary: 'an npm lock library, on independent Redis servers',
   packages: ['ioredis', 'redis-semaphore'],
   roles: ['running'],
+  topology: 'leaderless',
   node: ({ data }) => ({ ...server(data('redis')), ports: { redis: 6379 } }),
   async status(node) {
     (await connect(node, 'redis')).disconnect();

@@ -10,7 +10,7 @@ import { hostTimestamp } from '../../base/clock.ts';
 import { formatElapsed } from '../../base/duration.ts';
 import { InputError, messageOf, UsageError } from '../../base/errors.ts';
 import { randomSeed } from '../../base/random.ts';
-import { count } from '../../base/text.ts';
+import { count, sentenceList } from '../../base/text.ts';
 import { chancesOf, mountsFiles, type NemesisChance } from '../../faults/possible.ts';
 import { falseRefusals } from '../../history/false-refusals.ts';
 import { readHistoryFile } from '../../history/jsonl.ts';
@@ -33,6 +33,7 @@ import { type Chosen, chooseParts } from '../../spec/choose-parts.ts';
 import { planRun } from '../../spec/plan-run.ts';
 import { claimsToLead } from '../../system/roles.ts';
 import type { System } from '../../system/system.ts';
+import { describeTopology } from '../../system/topology.ts';
 import { validationFindings } from '../../verdict/validation.ts';
 import type { CommandContext } from '../command.ts';
 import { continueInside } from '../continue-inside.ts';
@@ -132,6 +133,7 @@ export async function run(
     ...limitFindings(outcome),
     ...wrongFindings(chosen, history, outcome),
     ...leaderFindings(system, outcome),
+    ...topologyFindings(system, outcome),
   ];
   const findings = [
     ...startFindings(outcome, system),
@@ -308,7 +310,26 @@ function violationFindings({ results, directory }: RunOutcome, config: string | 
   });
 }
 
+export function topologyFindings(
+  { recovery }: System,
+  { results: { topology } }: RunOutcome,
+): Finding[] {
+  if (topology === undefined) return [];
+  const { kind, source, unreplicated } = topology;
+  const finding = { what: 'topology', text: describeTopology(topology) };
+  const stated = recovery?.topology ?? kind;
+  if (stated !== kind)
+    return [{ ...finding, state: 'wrong', hint: `the config states topology: ${stated}` }];
+  if (kind === 'unknown' || (kind === 'leaderless' && source !== 'config')) {
+    const hint = 'report each role, and any shard, with status, or set topology: leaderless';
+    return [{ ...finding, state: 'left out', hint }];
+  }
+  const hint = unreplicated && `no replica can take over from ${sentenceList(unreplicated)}`;
+  return [{ ...finding, state: 'works', ...(hint && { hint }) }];
+}
+
 export function leaderFindings({ roles, recovery }: System, { results }: RunOutcome): Finding[] {
+  if (recovery?.topology === 'leaderless') return [];
   const statuses = Object.entries(results.nodes).flatMap(([node, status]) =>
     status ? [{ node, role: String(status['role']), leader: status['leader'] }] : [],
   );

@@ -1,6 +1,7 @@
 // Whole runs by clients that nobody had to write: ready ones, with databases that are run another
 // way than those that come with Ordeal, and one by mapping.
 
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { readHistoryFile } from '../../../src/history/jsonl.ts';
@@ -51,6 +52,29 @@ it('the Redis client follows the redirections of a cluster', async () => {
     new Set(written.filter(({ key }) => keys.includes(key)).map(({ node }) => node)).size;
   expect(owners('k1', 'k3', 'k5')).toBe(1);
   expect(owners('k1', 'k2', 'k4')).toBeGreaterThan(1);
+});
+
+it('a Redis Cluster loses the writes of an isolated primary', async () => {
+  if (!isThere('redis-server', 'the client for redis')) return;
+  const words = 'run my-redis-cluster --runtime process --nemesis partition --seed 1 --json';
+  const { stdout, stderr } = await ordeal([...words.split(' '), '--config', config, '--out', runs]);
+  const { verdict, directory } = JSON.parse(stdout);
+  expect(verdict, stderr).toBe('invalid');
+  expect(stdout).toContain('lost-element');
+  const { topology, faults } = JSON.parse(readFileSync(join(directory, 'results.json'), 'utf8'));
+  expect(topology).toMatchObject({
+    kind: 'sharded',
+    source: 'status',
+    leaders: { length: 3 },
+    group: { length: 2 },
+  });
+  const [{ injectedAt, healedAt }] = faults;
+  const writers = readHistoryFile(join(directory, 'history.jsonl'))
+    .filter(
+      ({ type, f, time }) => type === 'ok' && f === 'add' && time > injectedAt && time < healedAt,
+    )
+    .map(({ node }) => node);
+  expect(writers).toEqual(expect.arrayContaining(topology.group));
 });
 
 it('a connection that is used on after an info is seen, where clients are watched', async () => {

@@ -1,7 +1,12 @@
 // What `ordeal validate` reports for each nemesis.
 
 import { expect, it } from 'vitest';
-import { faultFinding, leaderFindings, limitFindings } from '../../../src/cli/actions/validate.ts';
+import {
+  faultFinding,
+  leaderFindings,
+  limitFindings,
+  topologyFindings,
+} from '../../../src/cli/actions/validate.ts';
 
 const record = (kind: string, resolved: object, effective: boolean) => ({
   kind,
@@ -65,4 +70,20 @@ it.each([
   expect(leaderFindings({ roles }, { results: { nodes } })).toMatchObject([
     { state, hint: expect.stringContaining('(active, passive) leads, set leaderRole') },
   ]);
+});
+
+it('expects no leader of a leaderless cluster', () => {
+  const system = { roles: ['synced'], recovery: { topology: 'leaderless' } };
+  expect(leaderFindings(system, { results: { nodes: { n1: { role: 'synced' } } } })).toEqual([]);
+});
+
+it.each([
+  [undefined, 'sharded', 'status', 'works'],
+  [undefined, 'leaderless', 'writes', 'left out'],
+  [undefined, 'unknown', 'writes', 'left out'],
+  ['leaderless', 'leaderless', 'config', 'works'],
+  ['leader', 'sharded', 'status', 'wrong'],
+])('with topology: %s, a cluster that is %s by its %s: %s', (topology, kind, source, state) => {
+  const results = { topology: { kind, source, leaders: ['n1', 'n2'] } };
+  expect(topologyFindings({ recovery: { topology } }, { results })).toMatchObject([{ state }]);
 });
