@@ -8,6 +8,9 @@ const LEADER_ROLE = /^(?:state[ _-]?)?(?:leader|leading|primary|master)$/i;
 /** The detail of a status that explains why it has no role. */
 export const MISSING_ROLE = 'missingRole';
 
+/** The detail of a status that explains why it has no shard. */
+export const MISSING_SHARD = 'missingShard';
+
 /** The detail of a status whose HTTP response has a term, which a YAML config cannot select. */
 export const HAS_TERM = 'hasTerm';
 

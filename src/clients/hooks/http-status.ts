@@ -3,7 +3,7 @@
 import { epochMsOf } from '../../base/clock.ts';
 import type { Json } from '../../base/json.ts';
 import type { HookLinks, StatusAnswer } from '../../config/definition.ts';
-import { HAS_TERM, hasTerm, MISSING_ROLE } from '../../system/roles.ts';
+import { HAS_TERM, hasTerm, MISSING_ROLE, MISSING_SHARD } from '../../system/roles.ts';
 import { outlineOf } from '../http/responses.ts';
 import { get, type HttpResponse, wholeText } from '../http/send.ts';
 import { parsePath, pathFrom, valueAt } from '../json-path.ts';
@@ -57,13 +57,17 @@ export function askStatus({ role, leader, shard, ...request }: StatusRequest, re
     const named = node.nodes.find((id) => id === leads);
     const found = valueAt(answer, places.role);
     const group = places.shard === null ? null : valueAt(answer, places.shard);
+    const unmatched = (field: string): string =>
+      `status.${field} matches nothing in ${outlineOf(answer)}`;
+    const details = {
+      ...(hasTerm(answer) && { [HAS_TERM]: true }),
+      ...(found === undefined && { [MISSING_ROLE]: unmatched(`role ${role}`) }),
+      ...(group === undefined && { [MISSING_SHARD]: unmatched(`shard ${shard}`) }),
+    };
     return {
       role: String(found),
       ...(group != null && { shard: typeof group === 'string' ? group : JSON.stringify(group) }),
-      ...(hasTerm(answer) && { details: { [HAS_TERM]: true } }),
-      ...(found === undefined && {
-        details: { [MISSING_ROLE]: `status.role ${role} matches nothing in ${outlineOf(answer)}` },
-      }),
+      ...(Object.keys(details).length > 0 && { details }),
       ...(named === undefined ? {} : { leader: named }),
     };
   };

@@ -1,28 +1,59 @@
-// Ends a run whose `status.role` matches nothing. It would pass as a run of a leaderless system,
-// without a failover.
+// Ends a run whose `status.role` or `status.shard` matches nothing. It could pass as a run of a
+// leaderless system, without a failover.
 
 import { InputError } from '../../base/errors.ts';
-import { claimsToLead, MISSING_ROLE } from '../../system/roles.ts';
+import { claimsToLead, MISSING_ROLE, MISSING_SHARD } from '../../system/roles.ts';
 import type { LiveRun } from '../live-run.ts';
 import type { Statuses } from '../monitor.ts';
 import type { PreparedRun } from './prepare.ts';
 import { defaultLimitMs } from './recover.ts';
 
-/** A response may lack the field until the first election, or on all nodes except the leader. */
+interface StatusField {
+  readonly name: string;
+  /** The detail of a status that explains why the field is missing. */
+  readonly detail: string;
+  readonly isReported: (statuses: Statuses) => boolean;
+  readonly hint: string;
+}
+
+const FIELDS: readonly StatusField[] = [
+  {
+    name: 'role',
+    detail: MISSING_ROLE,
+    isReported: hasRole,
+    hint: 'correct the path; if the nodes have no roles, use `ready` in place of `status`',
+  },
+  {
+    name: 'shard',
+    detail: MISSING_SHARD,
+    isReported: (statuses) => [...statuses.values()].some((status) => status?.shard !== undefined),
+    hint: 'correct the path, or remove it if the cluster has no shards',
+  },
+];
+
+/** A response may lack a field until the first election, or on all nodes except the leader. */
 export async function requireRole(run: PreparedRun, live: LiveRun): Promise<void> {
+  for (const field of FIELDS) await requireField(run, live, field);
+}
+
+async function requireField(
+  run: PreparedRun,
+  live: LiveRun,
+  { name, detail, isReported, hint }: StatusField,
+): Promise<void> {
   const { system, observer } = run.dependencies;
   const { monitor, signals, exits } = live;
   const message = [...monitor.last.values()]
-    .map((status) => status?.details[MISSING_ROLE])
+    .map((status) => status?.details[detail])
     .find((text) => typeof text === 'string');
-  if (message === undefined || run.points !== null || hasRole(monitor.last)) return;
+  if (message === undefined || run.points !== null || isReported(monitor.last)) return;
   const limitMs = system.recovery?.failoverWithinMs ?? defaultLimitMs(live);
-  observer.warning?.(`waiting up to ${limitMs / 1_000} s for a role: ${message}`);
+  observer.warning?.(`waiting up to ${limitMs / 1_000} s for a ${name}: ${message}`);
   const signal = AbortSignal.any([signals.run, exits.signal]);
-  if ((await monitor.until(hasRole, limitMs, signal)) || signal.aborted) return;
+  if ((await monitor.until(isReported, limitMs, signal)) || signal.aborted) return;
   throw new InputError({
-    message: `no node of ${system.name} reported a role: ${message}`,
-    hint: 'correct the path; if the nodes have no roles, use `ready` in place of `status`',
+    message: `no node of ${system.name} reported a ${name}: ${message}`,
+    hint,
   });
 }
 

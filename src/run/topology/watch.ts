@@ -5,7 +5,7 @@ import type { Workload } from '../../../workloads/workload.ts';
 import type { Roster } from '../../faults/roster.ts';
 import type { Op } from '../../history/types.ts';
 import type { NodeId } from '../../node/types.ts';
-import { leadersIn } from '../../system/roles.ts';
+import { awaitsLeader, leadersIn } from '../../system/roles.ts';
 import type { Topology, TopologyKind } from '../../system/topology.ts';
 import type { Statuses } from '../monitor.ts';
 import { servedBy, topologyOfStatuses, topologyOfWrites, unknownTopology } from './classify.ts';
@@ -158,12 +158,15 @@ function unreported(writes: readonly WriteResult[], parts: TopologyParts): Topol
   const { clientNodes, declaresLeader } = parts;
   const leaders = leadersIn(parts.statuses());
   const claims = leaders.length;
-  if (claims === 0 && declaresLeader)
-    return unknownTopology('status', "no node reported a leader's role");
   const observed =
     clientNodes.length < 2
       ? unknownTopology('writes', `all requests go to ${clientNodes[0]}`)
       : topologyOfWrites(writes);
+  const hasFollowers = [...parts.statuses().values()].some((each) =>
+    awaitsLeader(each?.role ?? ''),
+  );
+  if (claims === 0 && (declaresLeader || (hasFollowers && observed.kind === 'leaderless')))
+    return unknownTopology('status', "no node reported a leader's role");
   const explainsClaims = observed.kind === 'sharded' || observed.kind === 'leaderless';
   if (claims === 0 || explainsClaims || (parts.stated === 'sharded' && observed.kind === 'leader'))
     return observed;

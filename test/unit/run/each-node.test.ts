@@ -115,6 +115,15 @@ describe('a leader that is never replaced', () => {
   const roles = (first, others, details = {}) => ({
     status: ({ home }) => ({ role: home === 'n1' ? first : others, details }),
   });
+  const redirecting = (set = []) => ({
+    operations: ({ routedTo }) => ({
+      add(_, element) {
+        routedTo('n1');
+        set.push(element);
+      },
+      read: () => [...set],
+    }),
+  });
   const unpromised = (fields) => [
     { failoverWithin: undefined, ...fields },
     { ...DEFAULT_LENGTH, rate: 5 },
@@ -133,13 +142,24 @@ describe('a leader that is never replaced', () => {
       ...unpromised({ ...roles('a', 'b'), roles: ['leader'] }),
       'reason',
     ],
-    ['without roles', roles('node', 'node'), DEFAULT_LENGTH, 'warning'],
+    ['without roles', { ...roles('node', 'node'), ...redirecting() }, DEFAULT_LENGTH, 'reason'],
+    [
+      'without roles or a promise',
+      ...unpromised({ ...roles('node', 'node'), ...redirecting() }),
+      'warning',
+    ],
+    ['without roles, in a short run', roles('node', 'node'), {}, 'warning'],
     ['of two nodes', {}, { ...DEFAULT_LENGTH, nodes: 2 }, 'warning'],
     ['of two nodes that need a majority', { progressCore: 'majority' }, { nodes: 2 }, 'warning'],
     ['in a short run', {}, {}, 'warning'],
     ['by design', { automaticFailover: false }, DEFAULT_LENGTH, null],
     ['beside standbys', roles('active', 'standby'), DEFAULT_LENGTH, 'reason'],
-    ['under unusual names', roles('head', 'tail'), DEFAULT_LENGTH, 'warning'],
+    [
+      'under unusual names',
+      { ...roles('head', 'tail'), ...redirecting() },
+      DEFAULT_LENGTH,
+      'reason',
+    ],
     ['with leaderRole', { ...roles('Head', 'tail'), leaderRole: 'head' }, DEFAULT_LENGTH, 'reason'],
   ])('%s', async (_, fields, length, expected) => {
     const set = [];
@@ -168,6 +188,45 @@ describe('a leader that is never replaced', () => {
     const spec = { plan, timeLimitMs: 120_000, rate: 5 };
     const results = await run('set', () => ({ operations, ...fields }), spec);
     expect([results.verdict, codes(results[list])]).toEqual([verdict, ['no-failover']]);
+  });
+});
+
+describe('a cluster in which every node takes writes', () => {
+  function runWith(fields, failsAt = () => false) {
+    const set = [];
+    const define = (now) => ({
+      status: () => ({ role: 'node' }),
+      operations: () => ({
+        add: (_, element) => (failsAt(now()) ? broken() : void set.push(element)),
+        read: () => [...set],
+      }),
+      ...fields,
+    });
+    const length = { timeLimitMs: 15_000, baseTimeLimitMs: 15_000 };
+    return run('set', define, { ...length, nemesis: ['kill'], plan: null });
+  }
+
+  it.each([
+    [undefined, [], ['topology-unknown']],
+    ['leaderless', [], []],
+    ['leader', ['topology-unconfirmed'], []],
+  ])('has its quorums tested, with topology: %s', async (topology, reasons, limits) => {
+    const { faults, doubts, warnings } = await runWith({ topology });
+    const opening = faults.map(({ id }) => id).slice(0, 6);
+    expect(opening).toEqual(['f0', 'f0-2', 'f0-3', 'f0-4', 'f0-5', 'f0b']);
+    expect([codes(doubts), codes(warnings)]).toEqual([reasons, limits]);
+  });
+
+  it('is unknown if a quorum must serve, and does not', async () => {
+    const { doubts } = await runWith({ failoverWithin: '2s' }, (time) => time > 6 && time < 18);
+    expect(doubts).toMatchObject([
+      { code: 'no-failover', text: expect.stringMatching(/majority/) },
+    ]);
+  });
+
+  it('is refused if status.shard matches nothing', async () => {
+    const status = () => ({ role: 'peer', details: { missingShard: '$.shrd matches nothing' } });
+    await expect(runWith({ status })).rejects.toThrow('reported a shard: $.shrd');
   });
 });
 

@@ -1,9 +1,16 @@
 // Whole runs in which n1 restarts on an empty disk, and a majority suffices for `ready`.
 
-import { expect, it } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
 import { registryOf } from '../../../src/config/load-config.ts';
 import { defineSystem, image } from '../../../src/library/ordeal.ts';
+import { Starvation } from '../../../src/run/recovery/starvation.ts';
 import { FakeServers } from './support/fake-servers.ts';
+
+// These runs are in virtual time, so a busy host must not excuse their failures.
+beforeEach(() => {
+  const paused = vi.spyOn(Starvation.prototype, 'paused').mockReturnValue();
+  return () => paused.mockRestore();
+});
 
 const WIPE = {
   ...{ id: 'f1', kind: 'disk', at: 1_000, until: 2_000 },
