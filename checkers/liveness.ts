@@ -64,6 +64,14 @@ export function stuckSubjects(
   return [...asked].flatMap(([subject, times]) => (times >= ASKED_IN_VAIN ? [subject] : []));
 }
 
+/** Followers and other shards refuse a key, which proves nothing until every node has had a request. */
+function missedItsLeader(subject: string, ops: readonly Op[], core: readonly string[]): boolean {
+  const results = ops.filter(({ type, node = '' }) => type !== 'invoke' && core.includes(node));
+  const own = results.filter((op) => subjectsOf(op).includes(subject));
+  const tried = new Set(own.map(({ node }) => node));
+  return own.every(({ type }) => type === 'fail') && results.some(({ node }) => !tried.has(node));
+}
+
 /** What the history shows of the attempt; null where too little was asked to tell. */
 export function judgeLiveness(
   history: RecordedHistory,
@@ -82,10 +90,13 @@ export function judgeLiveness(
     return late && !ops.some(({ type }) => type === 'ok');
   });
   const served = new Set(during.flatMap((op) => (op.type === 'ok' ? subjectsOf(op) : [])));
+  const settled = during.filter(({ time }) => time >= settledNs);
   const stuck =
     kinds.length > 0
       ? kinds
-      : stuckSubjects(during, required, settledNs).filter((subject) => !served.has(subject));
+      : stuckSubjects(during, required, settledNs).filter(
+          (subject) => !served.has(subject) && !missedItsLeader(subject, settled, core),
+        );
   if (stuck.length === 0) {
     const first = during.find(({ type }) => type === 'ok');
     if (first === undefined) return null;
@@ -95,8 +106,8 @@ export function judgeLiveness(
   const around = others.length === 0 ? '' : ` (${others.join(', ')})`;
   const summary = `no ${stuck.join(' and no ')} succeeded within ${Math.round((until - from) / 1e9)} s, although ${core.join(' ')} had no faults${around}`;
   const isStuck = (subject: string): boolean => stuck.includes(subject);
-  const ops = during
-    .filter((op) => op.time >= settledNs && [op.f, ...subjectsOf(op)].some(isStuck))
+  const ops = settled
+    .filter((op) => [op.f, ...subjectsOf(op)].some(isStuck))
     .map(({ index }) => index);
   return {
     verdict: 'invalid',
