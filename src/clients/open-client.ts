@@ -50,8 +50,12 @@ export async function openClient(own: OwnSystem, context: ClientContext): Promis
   };
   const blameClose = (error: unknown): void => blame({ where: 'close', f: null, error });
   const route: OwnClientParts['route'] = { node: null };
-  const routedTo = (node: NodeId): void => {
-    route.node = nodes.includes(node) ? node : null;
+  const routedTo = (target: string): void => {
+    // Servers name each other by their own addresses, which differ from a client's behind a forwarder.
+    const [node = null, ...others] = nodes.includes(target)
+      ? [target]
+      : nodes.filter((id) => context.access().host(id) === target);
+    route.node = others.length === 0 ? node : null;
   };
   let made: object | undefined;
   try {

@@ -440,7 +440,10 @@ export interface Links {
   request(body: Body, node?: NodeId): Promise<Body>;
   /** The values of the system's options, with defaults applied. */
   readonly options: JsonObject;
-  /** For clients: records that the current operation goes to this node, which need not be `home`. */
+  /**
+   * For clients: records that the current operation goes to this node, which need not be `home`.
+   * It also accepts the address at which other nodes reach the node.
+   */
   readonly routedTo?: (node: NodeId) => void;
 }
 

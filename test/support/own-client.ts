@@ -57,7 +57,7 @@ export function clientsOf(
     connect: () => Promise.reject(new Error('not in this test')),
     endpoint: async () => address,
     random: null as never,
-    access: () => ({}) as never,
+    access: () => ({ host: (node: string) => node }) as never,
     asks: () => undefined,
     run: { signal: over.signal, misspoke: (text) => void misspoken?.push(text) },
     answeredLate: (f) => void late?.push(f),

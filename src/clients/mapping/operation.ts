@@ -140,5 +140,5 @@ function noteRedirect({ nodes, addresses, routedTo }: ClientLinks, target: URL):
   const node = nodes.find(
     (id) => id === target.hostname || Object.values(addresses[id] ?? {}).some(isTarget),
   );
-  if (node !== undefined) routedTo?.(node);
+  routedTo?.(node ?? target.hostname);
 }
