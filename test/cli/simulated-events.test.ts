@@ -56,6 +56,23 @@ it('aims at quorums, and does not pass a snapshot scenario without a snapshot', 
   });
 });
 
+it('checks only the history with --invariants off, also in the commands that it prints', async () => {
+  const folder = temporaryFolder('events');
+  const flags = 'raft-kv --bug small-quorum --only leader-isolated --only leader-killed --bail';
+  const { results, repeats, resume } = await sweep(`${flags} --invariants off`, folder);
+  expect(results.violations.map(({ signature }) => signature)).toEqual([
+    'linearizable/nonlinearizable',
+  ]);
+  expect(repeats[0]).toContain('--invariants off');
+  const command = resume.replace(/^.*?ordeal /, '');
+  const changed = await ordealIn(folder, command.replace('--invariants off', '--invariants on'));
+  expect(changed).toMatchObject({
+    exitCode: 254,
+    stderr: expect.stringContaining('other settings'),
+  });
+  expect((await ordealIn(folder, command)).exitCode).toBe(1);
+});
+
 const isolate = { inject: 'isolate', on: 'leader' };
 
 it.each([

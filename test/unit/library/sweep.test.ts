@@ -9,6 +9,7 @@ it.each([
   [{ only: 'COMMIT' }, 'only'],
   [{ shard: { index: 3, count: 2 } }, 'shard.index: expected at most 2'],
   [{ timeLimitMs: '1m' }, 'timeLimitMs: expected'],
+  [{ invariants: 'off' }, 'invariants: expected'],
   [{ plan: [] }, 'plan'],
 ])('refuses %j', async (fields, message) => {
   const request = { system: 'raft-kv', runtime: 'sim', ...fields } as SweepRequest;
