@@ -9,7 +9,14 @@ import {
   nodeProgram,
   processClient,
 } from 'ordeal';
-import { FLAWS, NARROW_FLAWS, QUORUM_FLAWS, VARIANTS, WRONG_STATUSES } from './switches.ts';
+import {
+  FLAWS,
+  NARROW_FLAWS,
+  NARROW_QUORUM_FLAWS,
+  QUORUM_FLAWS,
+  VARIANTS,
+  WRONG_STATUSES,
+} from './switches.ts';
 
 const definite = [405, 421, 503];
 
@@ -92,7 +99,7 @@ const quorum = {
       write: { put: '/registers/{key}/{value}' },
     },
   }),
-  options: [flawOption(QUORUM_FLAWS)],
+  options: [flawOption({ ...QUORUM_FLAWS, ...NARROW_QUORUM_FLAWS })],
   node: nodeOf('./quorum.js'),
 };
 

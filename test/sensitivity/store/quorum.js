@@ -8,7 +8,9 @@ import { flaw, peers } from './settings.js';
 
 const MAJORITY = Math.floor((peers.length + 1) / 2) + 1;
 const READ_QUORUM = flaw === 'small-read-quorum' ? peers.length + 1 - MAJORITY : MAJORITY;
-const WRITE_QUORUM = flaw === 'one-copy-fewer' ? MAJORITY - 1 : MAJORITY;
+const WRITE_QUORUM = ['one-copy-fewer', 'small-write-quorum'].includes(flaw)
+  ? MAJORITY - 1
+  : MAJORITY;
 
 const versions = new Map();
 const unreachable = new Set();
@@ -54,7 +56,8 @@ async function replicate(version) {
 async function respond({ method, url }) {
   const [, , key, value] = url.split('/');
   if (method === 'GET' && flaw === 'local-reads') return [200, { value: replica.get(key).value }];
-  const found = await gather(READ_QUORUM, 'get', key);
+  const isSmall = method === 'PUT' && flaw === 'small-write-quorum';
+  const found = await gather(isSmall ? WRITE_QUORUM : READ_QUORUM, 'get', key);
   if (found === null) return [503, 'no quorum'];
   const latest = found.sort(compare).at(-1);
   if (method === 'PUT')

@@ -43,9 +43,14 @@ export const WRONG_STATUSES = {
 /** The flaws of the leaderless store. */
 export const QUORUM_FLAWS = {
   'small-read-quorum': 'R + W = N, so a read quorum can miss a write quorum',
-  'one-copy-fewer': 'a write is acknowledged by one node fewer than a majority',
+  'small-write-quorum': 'a write needs one node fewer than a majority',
   'sloppy-quorum': 'the reachable nodes count as a quorum, however few they are',
   'no-persistence': 'a restart loses all values',
   'local-reads': 'a node serves reads from its own copy',
+};
+
+/** These need a fault between two messages of one operation, so a run can miss them. */
+export const NARROW_QUORUM_FLAWS = {
+  'one-copy-fewer': 'a write queries a majority, but then waits for one copy fewer',
   'no-write-back': 'a read returns a value that only a minority has, without replicating it',
 };
