@@ -33,6 +33,12 @@ export class InputError extends OrdealError {
   override readonly code = 'input';
 }
 
+/** A mistake in a function of a config, which waiting or another run cannot fix. */
+export class HookError extends InputError {
+  /** An error that ends a worker thread loses its class, but keeps its fields. */
+  readonly isHookError = true;
+}
+
 /** Several problems that were found together. The message has them all, in one line. */
 export class InputErrorList extends InputError {
   readonly problems: readonly InputError[];

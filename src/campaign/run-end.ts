@@ -1,6 +1,6 @@
 // Converts results and errors to the format of a campaign's journal, and back to an outcome.
 
-import { CapabilityError, messageOf } from '../base/errors.ts';
+import { CapabilityError, HookError, messageOf } from '../base/errors.ts';
 import type { Json } from '../base/json.ts';
 import { stackOf } from '../base/stack.ts';
 import { expectedError } from '../base/system-error.ts';
@@ -23,6 +23,7 @@ import {
   type Outcome,
 } from '../verdict/outcome.ts';
 import { nondeterminismOf } from '../verdict/run-facts.ts';
+import { HOOK_CODE } from './hook-mistake.ts';
 import type { RunEnd } from './types.ts';
 
 /**
@@ -164,6 +165,7 @@ export function endOfError(error: unknown): RunEnd {
   if (error instanceof CapabilityError)
     return { kind: 'refused', text: clip(error.message, TEXT_MAX) };
   const text = clip(messageOf(error), TEXT_MAX);
+  if (error instanceof HookError) return { kind: 'harness', code: HOOK_CODE, text, site: null };
   const expected = expectedError(error);
   if (expected !== null) return { kind: 'harness', code: expected.code, text, site: null };
   return { kind: 'harness', code: 'bug', text, site: siteOf(error) };

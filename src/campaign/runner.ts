@@ -8,6 +8,7 @@ import type { RunSpec } from '../run/types.ts';
 import { endingOfCodes } from '../verdict/journal-codes.ts';
 import { gateOf } from '../verdict/status.ts';
 import { gateCell, isEndOfHunt, isUnfinishedSweep } from './cell-gate.ts';
+import { isHookMistake } from './hook-mistake.ts';
 import type {
   Attempt,
   CampaignBudget,
@@ -148,6 +149,7 @@ class Runner {
       if (attempt === null || !this.#counts(cell, attempt))
         refusal = this.#stopped ?? 'interrupted';
       else attempts.push(attempt);
+      if (attempt !== null && isHookMistake(attempt)) this.#end('bail');
     }
     // A cell that has run keeps what it has shown, though retries are missing.
     this.#settle(

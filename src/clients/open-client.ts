@@ -2,7 +2,14 @@
 // does, it ends the run: it would be so in every operation.
 
 import type { OperationShape, Workload } from '../../workloads/workload.ts';
-import { assert, errorAt, InputError, messageOf, type OrdealError } from '../base/errors.ts';
+import {
+  assert,
+  errorAt,
+  HookError,
+  InputError,
+  messageOf,
+  type OrdealError,
+} from '../base/errors.ts';
 import type { JsonObject } from '../base/json.ts';
 import type { HookLinks } from '../config/definition.ts';
 import type { OwnSystem } from '../config/own.ts';
@@ -120,7 +127,7 @@ function lackOf(
   workload: Workload,
   [f, { summary }]: readonly [string, OperationShape],
 ): InputError {
-  return new InputError({
+  return new HookError({
     message: `${placeOfField('client')}: the client of ${name} has no ${workload.name}.${f}`,
     hint: `add this operation, which ${summary}`,
   });
@@ -135,7 +142,9 @@ function explain(
 ): InputError | null {
   const place = f === null ? placeOf(error) : placeOfField(f);
   if (place === null) return null;
-  return new InputError({
+  // Other errors may depend on one unusual response, so a campaign continues after them.
+  const Failure = error instanceof ReferenceError ? HookError : InputError;
+  return new Failure({
     message: `${place}: the client of ${definition.name} has a bug: ${where}: ${messageOf(error)}`,
     hint: 'a client may rethrow errors from the system, but this error comes from its own code',
     cause: error,

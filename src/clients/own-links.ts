@@ -1,12 +1,12 @@
 // The ways to nodes that a user's functions are given, over those that a run has.
 
-import { InputError } from '../base/errors.ts';
 import type { JsonObject } from '../base/json.ts';
 import type { Secrets } from '../base/secrets/secrets.ts';
 import type { HookLinks, Links, SecretLinks } from '../config/definition.ts';
 import { isDefinite, MaelstromError } from '../node/errors.ts';
 import type { Body, NodeId } from '../node/types.ts';
 import type { Address, Connection } from '../runtime/types.ts';
+import { argvError, portError, UnknownNodeError } from './link-errors.ts';
 
 export interface LinksParts {
   readonly home: NodeId;
@@ -71,12 +71,33 @@ export async function openHookLinks(parts: HookParts): Promise<OpenLinks & HookL
   // A hook that iterates over the addresses expects only nodes.
   for (const helper of helpers)
     Object.defineProperty(links.addresses, helper, { enumerable: false });
+  const explain = (node: NodeId, error: unknown): never => {
+    throw Object.hasOwn(links.addresses, node)
+      ? error
+      : new UnknownNodeError(node, allNodes, error);
+  };
+  const on = <T>(node: NodeId, find: () => T): T => {
+    try {
+      return find();
+    } catch (error) {
+      return explain(node, error);
+    }
+  };
   return {
     ...links,
     nodes: parts.nodes,
     allNodes: parts.allNodes,
-    host: (node = parts.home) => parts.host(node),
-    exec: (argv, node = parts.home, onStderr) => parts.execute(node, argv, onStderr),
+    address: (port, node = parts.home) => on(node, () => links.address(port, node)),
+    url: (port, node = parts.home) => on(node, () => links.url(port, node)),
+    host: (node = parts.home) => on(node, () => parts.host(node)),
+    async exec(argv, node = parts.home, onStderr) {
+      if (!Array.isArray(argv)) throw argvError(argv);
+      try {
+        return await parts.execute(node, argv, onStderr);
+      } catch (error) {
+        return explain(node, error);
+      }
+    },
   };
 }
 
@@ -93,10 +114,8 @@ export async function openLinks(parts: LinksParts): Promise<OpenLinks> {
     asks(node);
     const found = addresses[node]?.[port];
     if (found !== undefined) return found;
-    const ports = portsOf(node);
-    const known =
-      ports.length === 0 ? 'the node declares no ports' : `valid values: ${ports.join(', ')}`;
-    throw new InputError({ message: `${node} has no port '${port}'`, hint: known });
+    const isDeclared = nodes.some((each) => portsOf(each).includes(port));
+    throw portError(node, port, portsOf(node), isDeclared);
   };
   const connections = new Map<NodeId, Connection>();
   const connectionTo = async (node: NodeId): Promise<Connection> => {

@@ -63,13 +63,13 @@ function guardReady(ready: Field<'ready'>, guard: Guard): Field<'ready'> {
 /** A rejection is passed on as it is: it means that the node does not answer. */
 function guardStatus(status: Field<'status'>, guard: Guard): Field<'status'> {
   return async (node, signal) => {
-    const answer = guard.json(guard.check((await status(node, signal)) ?? null, 'status'));
+    const answer = guard.json(guard.checkResponse((await status(node, signal)) ?? null, 'status'));
     return answer === null ? null : { ...answer, role: answer.role ?? DEFAULT_ROLE };
   };
 }
 
 function guardClock(clock: Field<'clock'>, guard: Guard): Field<'clock'> {
-  return async (node, signal) => guard.check(await clock(node, signal), 'clock');
+  return async (node, signal) => guard.checkResponse(await clock(node, signal), 'clock');
 }
 
 function guardNemesis(nemesis: NemesisDefinition, guard: Guard): NemesisDefinition {

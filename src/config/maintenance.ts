@@ -2,12 +2,12 @@
 
 import type { InputError } from '../base/errors.ts';
 import { hintFor } from '../base/suggest.ts';
-import { hookLinksOf, MESSAGE_MS } from '../clients/hook-links.ts';
 import { portOf } from '../clients/hooks/http-status.ts';
 import { maintenanceHook } from '../clients/hooks/maintenance.ts';
 import type { NodeId } from '../node/types.ts';
 import type { Maintenance } from '../system/maintenance.ts';
 import { usualNodes } from '../system/node-names.ts';
+import { callHook } from './call-hook.ts';
 import { NAME, NAME_HINT, problemsOf } from './changes/check-changes.ts';
 import type { MaintenanceDefinition } from './definition.ts';
 import type { OwnSystem } from './own.ts';
@@ -26,7 +26,8 @@ export function maintenanceOf(own: OwnSystem): readonly Maintenance[] {
       ...(nodes && { nodes }),
       ...(workloads && { workloads }),
       async run(access, signal) {
-        await hook(await hookLinksOf(own, access, MESSAGE_MS, signal), signal);
+        const path = ['maintenance', name, 'run'];
+        await callHook(own, { path, access, signal }, (links) => hook(links, signal));
       },
     };
   });

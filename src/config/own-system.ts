@@ -3,10 +3,9 @@
 
 import { recovery } from '../../workloads/recovery.ts';
 import { within } from '../base/clock.ts';
-import { InputError, messageOf } from '../base/errors.ts';
+import { HookError, InputError, messageOf } from '../base/errors.ts';
 import type { Json } from '../base/json.ts';
 import type { ClientMaker } from '../clients/client-maker.ts';
-import { hookLinksOf, MESSAGE_MS } from '../clients/hook-links.ts';
 import { scrape } from '../clients/hooks/scrape.ts';
 import { clientNodesOf, openClient } from '../clients/open-client.ts';
 import { isSlip } from '../clients/own-client.ts';
@@ -15,10 +14,11 @@ import { usualNodes } from '../system/node-names.ts';
 import type { OwnFault } from '../system/own-fault.ts';
 import type { FailedStart, NodeStatus, System } from '../system/system.ts';
 import type { UsedVariable } from '../system/variables.ts';
+import { callHook } from './call-hook.ts';
 import { membershipOf } from './changes/membership.ts';
 import { versionsOf } from './changes/versions.ts';
 import { defaultLoadOf } from './default-load.ts';
-import type { HookLinks, NemesisDefinition, StatusAnswer, SystemDefinition } from './definition.ts';
+import type { NemesisDefinition, StatusAnswer, SystemDefinition } from './definition.ts';
 import { toleranceOf } from './disks.ts';
 import { explainStart } from './explain-start.ts';
 import { maintenanceOf } from './maintenance.ts';
@@ -119,7 +119,7 @@ function timeTelling(own: OwnSystem): Pick<System, 'implementation' | 'wallClock
     implementation: { ...implementation, tellsTime: true },
     wallClock: (access) =>
       within(access.clock, CLOCK_MS, (signal) =>
-        withLinks(own, access, signal, (node) => clock(node, signal)),
+        callHook(own, { path: ['clock'], access, signal }, (node) => clock(node, signal)),
       ),
   };
 }
@@ -147,12 +147,15 @@ async function setUp(
   setup: NonNullable<SystemDefinition['setup']>,
 ): Promise<void> {
   const work = (either: AbortSignal) =>
-    withLinks(own, access, either, async (cluster) => setup(cluster, either));
+    callHook(own, { path: ['setup'], access, signal: either }, async (cluster) =>
+      setup(cluster, either),
+    );
   try {
     const { setupMs = 0 } = (own.definition.client ?? {}) as Partial<ClientMaker>;
     await within(access.clock, SETUP_MS + setupMs, work, signal);
   } catch (error) {
     if (signal.aborted) return;
+    if (error instanceof HookError) throw error;
     // The setup of a client names its own position.
     if (error instanceof InputError && own.definition.setup === undefined) throw error;
     const place = own.placeOf(error) ?? own.placeOfField('setup');
@@ -184,30 +187,28 @@ function faultOf(own: OwnSystem, nemesis: NemesisDefinition): OwnFault {
     durationMs: durationMs ?? { minimum: 500, maximum: 2_000 },
     draw: (random) => ({ targets: { select: 'one' }, value: null, ...draw?.(random) }),
     inject: async (access, value, signal) =>
-      asJson(await withLinks(own, access, signal, (node) => inject(node, { value, signal }))),
+      asJson(
+        await callHook(own, { path: [name, 'inject'], access, signal }, (node) =>
+          inject(node, { value, signal }),
+        ),
+      ),
     ...(heal && {
       heal: async (access, value, signal) =>
-        withLinks(own, access, signal, (node) => heal(node, { value, signal })),
+        callHook(own, { path: [name, 'heal'], access, signal }, (node) =>
+          heal(node, { value, signal }),
+        ),
     }),
     ...(evidence && {
       evidence: async (access, value, signal) =>
-        withLinks(own, access, signal, (node) => evidence(node, { value, signal })),
+        callHook(own, { path: [name, 'evidence'], access, signal }, (node) =>
+          evidence(node, { value, signal }),
+        ),
     }),
   };
 }
 
 function asJson(given: unknown): Json {
   return JSON.parse(JSON.stringify(given ?? null) ?? 'null') as Json;
-}
-
-/** For one call of a hook. */
-async function withLinks<T>(
-  own: OwnSystem,
-  access: NodeAccess,
-  signal: AbortSignal,
-  work: (node: HookLinks) => Promise<T> | T,
-): Promise<T> {
-  return await work(await hookLinksOf(own, access, MESSAGE_MS, signal));
 }
 
 async function statusOf(
@@ -222,8 +223,9 @@ async function statusOf(
     return (await access.isListening(port, timeoutMs)) ? SILENT : null;
   }
   const { status } = definition;
-  const answer = await within(access.clock, timeoutMs, async (signal) =>
-    status(await hookLinksOf(own, access, timeoutMs, signal), signal),
+  const call = { path: ['status'], access, timeoutMs, isRequired: definition.ready === undefined };
+  const answer = await within(access.clock, timeoutMs, (signal) =>
+    callHook(own, { ...call, signal }, (links) => status(links, signal)),
   );
   if (answer === null) return null;
   const leads = answer.role.toLowerCase() === definition.leaderRole?.toLowerCase();

@@ -7,10 +7,13 @@ import type { Implementation } from '../runtime/implementation.ts';
 import type { System, SystemSource } from '../system/system.ts';
 import type { UsedVariable } from '../system/variables.ts';
 import type { SystemDefinition } from './definition.ts';
+import type { FoundFile } from './place-in.ts';
 
 /** A definition that was found to be right, and what belongs to it. */
 export interface OwnSystem {
   readonly definition: SystemDefinition;
+  /** The config that contains the definition. */
+  readonly file: FoundFile;
   readonly workloads: ReadonlyMap<string, Workload>;
   /** Null where it comes with Ordeal. */
   readonly source: SystemSource | null;

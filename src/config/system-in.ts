@@ -41,6 +41,7 @@ export function systemIn(
   const { path, text } = file;
   const own: OwnSystem = {
     definition,
+    file,
     workloads,
     source,
     folder: folderOf(file),

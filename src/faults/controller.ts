@@ -257,6 +257,11 @@ export class FaultController {
     return this.#parts.disturbance.undamaged();
   }
 
+  /** Whether a damaged node has refused to start so often that it is no longer restarted. */
+  isBeyondRepair(node: NodeId): boolean {
+    return this.#parts.disturbance.areGone([node]);
+  }
+
   /** The fault for which a node may exit on purpose now. */
   exitCause(node: NodeId): 'damage' | 'disk-error' | 'membership' | null {
     if (this.#parts.disturbance.mayCrash(node)) {

@@ -21,7 +21,8 @@ const EXPECTED_CODES: ReadonlySet<string> = new Set([
 ]);
 
 /** How a node says that another node takes this request; matched against `plainWords`. */
-const NOT_LEADER = /\bnot-?(the-|a-)?(writable-)?(leader|primary|master)\b|\bread-?only\b/;
+const NOT_LEADER =
+  /\bnot-?(the-|a-)?(writable-)?(leader|primary|master)\b|\bread-?only\b|\bmoved-\d+-\S*:\d|^moved |\b(wrong|other|another|not-my)-shard\b/;
 
 /** The request did not reach a working node, or the node did not understand it. */
 const BROKEN_CODES =

@@ -33,6 +33,8 @@ export interface FailureRateContext {
   readonly hasProfile: boolean;
   /** The run has its own check of nodes that do not serve, which knows a follower's refusals. */
   readonly checksEachNode?: boolean;
+  /** A node of a sharded store may refuse the keys that it has not served. */
+  readonly topology?: RunResults['topology'];
 }
 
 /** Nanoseconds since the start of the run. */
@@ -55,7 +57,7 @@ function doubtMajority(history: RecordedHistory, context: FailureRateContext): r
   if (fail + info < ERRORS_MIN) return [];
   let counted = 0;
   const errors = new ErrorGroups();
-  for (const op of undisturbedCompletions(history, quietPeriods(context), context.checksEachNode)) {
+  for (const op of undisturbedCompletions(history, quietPeriods(context), context)) {
     const code = op.error?.code ?? '';
     if (code === NOT_OFFERED || (context.hasProfile && UNANSWERED.has(code))) continue;
     // From here on, even all errors of the run would not be a majority.
@@ -117,7 +119,7 @@ function quietPeriods({ faults, phasesNs }: FailureRateContext): readonly Period
 function* undisturbedCompletions(
   history: RecordedHistory,
   periods: readonly Period[],
-  isPerNode = false,
+  { checksEachNode, topology }: FailureRateContext,
 ): Generator<Op> {
   const succeeding = new Map<string, boolean>();
   const succeeds = (f: string): boolean => {
@@ -140,7 +142,9 @@ function* undisturbedCompletions(
       const invoked = invokedAt.get(op.process);
       if (invoked === undefined) continue;
       invokedAt.delete(op.process);
-      const kind = isPerNode ? `${op.f} ${op.node}` : op.f;
+      const kind = checksEachNode
+        ? `${op.f} ${op.node} ${topology?.kind === 'sharded' ? op.key : ''}`
+        : op.f;
       const since = servedSince.get(kind);
       if (op.type === 'ok' && since === undefined) servedSince.set(kind, op.time);
       const isServed = since !== undefined && invoked >= since;

@@ -18,6 +18,7 @@ import { OverdueRequests } from './clients/overdue-requests.ts';
 import { RunClients } from './clients/run-clients.ts';
 import type { RunDependencies } from './dependencies.ts';
 import { AttemptWatch } from './live/attempt-watch.ts';
+import { CrashLoops } from './live/crash-loops.ts';
 import { Failures, lossOf } from './live/failures.ts';
 import { handleFinishedHelper } from './live/finished-helpers.ts';
 import { LateEffects } from './live/late-effects.ts';
@@ -46,6 +47,7 @@ export class LiveRun {
   readonly signals: RunSignals;
   readonly failures: Failures;
   readonly exits: NodeExits;
+  readonly crashLoops: CrashLoops;
   readonly supervisor: Supervisor;
   readonly monitor: Monitor;
   readonly encounters: Encounters;
@@ -89,10 +91,12 @@ export class LiveRun {
     this.supervisor = new Supervisor(cluster, system, this.signals.watch, (error) =>
       this.failures.give(lossOf(error as Error)),
     );
+    this.crashLoops = new CrashLoops(system, clock);
     this.exits = new NodeExits(
       this.failures,
       observer,
       this.supervisor,
+      this.crashLoops,
       system.recovery?.startWithinMs,
     );
     this.monitor = new Monitor(cluster, system, spec.options, this.roster, dependencies.secrets);
@@ -160,7 +164,9 @@ export class LiveRun {
       mayAbandon: () => this.stopped !== null,
       giveUp: (error) => this.failures.failClient(error),
     });
+    hook(this.monitor, 'giveUp', (error) => this.failures.failClient(error));
     hook(this.monitor, 'onPoll', (polled) => {
+      this.crashLoops.polled(polled);
       invariants.polled(polled, clock.now());
       this.recording.polled(polled);
       const elected = this.reactions.polled(this.topology.view(polled));

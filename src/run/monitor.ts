@@ -34,6 +34,8 @@ export class Monitor {
   onPoll: ((statuses: Statuses) => void) | null = null;
   /** Set in a run with points. */
   beginPreparation: NodeAccess['beginPreparation'];
+  /** Receives the mistakes of hooks. */
+  giveUp: NodeAccess['giveUp'];
   #polling: Promise<Statuses> | null = null;
   #last: Statuses = new Map();
   /** What each node said last, or that it did not; a poll that goes on has its part in it. */
@@ -147,6 +149,7 @@ export class Monitor {
       options: this.#options,
       secrets: this.#secrets,
       beginPreparation: this.beginPreparation,
+      giveUp: this.giveUp,
       connect: (other = node) => this.#connect(other),
       endpoint: (port, other = node) => endpointOf(this.#cluster, MONITOR, other, port),
       host: (other) => this.#cluster.servers?.host(other) ?? other,

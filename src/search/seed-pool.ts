@@ -6,6 +6,7 @@ import { WorkerPool } from '../base/worker-pool.ts';
 import { type Registry, sourceOf } from '../registry/registry.ts';
 import type { RunSpec } from '../run/types.ts';
 import { tuneEngine } from './engine.ts';
+import { decodeError, type SentError } from './hosted/sent-error.ts';
 import type { SeedJob, SeedResult } from './seed-job.ts';
 
 /**
@@ -32,13 +33,15 @@ export class SeedPool {
   }
 
   /**
-   * Simulates in a worker; null once the pool is closed. Rejects with a `HarnessError` where the
-   * simulation itself breaks, which ends that worker.
+   * Simulates in a worker; null once the pool is closed. Rejects with an `InputError` for a mistake
+   * in the config, and with a `HarnessError` if the simulation crashes. Either ends that worker.
    */
   async run(job: SeedJob): Promise<SeedResult | null> {
     try {
       return await this.#pool.run(job);
     } catch (cause) {
+      const thrown = Object(cause) as SentError;
+      if (thrown.code === 'input') throw decodeError(thrown);
       const message = `the simulation of seed ${job.spec.seed} crashed`;
       throw new HarnessError({ message, hint: hintOfCrash(cause), cause });
     }

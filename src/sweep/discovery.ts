@@ -2,7 +2,7 @@
 // are slow to watch, so they get a search of their own, after the level `core`. So do the calls and
 // files of a cluster that is swept by its events.
 
-import { InputError, messageOf } from '../base/errors.ts';
+import { HookError, InputError, messageOf } from '../base/errors.ts';
 import { count, formatNumber } from '../base/text.ts';
 import type { StepKind } from '../faults/vocabulary/point.ts';
 import type { NodeId } from '../node/types.ts';
@@ -51,7 +51,7 @@ async function searchSnapshot(
   kinds: readonly StepKind[],
 ): Promise<FinishedRun | null> {
   if (!state.runs.hasSnapshot) return null;
-  const run = await search(state, kinds, true).catch(messageOf);
+  const run = await search(state, kinds, true).catch(tolerate);
   if (run === null || (typeof run !== 'string' && run.results.verdict === 'valid')) return run;
   await state.runs.removeSnapshot();
   if (typeof run !== 'string' && run.results.verdict === 'invalid') {
@@ -149,4 +149,10 @@ function progressOf(state: SweepState): RunObserver {
       );
     },
   };
+}
+
+/** Returns the message of a failed search. A mistake in a hook ends the sweep instead. */
+function tolerate(error: unknown): string {
+  if (error instanceof HookError) throw error;
+  return messageOf(error);
 }

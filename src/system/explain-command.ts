@@ -1,14 +1,14 @@
 // Why a command that was run on a node came to nothing, in a line.
 
-import { InputError } from '../base/errors.ts';
+import { HookError } from '../base/errors.ts';
 import { clip, sanitize } from '../base/text.ts';
 import type { NodeId } from '../node/types.ts';
 
 const COMPLAINT_LENGTH_MAX = 300;
 
 /** Of nodes that are programs of Ordeal's kind, in any runtime. */
-export function noCommands(node: NodeId): InputError {
-  return new InputError({
+export function noCommands(node: NodeId): HookError {
+  return new HookError({
     message: `${node} cannot run commands: it is a hosted node or a Maelstrom program`,
     hint: "send it a message: request({ type: '…' })",
   });

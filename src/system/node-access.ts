@@ -1,6 +1,7 @@
 // How a node is reached by those who are no clients.
 
 import type { Clock } from '../base/clock.ts';
+import type { OrdealError } from '../base/errors.ts';
 import type { JsonObject } from '../base/json.ts';
 import type { Secrets } from '../base/secrets/secrets.ts';
 import type { NodeId } from '../node/types.ts';
@@ -22,6 +23,8 @@ export interface NodeAccess {
   readonly secrets?: Secrets | undefined;
   /** Until its result is called, these services work for a setup step or a login. */
   readonly beginPreparation?: ((services: readonly NodeId[]) => () => void) | undefined;
+  /** Ends the run, because a hook has a mistake. */
+  readonly giveUp?: ((error: OrdealError) => void) | undefined;
   /** Where nodes speak in messages: one connection for as long as the node answers. */
   connect(node?: NodeId): Promise<Connection>;
   /** Where nodes have ports of their own. */

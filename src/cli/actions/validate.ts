@@ -8,7 +8,7 @@ import { baseName } from '../../../checkers/result-names.ts';
 import { kindNamed, OWN } from '../../../nemeses/index.ts';
 import { hostTimestamp } from '../../base/clock.ts';
 import { formatElapsed } from '../../base/duration.ts';
-import { InputError, messageOf, UsageError } from '../../base/errors.ts';
+import { HookError, InputError, messageOf, UsageError } from '../../base/errors.ts';
 import { randomSeed } from '../../base/random.ts';
 import { count, sentenceList } from '../../base/text.ts';
 import { chancesOf, mountsFiles, type NemesisChance } from '../../faults/possible.ts';
@@ -266,6 +266,7 @@ async function trialFinding(
       ? { ...finding, hint: `see ${shownPath(directory)}` }
       : finding;
   } catch (error) {
+    if (error instanceof HookError && !hasViolation) throw error;
     if (!(error instanceof InputError || hasViolation)) throw error;
     const [text, hint] = [messageOf(error), error instanceof InputError && error.hint];
     return { state: 'wrong', what: `fault ${chance.name}`, text, ...(hint && { hint }) };

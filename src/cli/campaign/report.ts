@@ -6,6 +6,7 @@ import { messageOf, OrdealError } from '../../base/errors.ts';
 import { withKnown } from '../../campaign/applied-known.ts';
 import { makeBlob } from '../../campaign/blob.ts';
 import { SWEEP } from '../../campaign/drafts.ts';
+import { failedOnlyInHooks } from '../../campaign/hook-mistake.ts';
 import { type CampaignSummary, summarize } from '../../campaign/summary.ts';
 import type { CampaignPlan, CellResult, PlannedCell } from '../../campaign/types.ts';
 import { terminalCampaign } from '../../report/campaign/terminal.ts';
@@ -18,7 +19,14 @@ import {
 } from '../../report/repeat-command.ts';
 import { RunFile } from '../../run/stored-run.ts';
 import { isSweep } from '../../sweep/find-sweep.ts';
-import { type ExitCode, exitCodeOfError, exitCodeOfStatus, worstExitCode } from '../exit-codes.ts';
+import type { Status } from '../../verdict/status.ts';
+import {
+  type ExitCode,
+  exitCodeOfError,
+  exitCodeOfStatus,
+  exitCodes,
+  worstExitCode,
+} from '../exit-codes.ts';
 import type { Reporting } from '../gate/prepare.ts';
 import { type Reported, report } from '../gate/reporters.ts';
 import type { Output } from '../output.ts';
@@ -62,8 +70,11 @@ export function reportCampaign(
   { reporting, out, json, folder, config = null, runReports = false }: ReportPlaces,
 ): Reported {
   const { plan, cells, results, shard, startedAt, wallMs, codes } = outcome;
-  const exitCodeOf = (gates: readonly Parameters<typeof exitCodeOfStatus>[0][]): ExitCode =>
-    worstExitCode([...gates.map(exitCodeOfStatus), ...codes]);
+  const isBadInput = failedOnlyInHooks(results);
+  const codeOf = (gate: Status): ExitCode =>
+    gate === 'harness' && isBadInput ? exitCodes.usage : exitCodeOfStatus(gate);
+  const exitCodeOf = (gates: readonly Status[]): ExitCode =>
+    worstExitCode([...gates.map(codeOf), ...codes]);
   const summary = summarize({
     plan,
     cells: withKnown(cells, reporting, shard === null ? results : []),

@@ -1,11 +1,11 @@
 // Turns the `membership` hooks of a definition into those of a system.
 
 import { hintFor } from '../../base/suggest.ts';
-import { hookLinksOf, MESSAGE_MS } from '../../clients/hook-links.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { ServerNode } from '../../runtime/implementation.ts';
 import type { MemberHook, Members, Membership } from '../../system/changes.ts';
 import type { NodeAccess } from '../../system/node-access.ts';
+import { callHook } from '../call-hook.ts';
 import type {
   HookLinks,
   MembershipDefinition,
@@ -24,24 +24,28 @@ const DEFAULT_SPARES = 16;
 export function membershipOf(own: OwnSystem, definition: MembershipDefinition): Membership {
   const { members, add, promote, remove, replace, minimum } = definition;
   const spares = own.spares ?? definition.spares;
-  const links = (access: NodeAccess, signal: AbortSignal): Promise<HookLinks> =>
-    hookLinksOf(own, access, MESSAGE_MS, signal);
+  const call = <T>(
+    name: string,
+    access: NodeAccess,
+    signal: AbortSignal,
+    hook: (links: HookLinks) => Promise<T> | T,
+  ): Promise<T> => callHook(own, { path: ['membership', name], access, signal }, hook);
   const adapt =
-    (hook: MembershipHook): MemberHook =>
+    (name: string, hook: MembershipHook): MemberHook =>
     async (access, node, signal) => {
-      await hook(await links(access, signal), node, signal);
+      await call(name, access, signal, (links) => hook(links, node, signal));
     };
   return {
     minimum: minimum ?? Math.min(VOTERS_MIN, own.nodes.default),
     spares: (nodes) => (spares ?? namesAfter(nodes)).filter((node) => !nodes.includes(node)),
     members: async (access, signal) =>
-      asMembers(await members(await links(access, signal), signal)),
-    remove: adapt(remove),
-    ...(add && { add: adapt(add) }),
-    ...(promote && { promote: adapt(promote) }),
+      asMembers(await call('members', access, signal, (links) => members(links, signal))),
+    remove: adapt('remove', remove),
+    ...(add && { add: adapt('add', add) }),
+    ...(promote && { promote: adapt('promote', promote) }),
     ...(replace && {
       async replace(access, old, node, signal) {
-        await replace(await links(access, signal), old, node, signal);
+        await call('replace', access, signal, (links) => replace(links, old, node, signal));
       },
     }),
   };
@@ -61,14 +65,14 @@ export function guardMembership(
       env: Object.assign((place: NodePlace) => guard.at('env').call(() => env(place), 'env'), env),
     }),
     async members(member, signal) {
-      const result = asMembers(listing.check(await members(member, signal), 'members'));
+      const result = asMembers(listing.checkResponse(await members(member, signal), 'members'));
       const { voters, learners = [], outgoing = [] } = result;
       for (const node of [...voters, ...learners, ...outgoing]) {
         if (member.allNodes.includes(node)) continue;
-        throw listing.wrongResult(`unknown node '${node}'`, hintFor(node, member.allNodes));
+        throw listing.doubtfulResult(`unknown node '${node}'`, hintFor(node, member.allNodes));
       }
       const both = learners.find((node) => voters.includes(node));
-      if (both !== undefined) throw listing.wrongResult(`${both} is both a voter and a learner`);
+      if (both !== undefined) throw listing.doubtfulResult(`${both} is both a voter and a learner`);
       return listing.json(result);
     },
   };

@@ -4,6 +4,7 @@ import type { NodeExit } from '../../runtime/types.ts';
 import type { ExitCause } from '../panics/deliberate.ts';
 import type { HandledExit } from '../recovery/crashes.ts';
 import type { RunObserver } from '../types.ts';
+import type { CrashLoops } from './crash-loops.ts';
 import type { Failures } from './failures.ts';
 import type { Supervisor } from './supervisor.ts';
 
@@ -26,6 +27,7 @@ export class NodeExits {
   readonly #failures: Failures;
   readonly #observer: RunObserver;
   readonly #supervisor: Supervisor;
+  readonly #crashLoops: CrashLoops;
   readonly #startLoopNs: number;
   readonly #exited = new AbortController();
   readonly #noted = new Set<string>();
@@ -36,10 +38,12 @@ export class NodeExits {
     failures: Failures,
     observer: RunObserver,
     supervisor: Supervisor,
+    crashLoops: CrashLoops,
     startWithinMs: number = START_LOOP_MS,
   ) {
     this.#startLoopNs = startWithinMs * 1e6;
     this.#supervisor = supervisor;
+    this.#crashLoops = crashLoops;
     this.#failures = failures;
     this.#observer = observer;
   }
@@ -67,6 +71,7 @@ export class NodeExits {
   /** A joining or leaving server may exit by design; the change's evidence counts those exits. */
   handle(exit: NodeExit, time: number, isMember: boolean): void {
     if (!this.#firstAt.has(exit.node)) this.#firstAt.set(exit.node, time);
+    this.#crashLoops.exited(exit);
     const isExcused = this.excuses?.(exit) ?? false;
     if (!isExcused) this.#handleUnexpected(exit, time);
     if (isMember || !isExcused) this.#observer.nodeExit?.(exit);
@@ -87,7 +92,8 @@ export class NodeExits {
       this.#noted.add(node);
     }
     this.onExit?.(exit);
-    if (restart !== 'none' && time - (this.firstAt(node) ?? time) < this.#startLoopNs) return;
+    const hasTime = time - (this.firstAt(node) ?? time) < this.#startLoopNs;
+    if (restart !== 'none' && hasTime && !this.#crashLoops.isPermanent(node, null)) return;
     this.fatal ??= exit;
     this.#exited.abort();
   }

@@ -4,28 +4,20 @@
 import { isUnreached } from '../../history/expected-error.ts';
 import type { Op } from '../../history/types.ts';
 import type { NodeId } from '../../node/types.ts';
+import type { ClusterFacts } from './cluster-facts.ts';
 import { type Access, isDeliberate, isReferral, patternOf } from './refusals.ts';
+import { PATTERNS_MAX, RELAPSES_MIN, type Sharding } from './sharding.ts';
 
 /** Nodes that serve in turn this often, and for this long, are not just successive leaders. */
 const TURNS = { minimum: 10, spanNs: 2e9 };
-/** An election makes a node stop serving once; a sharded store does so all the time. */
-const RELAPSES_MIN = 4;
 /** Followers may share an error once or twice because of an election. */
 const CONFIRMATIONS_MIN = 3;
-const PATTERNS_MAX = 100;
 
 interface Refusal {
   /** A serving node also returns the `regular` ones, such as an aborted transaction. */
   readonly kind: 'deliberate' | 'regular' | 'error';
   /** Whether all followers returned it while one node served. */
   isShared: boolean;
-}
-
-export interface ClusterFacts {
-  /** All nodes, which errors may name. */
-  readonly names: readonly NodeId[];
-  readonly clientNodes: () => readonly NodeId[];
-  readonly hasOneLeader: () => boolean;
 }
 
 /** What has happened since a fault last began or ended. */
@@ -51,11 +43,12 @@ export class Answers {
   readonly #agreed = new Set<string>();
   /** How many times in a row all followers have shared a deliberate refusal. */
   #confirmations = 0;
-  #isSharded = false;
+  readonly #sharding: Sharding;
   #hasHadFault = false;
   #period = new Period();
 
-  constructor(access: Access, cluster: ClusterFacts) {
+  constructor(access: Access, cluster: ClusterFacts, sharding: Sharding) {
+    this.#sharding = sharding;
     this.#access = access;
     this.#cluster = cluster;
   }
@@ -84,10 +77,12 @@ export class Answers {
   learnError(node: NodeId, error: Op, isRegular: boolean): void {
     const { serving, errors, relapses } = this.#period;
     if (serving.has(node) && (isRegular || isUnreached(error))) return;
+    if (!this.#hasHadFault && !isRegular)
+      this.#sharding.learn(node, error, this.#access, serving.has(node));
     if (serving.delete(node) && isReferral(error, this.#access)) {
       const times = (relapses.get(node) ?? 0) + 1;
       relapses.set(node, times);
-      this.#isSharded ||= times >= RELAPSES_MIN && serving.size > 0;
+      this.#sharding.alternates ||= times >= RELAPSES_MIN && serving.size > 0;
     }
     if (!this.#hasHadFault) this.followersServe = serving.size > 1;
     const pattern = patternOf(error, this.#cluster.names);
@@ -137,13 +132,14 @@ export class Answers {
 
   /** Whether a node must serve in any role. */
   mustServe(node: NodeId): boolean {
-    return this.followersServe && !this.#isSharded && this.served.has(node);
+    return this.followersServe && !this.#sharding.mayStopServing && this.served.has(node);
   }
 
   /** Whether this node could return this error while it is healthy. */
   isHealthy(node: NodeId, error: Op): boolean {
     if (this.mustServe(node)) return false;
-    if (isReferral(error, this.#access)) return true;
+    if (isReferral(error, this.#access) || this.#sharding.isRefusal(error, this.#access))
+      return true;
     const kind = this.#refusalOf(error)?.kind;
     if (kind === undefined) return false;
     return kind === 'deliberate' || !(this.followersServe || this.#refuseDeliberately);
@@ -152,8 +148,9 @@ export class Answers {
   /** For an error that is not healthy: whether the run has seen enough to be sure of that. */
   isOutage(node: NodeId, error: Op): boolean {
     if (!this.wereHealthy.has(node)) return false;
+    if (this.#sharding.hasUnclearRoles && isReferral(error, this.#access)) return false;
     if (this.mustServe(node)) return true;
     if (isDeliberate(error, this.#access) || this.isCommon(error)) return false;
-    return this.#refuseDeliberately || isUnreached(error);
+    return this.#refuseDeliberately || isUnreached(error) || this.#sharding.rulesOut(error);
   }
 }

@@ -6,12 +6,25 @@ import type { Op } from '../../history/types.ts';
 import type { NodeId } from '../../node/types.ts';
 import { isRegularRefusal } from '../recovery/service.ts';
 import { changesState } from '../untested.ts';
-import { Answers, type ClusterFacts } from './answers.ts';
-import { type Access, isDeliberate } from './refusals.ts';
+import { Answers } from './answers.ts';
+import type { ClusterFacts } from './cluster-facts.ts';
+import { type Access, isDeliberate, suggestsStart } from './refusals.ts';
+import { Sharding } from './sharding.ts';
+
+/** Some workloads rarely read, so a failed read is out of date after writes for this long. */
+const STALE_READ_NS = 2e9;
+
+/** The error of a node that has not served yet, and may still be starting. */
+export interface EarlyError {
+  readonly error: Op;
+  /** Whether the error becomes a healthy refusal if it persists. */
+  readonly mayBeHealthy: boolean;
+}
 
 export class NodeBaseline {
   readonly answers: Readonly<Record<Access, Answers>>;
   readonly #operations: Workload['operations'];
+  readonly #sharding: Sharding;
   readonly #open = new Map<Op['process'], Op>();
   /** Each node's latest result that no fault overlapped, since the cluster first served. */
   readonly #latest = { read: new Map<NodeId, Op>(), write: new Map<NodeId, Op>() };
@@ -23,7 +36,11 @@ export class NodeBaseline {
 
   constructor(operations: Workload['operations'], cluster: ClusterFacts) {
     this.#operations = operations;
-    this.answers = { read: new Answers('read', cluster), write: new Answers('write', cluster) };
+    this.#sharding = new Sharding(cluster);
+    this.answers = {
+      read: new Answers('read', cluster, this.#sharding),
+      write: new Answers('write', cluster, this.#sharding),
+    };
   }
 
   accessOf(op: Op): Access {
@@ -90,6 +107,21 @@ export class NodeBaseline {
     return error !== null && !this.isHealthyError(node, error);
   }
 
+  /** Null if the node has served, or clearly refuses because of its role. */
+  earlyError(node: NodeId, access: Access): EarlyError | null {
+    const { read, write, [access]: answers } = this.answers;
+    const error = this.#errorOf(node, access);
+    if (error === null || answers.served.has(node)) return null;
+    if ((this.#latest.write.get(node)?.time ?? 0) > error.time + STALE_READ_NS) return null;
+    const hasServed = read.served.has(node) || write.served.has(node);
+    const isLikeOthers = !answers.followersServe && answers.isCommon(error);
+    const isRefusal =
+      this.#sharding.isRefusal(error, access) ||
+      (isDeliberate(error, access) && (hasServed || isLikeOthers));
+    if (isRefusal && !suggestsStart(error)) return null;
+    return { error, mayBeHealthy: answers.isHealthy(node, error) };
+  }
+
   #errorOf(node: NodeId, access: Access): Op | null {
     const op = this.#latest[access].get(node);
     return op === undefined || op.type === 'ok' || isRegularRefusal(op, this.#operations)
@@ -111,6 +143,7 @@ export class NodeBaseline {
       const last = this.#errorOf(node, access);
       if (last === null || answers.served.has(node)) continue;
       const error = this.#refusals[access].get(node) ?? last;
+      if (this.#sharding.isRefusal(error, access)) continue;
       const isRefusal =
         answers.isHealthy(node, error) && (isTrusted || isDeliberate(error, access));
       const isLikeOthers = !followersServe && answers.isCommon(error);

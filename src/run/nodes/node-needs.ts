@@ -3,18 +3,31 @@
 import type { NodeId } from '../../node/types.ts';
 import type { NodeNeed } from '../recovery/service.ts';
 import type { NodeBaseline } from './node-baseline.ts';
-import type { Access } from './refusals.ts';
+import { type Access, suggestsStart } from './refusals.ts';
 
 type Rule = Pick<NodeNeed, 'isAwaited' | 'isOptional' | 'applies' | 'accepts'>;
 
 const ACCESSES = ['write', 'read'] as const;
 
+/** Healthy followers may return an unclear error in every run, so it gets only part of the wait. */
+const UNCLEAR_SHARE = 1 / 3;
+
+/** How long the first fault waits for a node that has not served. */
+export interface JoinLimits {
+  /** For an error that no healthy follower of this cluster returns. */
+  readonly failingMs: number;
+  /** For an error that may be normal, such as closed ports on all standbys. */
+  readonly refusingMs: number;
+}
+
 export class NodeNeeds {
   readonly #baseline: NodeBaseline;
   readonly #nodes: () => readonly NodeId[];
+  readonly #limits: JoinLimits;
 
   /** `nodes` returns the nodes that must answer at present. */
-  constructor(baseline: NodeBaseline, nodes: () => readonly NodeId[]) {
+  constructor(baseline: NodeBaseline, nodes: () => readonly NodeId[], limits: JoinLimits) {
+    this.#limits = limits;
     this.#baseline = baseline;
     this.#nodes = nodes;
   }
@@ -34,6 +47,20 @@ export class NodeNeeds {
       applies: () => this.#nodes().some((each) => baseline.hasAnswered(each, access)),
       accepts: () => baseline.hasAnswered(node, access),
     }));
+  }
+
+  /** The nodes for which the first fault still waits, this long after the load began. */
+  joining(waitedMs: number): readonly NodeId[] {
+    return this.#nodes().filter((node) =>
+      ACCESSES.some((access) => waitedMs < this.#joinLimitMs(node, access)),
+    );
+  }
+
+  #joinLimitMs(node: NodeId, access: Access): number {
+    const early = this.#baseline.earlyError(node, access);
+    if (early === null) return 0;
+    if (!early.mayBeHealthy) return this.#limits.failingMs;
+    return this.#limits.refusingMs * (suggestsStart(early.error) ? 1 : UNCLEAR_SHARE);
   }
 
   /** The final reads go to each node anyway, so reads are awaited only after one has failed. */

@@ -1,6 +1,7 @@
 // Classifies the errors with which a node declines a request.
 
 import { httpStatusOf, isUnavailable, isUnreached } from '../../history/expected-error.ts';
+import { plainWords } from '../../history/refusal.ts';
 import type { Op } from '../../history/types.ts';
 import type { NodeId } from '../../node/types.ts';
 
@@ -8,6 +9,14 @@ export type Access = 'read' | 'write';
 
 const REFERRING = [301, 302, 307, 308, 421];
 const DECLINING = [400, 403, 405, 409, 412, 423];
+/** Matched against `plainWords`. */
+const STARTING =
+  /\b(starting|loading|joining|syncing|initiali[sz]|catching-up|not-(yet|ready|joined|a-member)|no-(\w+-)?(leader|quorum)|clusterdown)/;
+
+/** Whether the node did not respond, or says that it is not ready yet. */
+export function suggestsStart(op: Op): boolean {
+  return isUnreached(op) || STARTING.test(plainWords(`${op.error?.code} ${op.error?.text}`));
+}
 
 /** Whether the error says that another node takes such requests. */
 export function isReferral(op: Op, access: Access): boolean {

@@ -76,6 +76,8 @@ export interface Obstacle {
   readonly isCertain: boolean;
   readonly ops: readonly number[];
   readonly exit?: NodeExit;
+  /** Whether more time cannot remove it. */
+  readonly isPermanent?: boolean;
   /** Set if only this node fails. */
   readonly node?: NodeId;
   /** See `Stall.explainedBy`. */

@@ -13,6 +13,7 @@ import { nemesisOf } from '../../../nemeses/index.ts';
 import type { Patience, Probes } from '../../../workloads/probes.ts';
 import { type Clock, OVER, sleep } from '../../base/clock.ts';
 import type { Op } from '../../history/types.ts';
+import type { NodeId } from '../../node/types.ts';
 import type { Remote } from '../../runtime/abilities/remote.ts';
 import type { NodeNeeds } from '../nodes/node-needs.ts';
 import { stallExcuse } from '../tunnel-stalls.ts';
@@ -48,6 +49,7 @@ export interface RecoveryWatchParts {
   /** Whether waiting is pointless, because the run cannot be `valid` any more. */
   readonly isFutile: () => boolean;
   readonly onLongWait: (faults: readonly FaultRecord[]) => void;
+  readonly onLongJoin: (nodes: readonly NodeId[]) => void;
   readonly signal: AbortSignal;
 }
 
@@ -79,6 +81,8 @@ export class RecoveryWatch {
   #healed: FaultRecord[] = [];
   #hasRecovered = false;
   #wait: AbortController | null = null;
+  /** The first wait, once the system serves and only single nodes are missing. */
+  #joinWait: AbortController | null = null;
 
   constructor(parts: RecoveryWatchParts) {
     this.#parts = parts;
@@ -126,19 +130,39 @@ export class RecoveryWatch {
 
   /** Tests once that the system works, unless a fault is active or a wait is in progress. */
   verify(): void {
-    const { hasServed } = this.#parts.baseline;
-    const { nodeNeeds } = this.#parts;
-    const perNode = hasServed ? nodeNeeds?.afterFault() : nodeNeeds?.atStart();
-    // At the start, the nodes have just been found ready.
+    const { baseline, nodeNeeds } = this.#parts;
     this.#begin((signal) =>
-      this.#awaitRound(hasServed, signal, hasServed ? undefined : -1, perNode),
+      baseline.hasServed
+        ? this.#awaitRound(true, signal, undefined, nodeNeeds?.afterFault())
+        : this.#awaitStart(signal),
     );
+  }
+
+  /** A node that is too late does not fail this wait. The run reports it if it never serves. */
+  async #awaitStart(signal: AbortSignal): Promise<void> {
+    const { clock, nodeNeeds, isFutile, onLongJoin } = this.#parts;
+    const from = clock.now();
+    // The nodes have just been found ready.
+    const servedAt = await this.#awaitRound(false, signal, -1, nodeNeeds?.atStart());
+    if (servedAt === null || nodeNeeds === undefined) return;
+    this.#joinWait = this.#wait;
+    let isReported = false;
+    while (!signal.aborted && !this.#parts.signal.aborted && this.hasLoad && !isFutile()) {
+      const joining = nodeNeeds.joining((clock.now() - from) / 1e6);
+      if (joining.length === 0 || this.#procedures.size > 0) return;
+      if (!isReported && clock.now() > from + NOTICE_NS) {
+        isReported = true;
+        onLongJoin(joining);
+      }
+      await sleep(clock, TICK_MS, signal);
+    }
   }
 
   /** A system may fail some time after it has recovered. One that never served is not awaited. */
   verifyAtEnd(isCrashing: boolean): void {
     const { baseline, nodeNeeds } = this.#parts;
     const isFailing = baseline.isFailing || nodeNeeds?.isFailing;
+    if (this.#wait === this.#joinWait) this.cancel();
     if (!baseline.hasServed) this.cancel();
     else if (isFailing || isCrashing || (this.#healed.length > 0 && !this.#hasRecovered))
       this.verify();
@@ -249,7 +273,9 @@ export class RecoveryWatch {
       const isHurried = patience.isHurried() && nodes === null && round.isServing(now);
       if (isHurried && !round.hasPassed(now)) return null;
       round.allowLateWork(now);
-      const isOverdue = round.isOverdue(now);
+      // A short wait has too few samples to show that the host was starved.
+      const isHopeless = nodes?.isPermanent === true && !starvation?.evidence;
+      const isOverdue = isHopeless || round.isOverdue(now);
       // A script may end shortly before the deadline, with the failure that it was written from.
       const isUndecided = !round.hasPassed(now) && (this.hasLoad || round.obstacle(now)?.isCertain);
       if (!isOverdue && (nodes !== null || isUndecided)) continue;

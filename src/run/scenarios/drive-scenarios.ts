@@ -82,6 +82,8 @@ export async function driveScenarios(
     await until(fault.at, signals.work);
     if (signals.work.aborted || recovery?.failure || isKnownInvalid(run, live)) return;
     if (fault.mayMiss && records.length > 0 && run.dependencies.observer.isHurried?.()) return;
+    // The remaining scenarios of a sweep would wait in vain for a node that nothing restarts.
+    if (fault.mayMiss && records.length > 0 && live.exits.hasAbandonedNode) return;
     const end = new AbortController();
     const signal = AbortSignal.any([signals.work, end.signal]);
     void until(fault.until, signal).then(() => end.abort(OVER));

@@ -38,6 +38,7 @@ export function watchNodes(run: PreparedRun, live: LiveRun): NodeBaseline | null
     names: cluster.nodes,
     clientNodes: () => clients.renewal.clientNodes,
     hasOneLeader: () => leadersIn(live.monitor.last).length === 1,
+    topology: () => live.topology.found?.kind,
   });
 }
 
@@ -57,8 +58,7 @@ export async function checkEachNode(
   }
   const obliged = obligedNodes(run, live, faults);
   const requests = finalRequests(run, live);
-  const wiped = wipedMembers(live, faults);
-  if (requests.length > 0) await readReplicas(run, live, baseline, requests, { obliged, wiped });
+  if (requests.length > 0) await readReplicas(run, live, baseline, requests, faults);
   await finishOnNodes(
     run,
     live,
@@ -113,7 +113,7 @@ async function readReplicas(
   live: LiveRun,
   baseline: NodeBaseline,
   requests: readonly OpTemplate[],
-  { obliged, wiped }: Readonly<Record<'obliged' | 'wiped', readonly NodeId[]>>,
+  faults: FaultController,
 ): Promise<void> {
   const { clients, cluster, recovery, exits, signals } = live;
   const { recoverWithinMs: limitMs, spec } = run;
@@ -125,8 +125,10 @@ async function readReplicas(
   // The run has then reported the outage, and waited for it if that could help.
   const isDown = Boolean(recovery?.failure) || exits.hasAbandonedNode || run.isUnready;
   // A wiped node need not return. If it does, it must have the data.
-  const expected = [...obliged, ...wiped];
-  const isAwaited = (node: NodeId): boolean => !isDown && expected.includes(node);
+  const obliged = obligedNodes(run, live, faults);
+  const expected = [...obliged, ...wipedMembers(live, faults)];
+  const isAwaited = (node: NodeId): boolean =>
+    !isDown && expected.includes(node) && !faults.isBeyondRepair(node);
   const isRealTime = spec.runtime !== 'sim';
   const settings = { limitMs, isRealTime, isAwaited };
   let starvation = await awaitAgreement(live, reads, settings);

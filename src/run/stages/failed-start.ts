@@ -1,6 +1,6 @@
 // A run whose cluster did not come up after a fault in its first start has a result, not an error.
 
-import { HarnessError, messageOf, NodeError, OrdealError } from '../../base/errors.ts';
+import { HarnessError, HookError, messageOf, NodeError, OrdealError } from '../../base/errors.ts';
 import { failedRehearsalOf, hasRuntimeFailed } from '../../verdict/run-facts.ts';
 import type { PointSession } from '../points/session.ts';
 import { recoveryResult } from '../recovery/result.ts';
@@ -11,6 +11,7 @@ import { storeExploredPlan } from './store.ts';
 /** Returns false if no fault explains the error. */
 export function recordFailedStart(run: PreparedRun, error: unknown): boolean {
   if (run.points === null || run.dependencies.signal.aborted) return false;
+  if (error instanceof HookError) return false;
   const { records: faults, start, faults: controller } = run.points.session;
   if (faults.length === 0 || controller !== null) return false;
   const isOfSystem =

@@ -4,6 +4,7 @@ import { HarnessError } from '../../base/errors.ts';
 import { hook } from '../../base/hook.ts';
 import { START_WITHIN_MS } from '../../base/start-limit.ts';
 import { lastEvent } from '../../history/recorded-history.ts';
+import type { NodeId } from '../../node/types.ts';
 import { startError } from '../../runtime/abilities/refusals.ts';
 import { leadersIn } from '../../system/roles.ts';
 import type { LiveRun } from '../live-run.ts';
@@ -11,6 +12,8 @@ import type { Statuses } from '../monitor.ts';
 import type { PreparedRun } from './prepare.ts';
 
 const LAST_POLLS_MS = 1_000;
+/** Time for the remaining nodes to replace a leader that has exited, before their final reads. */
+const SETTLE_MS = 5_000;
 
 /** Waits until the cluster serves for the first time; throws where the user is to mend that. */
 export async function awaitStart(run: PreparedRun, live: LiveRun): Promise<boolean> {
@@ -68,22 +71,47 @@ export async function awaitRecovery(run: PreparedRun, live: LiveRun): Promise<bo
   if (failure?.starvation != null) return false;
   // A failed recovery or restart check has already waited for that long.
   const hasWaited = failure !== null || (run.restart !== null && run.restart.verdict !== 'valid');
-  // The run is invalid, and no node will come back. Waiting would only slow down `shrink`.
-  const isDead = (node: string): boolean =>
-    live.exits.unexpected.some(({ exit, restart }) => exit.node === node && restart === 'none') &&
-    live.monitor.last.get(node) === null;
-  const isOver = live.roster.members.every(isDead) && run.panics?.result() != null;
-  const limitMs = isOver ? LAST_POLLS_MS : run.recoverWithinMs;
-  if (await live.monitor.untilReady(hasWaited ? LAST_POLLS_MS : limitMs, live.signals.run))
-    return true;
+  const dead = await abandonedNodes(live);
+  const living = live.roster.members.filter((node) => !dead.includes(node));
+  const isUsers = run.dependencies.system.recovery !== undefined;
+  const isOver = living.length === 0 && (isUsers || run.panics?.result() != null);
+  let limitMs = isOver ? LAST_POLLS_MS : run.recoverWithinMs;
+  const { monitor, cluster, signals } = live;
+  const start = cluster.clock.now();
+  const waitedMs = (): number => (cluster.clock.now() - start) / 1e6;
+  const lacksOnlyDead = (statuses: Statuses): boolean =>
+    dead.length > 0 &&
+    waitedMs() >= SETTLE_MS &&
+    living.every((node) => statuses.get(node)) &&
+    mayServeReads(run, live);
+  const isDecided = (statuses: Statuses): boolean =>
+    monitor.isReady(statuses) || lacksOnlyDead(statuses);
+  if (await monitor.until(isDecided, hasWaited ? LAST_POLLS_MS : limitMs, signals.run)) {
+    if (dead.length === 0 || monitor.isReady(monitor.last)) return true;
+    limitMs = Math.floor(waitedMs() / 1_000) * 1_000;
+  }
   if (!live.signals.run.aborted && failure === null) {
+    // The restart check may have ended before the limit.
+    const when =
+      isUsers && run.restart?.verdict === 'invalid' ? 'after' : `within ${limitMs / 1000} s of`;
     run.doubts.push({
       code: 'no-recovery',
-      text: `the cluster did not recover within ${limitMs / 1000} s of healing${statusError(live)}`,
+      text: `the cluster did not recover ${when} healing${statusError(live)}`,
     });
   }
   run.isUnready = true;
   return !live.signals.run.aborted && mayServeReads(run, live);
+}
+
+/** The members that have exited, and that nothing will restart. */
+async function abandonedNodes({ roster, exits, cluster }: LiveRun): Promise<readonly NodeId[]> {
+  const nodes: NodeId[] = [];
+  for (const node of roster.members) {
+    const last = exits.unexpected.findLast(({ exit }) => exit.node === node);
+    if (last?.restart === 'none' && (await cluster.nodeState(node)).status === 'down')
+      nodes.push(node);
+  }
+  return nodes;
 }
 
 /**
@@ -102,8 +130,11 @@ function mayServeReads({ dependencies, work }: PreparedRun, live: LiveRun): bool
   }
   // Replicas that have lost their leader cannot catch up, although it may have all the data.
   const { clientNodes } = clients.renewal;
+  // A write to one shard does not show that the others have a leader.
+  const isSharded = live.topology.found?.kind === 'sharded';
+  if (isSharded && clientNodes.some((node) => !live.monitor.last.get(node))) return false;
   return (
-    (live.topology.found?.kind !== 'sharded' && leadersIn(live.monitor.last).length > 0) ||
+    (!isSharded && leadersIn(live.monitor.last).length > 0) ||
     clientNodes.some((node) => nodes.servesSince(node, 'write', since)) ||
     clientNodes.every((node) => nodes.servesSince(node, 'read', since))
   );

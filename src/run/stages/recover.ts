@@ -11,7 +11,7 @@ import { hasRuntimeFailed } from '../../verdict/run-facts.ts';
 import { runDefaults } from '../defaults.ts';
 import type { Interpreted } from '../interpreter.ts';
 import type { LiveRun } from '../live-run.ts';
-import { NodeNeeds } from '../nodes/node-needs.ts';
+import { type JoinLimits, NodeNeeds } from '../nodes/node-needs.ts';
 import { Baseline } from '../recovery/baseline.ts';
 import { crashObstacle } from '../recovery/crash-obstacle.ts';
 import { crashesOf } from '../recovery/crashes.ts';
@@ -24,6 +24,8 @@ import { statusError } from './readiness.ts';
 
 /** A restart may replay logs that the first start did not have. */
 const STARTS = 3;
+/** The opening failover may need the other two thirds of a run with a fixed length. */
+const JOIN_SHARE_MAX = 1 / 3;
 const LOOK_MS = 100;
 /** The watch ends the last wait long before this. */
 const LAST_WAIT_MS = 24 * 3_600_000;
@@ -59,7 +61,7 @@ export function watchRecovery(
       return run.recoverWithinMs;
     },
     nodeNeeds: live.nodes
-      ? new NodeNeeds(live.nodes, () => obligedNodes(run, live, faults))
+      ? new NodeNeeds(live.nodes, () => obligedNodes(run, live, faults), joinLimits(run, live))
       : undefined,
     clock: live.cluster.clock,
     stalls: live.cluster.remote?.stalls,
@@ -68,8 +70,12 @@ export function watchRecovery(
     patience: live.lateEffects,
     scarce: spec.exploration?.learned?.scarce,
     signal: live.signals.work,
-    nodesObstacle: (since) => crashLoop(live) ?? unready(live, faults, since),
+    nodesObstacle: (since) => crashLoop(live, since) ?? unready(live, faults, since),
     isFutile: () => !isGuaranteed(run) && live.exits.hasAbandonedNode,
+    onLongJoin(nodes) {
+      if (isRealTime && (spec.plan === null || run.scenarios !== null))
+        observer.warning?.(`the first fault is waiting for ${nodes.join(', ')} to serve`);
+    },
     onLongWait(healed) {
       if (!isRealTime || healed.length === 0) return;
       observer.warning?.(
@@ -79,6 +85,19 @@ export function watchRecovery(
   });
   if (!baseline.hasServed) watch.verify();
   return watch;
+}
+
+function joinLimits(
+  { spec, plan, scenarios, dependencies }: PreparedRun,
+  live: LiveRun,
+): JoinLimits {
+  const isExtensible = spec.plan === null && spec.baseTimeLimitMs !== undefined;
+  const lengthMs = Math.min(spec.timeLimitMs, (scenarios && plan[0]?.until) ?? Infinity);
+  const failingMs = Math.min(
+    dependencies.system.recovery?.startWithinMs ?? defaultLimitMs(live),
+    isExtensible ? Infinity : lengthMs * JOIN_SHARE_MAX,
+  );
+  return { failingMs, refusingMs: Math.min(failingMs, defaultLimitMs(live)) };
 }
 
 /** A row that one fault has left behind is no outage, and its rule reports it in any case. */
@@ -118,11 +137,15 @@ function cannotRestart({ points }: PreparedRun, { recovery }: LiveRun): boolean 
   return exit !== undefined && points?.session.hasFileFault(exit.node) === true;
 }
 
-function crashLoop({ supervisor }: LiveRun): Obstacle | null {
+function crashLoop({ supervisor, crashLoops }: LiveRun, healedAt: number): Obstacle | null {
   const { unstable, firstFaultAt } = supervisor;
   if (unstable === null) return null;
   const { exit, exits, since } = unstable;
-  return crashObstacle(exit, exits, since >= firstFaultAt);
+  const obstacle = crashObstacle(exit, exits, since >= firstFaultAt);
+  return {
+    ...obstacle,
+    isPermanent: obstacle.isCertain && crashLoops.isPermanent(exit.node, healedAt),
+  };
 }
 
 /** A node with a damaged disk may refuse to start, so then only operations count. */

@@ -61,14 +61,15 @@ export async function superviseRestarts(
   return checkRestarts(nodes, exitedAt);
 }
 
-/** Continues until all suspects are up, or the time is over. */
+/** Continues until all suspects are up or cannot start, or the time is over. */
 async function keepRestarting(
-  { cluster, monitor, exits, signals }: LiveRun,
+  { cluster, monitor, exits, signals, crashLoops }: LiveRun,
   faults: FaultController,
   { suspects, intact }: Readonly<Record<'suspects' | 'intact', readonly NodeId[]>>,
 ): Promise<ReadonlyMap<NodeId, RestartedNode['state']>> {
   const { clock } = cluster;
-  const end = clock.now() + RETRY_FOR_NS;
+  const start = clock.now();
+  const end = start + RETRY_FOR_NS;
   const upSince = new Map<NodeId, number>();
   const states = new Map<NodeId, RestartedNode['state']>();
   const silent = new Set<NodeId>();
@@ -88,7 +89,9 @@ async function keepRestarting(
     }
     const now = clock.now();
     const pending = suspects.map((node) => states.get(node)).filter((state) => state !== 'up');
-    if (pending.length === 0) return states;
+    const isDecided = ([node, state]: [NodeId, RestartedNode['state']]): boolean =>
+      state === 'up' || (state === 'down' && crashLoops.isPermanent(node, start));
+    if (pending.length === 0 || [...states].every(isDecided)) return states;
     if (now >= end + (pending.includes('starting') ? LAST_ATTEMPT_NS : 0)) break;
     const down = intact.filter((node) => states.get(node) === 'down');
     if (down.length > 0 && now < end && now >= lastAttempt + RETRY_EVERY_NS) {

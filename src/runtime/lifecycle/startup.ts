@@ -9,6 +9,7 @@ import { clip, count, sanitize } from '../../base/text.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { Dependency, ServerImplementation } from '../implementation.ts';
 import type { NodeExit } from '../types.ts';
+import { RepeatedExits } from './repeated-exits.ts';
 import { restartDelayMs, shouldRestart } from './restart-policy.ts';
 
 export interface StartingService {
@@ -45,6 +46,8 @@ interface Progress {
   readonly service: StartingService;
   /** In nanoseconds; null before its first start. */
   startedAt: number | null;
+  /** When it first reached its goal. */
+  upAt: number | null;
   isCompleted: boolean;
   /** It is down, and a gate will restart it. */
   isSuspended: boolean;
@@ -58,6 +61,7 @@ export class Startup {
   readonly #services = new Map<NodeId, Progress>();
   /** The services that were suspended, and so must be awaited again. */
   readonly #interrupted = new Set<Progress>();
+  readonly #exits = new RepeatedExits();
   /** Ends every wait. If nothing waits, the run reports the exit instead. */
   #fatalExit: InputError | null = null;
   #failure: { readonly error: unknown } | null = null;
@@ -71,6 +75,7 @@ export class Startup {
   async run(services: readonly StartingService[]): Promise<void> {
     const initial = {
       startedAt: null,
+      upAt: null,
       isCompleted: false,
       isSuspended: false,
       restarts: 0,
@@ -127,12 +132,30 @@ export class Startup {
     }
     // A service may keep exiting until a slow one has started.
     const loopMs = this.#parts.startWithinMs ?? CRASH_LOOP.ms;
-    if (progress.restarts >= CRASH_LOOP.restartsMin && this.#elapsedMs(progress) > loopMs)
+    this.#exits.note(exit, this.#parts.clock.now());
+    const isOverdue =
+      progress.restarts >= CRASH_LOOP.restartsMin && this.#elapsedMs(progress) > loopMs;
+    if (isOverdue || this.#cannotStart(exit.node))
       progress.crashLoop = this.#exitError(progress, exit);
     progress.restarting = this.#restart(progress).catch((error: unknown) => {
       this.#failure ??= { error };
     });
     return true;
+  }
+
+  /** Exits do not count while another service is still starting. */
+  #cannotStart(id: NodeId): boolean {
+    const now = this.#parts.clock.now();
+    const others = [...this.#services.values()].filter(
+      ({ service, startedAt }) => startedAt !== null && !this.#exits.isRepeating(service.id, now),
+    );
+    return this.#exits.isPermanent(id, {
+      now,
+      since: Math.max(0, ...others.map(({ upAt }) => upAt ?? now)),
+      declaredMs: this.#parts.startWithinMs,
+      hasDependencies: others.length > 0,
+      isFirstStart: true,
+    });
   }
 
   async #restart(progress: Progress): Promise<void> {
@@ -155,6 +178,7 @@ export class Startup {
     progress.startedAt = this.#parts.clock.now();
     const goal = this.#goalOf(service);
     if (goal !== 'started') await this.#waitFor(progress, goal);
+    progress.upAt = this.#parts.clock.now();
   }
 
   #goalOf({ id, isChecked }: StartingService): Dependency['until'] {

@@ -50,6 +50,7 @@ export interface HarnessProcedures {
   misspoke(client: number, text: string): void;
   overdue(client: number, serial: number, process: number, isOpen: boolean): void;
   giveUp(client: number, error: SentError): void;
+  hookGiveUp(home: NodeId, error: SentError): void;
   hookEndpoint(home: NodeId, node: NodeId, port: string): Promise<Address>;
   isListening(home: NodeId, port: string, timeoutMs: number): Promise<boolean>;
   execute(

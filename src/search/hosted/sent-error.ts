@@ -4,6 +4,7 @@ import {
   CapabilityError,
   type ErrorParts,
   HarnessError,
+  HookError,
   InputError,
   InputErrorList,
   InterruptedError,
@@ -20,6 +21,7 @@ export interface SentError {
   /** The `code` of an `OrdealError`. */
   readonly code?: string;
   readonly hint?: string | undefined;
+  readonly isHookError?: boolean;
   readonly problems?: readonly SentError[];
   readonly cause?: SentError;
 }
@@ -45,6 +47,7 @@ export function encodeError(error: unknown, causes = CAUSES_MAX): SentError {
     message,
     stack,
     ...(error instanceof OrdealError && { code: error.code, hint: error.hint }),
+    ...(error instanceof HookError && { isHookError: true }),
     ...(error instanceof InputErrorList && {
       problems: error.problems.map((each) => encodeError(each)),
     }),
@@ -60,7 +63,7 @@ function construct({ message, code = '', hint, problems, ...sent }: SentError): 
   if (problems !== undefined)
     return new InputErrorList(problems.map(decodeError) as InputError[], hint);
   const cause = sent.cause && decodeError(sent.cause);
-  const Class = CLASSES[code];
+  const Class = sent.isHookError ? HookError : CLASSES[code];
   if (Class === undefined) return new Error(message, { cause });
   return new Class({ message, cause, ...(hint !== undefined && { hint }) });
 }

@@ -128,6 +128,7 @@ export class SystemServer implements ClientProcedures {
       ...fields,
       secrets: this.#secrets,
       clock: this.#clock,
+      giveUp: (error) => channel.notify('hookGiveUp', home, encodeError(error)),
       connect: (node = home) => refuseMessages(node),
       endpoint: (port, node = home) => this.#hookEndpoint(home, node, port),
       host: (node) => hosts[node] ?? node,

@@ -23,6 +23,7 @@ function after(...steps) {
     names,
     clientNodes: () => names,
     hasOneLeader: () => true,
+    topology: () => undefined,
   });
   for (const [index, step] of steps.entries()) {
     const place = { index, time: index * 1e9 };

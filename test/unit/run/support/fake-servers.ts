@@ -33,6 +33,7 @@ export class FakeServers {
   /** Whether a power loss empties the set that the servers store. */
   losesData = false;
   exitsAtStart: (node: string) => boolean = () => false;
+  exitReason: () => string = () => 'exit code 1';
   isSilent: (node: string) => boolean = () => false;
   fail: (error: Error) => void = () => undefined;
   /** Reported by the runtime. */
@@ -99,7 +100,7 @@ export class FakeServers {
   #exit(node: string): void {
     if (this.#down.has(node)) return;
     this.#down.add(node);
-    this.#exited({ node, reason: 'exit code 1', lastLines: ['bad <record> in wal'] });
+    this.#exited({ node, reason: this.exitReason(), lastLines: ['bad <record> in wal'] });
   }
 
   #cluster(): Cluster {

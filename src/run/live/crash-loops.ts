@@ -1,0 +1,55 @@
+// Decides when a live run can stop waiting for a node that keeps exiting.
+
+import type { Clock } from '../../base/clock.ts';
+import type { NodeId } from '../../node/types.ts';
+import { RepeatedExits } from '../../runtime/lifecycle/repeated-exits.ts';
+import type { NodeExit } from '../../runtime/types.ts';
+import type { System } from '../../system/system.ts';
+import type { Statuses } from '../monitor.ts';
+
+export class CrashLoops {
+  readonly #system: System;
+  readonly #clock: Clock;
+  readonly #exits = new RepeatedExits();
+  /** Infinite for a node that does not respond. */
+  readonly #upSince = new Map<NodeId, number>();
+
+  constructor(system: System, clock: Clock) {
+    this.#system = system;
+    this.#clock = clock;
+  }
+
+  exited(exit: NodeExit): void {
+    this.#exits.note(exit, this.#clock.now());
+  }
+
+  polled(statuses: Statuses): void {
+    for (const [node, status] of statuses) {
+      const since = Math.min(this.#upSince.get(node) ?? Infinity, this.#clock.now());
+      this.#upSince.set(node, status === null ? Infinity : since);
+    }
+  }
+
+  /**
+   * Counts the exits since `healedAt`, which is null during the first start. A node may need its
+   * peers, so each of them must have responded meanwhile, or have a lasting error itself.
+   */
+  isPermanent(node: NodeId, healedAt: number | null): boolean {
+    const { recovery, reportsRoles, implementation } = this.#system;
+    if (recovery === undefined) return false;
+    const now = this.#clock.now();
+    const peers = [...this.#upSince].filter(
+      ([peer]) => peer !== node && !this.#exits.isRepeating(peer, now),
+    );
+    const hasHelpers =
+      implementation.kind === 'server' && (implementation.helpers ?? []).length > 0;
+    const hasUncheckedPeers = peers.length > 0 && (recovery.isApplication || !reportsRoles);
+    return this.#exits.isPermanent(node, {
+      now,
+      since: Math.max(healedAt ?? 0, ...peers.map(([, since]) => since)),
+      declaredMs: healedAt === null ? recovery.startWithinMs : recovery.withinMs,
+      hasDependencies: hasHelpers || hasUncheckedPeers,
+      isFirstStart: healedAt === null,
+    });
+  }
+}
