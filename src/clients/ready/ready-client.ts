@@ -119,7 +119,7 @@ export function readyClientWith(
     }
   };
   /** Several primaries at the start may be unrelated servers, of which clients must use only one. */
-  let onlyHome: NodeId | undefined;
+  let unrelated: readonly NodeId[] = [];
   const survey = async (cluster: HookLinks, signal: AbortSignal): Promise<Survey> => {
     // The etcd client uses any member, and does not look for a primary.
     if (cluster.nodes.length < 2 || name === 'etcd') return [];
@@ -130,7 +130,10 @@ export function readyClientWith(
   const open: ClientMaker = async (links) => {
     const system = await databaseOf(name);
     if (system.client === undefined) throw new InputError({ message: `${name} has no client` });
-    return system.client(adapt({ ...links, home: onlyHome ?? links.home }, system));
+    const [home = links.home, ...others] = unrelated;
+    // The Redis client uses the primary that answers first, which need not be its home.
+    const nodes = links.nodes.filter((node) => name !== 'redis' || !others.includes(node));
+    return system.client(adapt({ ...links, home, nodes }, system));
   };
   return Object.assign(open, {
     database: name,
@@ -164,7 +167,7 @@ export function readyClientWith(
             await sleep(clock, SETUP_EVERY_MS, signal);
             statuses = await survey(cluster, signal);
           }
-          onlyHome = firstUnrelatedPrimary(cluster.nodes, statuses);
+          unrelated = unrelatedPrimaries(cluster.nodes, statuses);
           return;
         } catch (error) {
           await sleep(clock, SETUP_EVERY_MS, signal);
@@ -183,11 +186,11 @@ function isForming(statuses: Survey): boolean {
   return statuses.some((status) => status?.details?.['awaits'] !== undefined);
 }
 
-function firstUnrelatedPrimary(nodes: readonly NodeId[], statuses: Survey): NodeId | undefined {
+function unrelatedPrimaries(nodes: readonly NodeId[], statuses: Survey): readonly NodeId[] {
   const primaries = nodes.filter(
     (_, index) => isLeaderRole(statuses[index]?.role) && statuses[index]?.shard === undefined,
   );
-  return primaries.length > 1 ? primaries[0] : undefined;
+  return primaries.length > 1 ? primaries : [];
 }
 
 /** Whether a server answered ioredis without a role: an ACL forbids INFO, or it is not Redis. */

@@ -18,6 +18,7 @@ const programs = {
   etcd: 'etcd',
   postgresql: '/usr/lib/postgresql/15/bin/postgres',
   redis: 'redis-server',
+  'unrelated-redis': 'redis-server',
   store: 'node',
 };
 
@@ -56,7 +57,8 @@ it('the Redis client follows the redirections of a cluster', async () => {
 
 it('a Redis Cluster loses the writes of an isolated primary', async () => {
   if (!isThere('redis-server', 'the client for redis')) return;
-  const words = 'run my-redis-cluster --runtime process --nemesis partition --seed 1 --json';
+  const words =
+    'run my-redis-cluster --runtime process --nemesis partition --time-limit 18s --seed 1 --json';
   const { stdout, stderr } = await ordeal([...words.split(' '), '--config', config, '--out', runs]);
   const { verdict, directory } = JSON.parse(stdout);
   expect(verdict, stderr).toBe('invalid');
