@@ -61,7 +61,7 @@ export interface SweepRequest
   readonly resume?: string | undefined;
   /** Resumes even if the software has changed or cannot be compared. `limits` then says so. */
   readonly acceptChanges?: boolean | undefined;
-  /** Parallel clusters. Default: up to 4 (events: 6), as memory allows. A simulation uses 1. */
+  /** Parallel clusters. Default: up to 4 (events: 8), as memory allows. A simulation uses 1. */
   readonly jobs?: number | undefined;
 }
 

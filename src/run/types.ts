@@ -194,6 +194,8 @@ export interface RunObserver {
    * for missing effects. Their checks are then undecided, with the cause `cut-short`.
    */
   isHurried?(): boolean;
+  /** Called before each scenario with its position in the plan. If false, the run omits the rest. */
+  beginsScenario?(index: number): boolean;
   nodeExit?(exit: NodeExit): void;
   /** A node's role or leader is another than before; null where it does not answer. */
   nodeStatus?(node: NodeId, status: NodeStatus | null): void;

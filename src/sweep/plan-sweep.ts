@@ -43,7 +43,7 @@ export interface PlannedSweep
 
 export const TIME_LIMIT_MS = 600_000;
 /** Runs mostly wait, so memory limits their number before the processors do. */
-const JOBS = { maximum: 4, withEvents: 6, bytesEach: 2 ** 31 };
+const JOBS = { maximum: 4, withEvents: 8, bytesEach: 2 ** 31 };
 
 export async function planSweep(
   request: SweepRequest,

@@ -38,6 +38,10 @@ export class StartQueue {
     this.#limit = pLimit(Math.max(1, Math.floor(host.cores / CORES_PER_START)));
   }
 
+  get overlapMax(): number {
+    return OVERLAP_MAX * this.#limit.concurrency;
+  }
+
   /**
    * Resolves when it is this start's turn, which lasts until `started` or for `usualMs`. With
    * `mayOverlap`, it also ends when processors are idle, as they are during a cluster's first election.
@@ -62,7 +66,7 @@ export class StartQueue {
       const [from, idleBeforeMs] = [clock.now(), idleMs()];
       await sleep(clock, SAMPLE_MS, started);
       const idleCores = ((idleMs() - idleBeforeMs) * 1e6) / (clock.now() - from);
-      const hasRoom = this.#starting.size < OVERLAP_MAX * this.#limit.concurrency;
+      const hasRoom = this.#starting.size < this.overlapMax;
       if (hasRoom && idleCores >= IDLE_CORES_MIN) return;
     }
   }

@@ -61,6 +61,8 @@ export interface RunOptions {
   readonly discard?: AbortSignal | undefined;
   /** Its start is neither watched nor faulted, so another one may overlap it. */
   readonly hasPlainStart?: boolean;
+  /** Called once, when the start has succeeded or the run has ended. */
+  readonly onStarted?: () => void;
   /** Provides `FinishedRun.faults`. */
   readonly faultsIn?: (results: RunResults) => readonly PointFault[];
 }
@@ -78,6 +80,16 @@ export class SweepRuns {
     this.#parts = parts;
     this.#limit = pLimit(parts.jobs);
     this.finished = [...(stored?.runs ?? [])];
+  }
+
+  /** How many runs may be in progress. An overloaded host lowers it. */
+  get jobs(): number {
+    return this.#limit.concurrency;
+  }
+
+  /** How many clusters may start at once. */
+  get startsMax(): number {
+    return this.#starts.overlapMax;
   }
 
   get hasSnapshot(): boolean {
@@ -119,6 +131,7 @@ export class SweepRuns {
     const phase = (name: RunPhase): void => {
       if (name !== 'start') started.abort();
     };
+    if (options.onStarted) started.signal.addEventListener('abort', options.onStarted);
     const running = this.#limit(async () => {
       const { hasPlainStart = false, discard } = options;
       const startMs = this.#parts.startMs();

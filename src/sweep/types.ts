@@ -39,7 +39,7 @@ export interface SweepSettings {
   readonly resume?: string | undefined;
   /** Resumes even if the software has changed or cannot be compared. The result says so. */
   readonly acceptChanges?: boolean | undefined;
-  /** How many clusters may run at once. Default: 4 (events: 6) if memory allows. A simulation uses 1. */
+  /** How many clusters may run at once. Default: 4 (events: 8) if memory allows. A simulation uses 1. */
   readonly jobs?: number | undefined;
 }
 

@@ -93,7 +93,7 @@ export const sweepOptions = {
     summary: 'parallel clusters',
     parse: wholeNumber(1, 64),
     initial: undefined,
-    shown: 'up to 4 (events: 6), as memory allows; always 1 in a simulation',
+    shown: 'up to 4 (events: 8), as memory allows; always 1 in a simulation',
   }),
   urlVariable: valueRow<readonly string[]>({
     group,

@@ -84,6 +84,7 @@ export async function driveScenarios(
     if (fault.mayMiss && records.length > 0 && run.dependencies.observer.isHurried?.()) return;
     // The remaining scenarios of a sweep would wait in vain for a node that nothing restarts.
     if (fault.mayMiss && records.length > 0 && live.exits.hasAbandonedNode) return;
+    if (run.dependencies.observer.beginsScenario?.(records.length) === false) return;
     const end = new AbortController();
     const signal = AbortSignal.any([signals.work, end.signal]);
     void until(fault.until, signal).then(() => end.abort(OVER));

@@ -14,7 +14,7 @@ import type { FinishedRun } from '../sweep-runs.ts';
 import { faultsOf } from '../violations.ts';
 import { unreachedAfter, whyUnreached } from './cluster-facts.ts';
 import { type EventFault, type EventTask, runScenarios } from './event-runs.ts';
-import { Repetitions } from './repetitions.ts';
+import { hasSeveralElections, Repetitions } from './repetitions.ts';
 import { faultsOfScenario, needsOwnCluster } from './scenario-points.ts';
 import { mainViolationOf } from './symptoms.ts';
 
@@ -53,7 +53,21 @@ export class EventOutcomes {
   runsAlone(task: EventTask): boolean {
     const signature = this.#alone.get(keyOf(task));
     const isExplained = signature !== undefined && this.#state.violations.explains(signature);
-    return (this.#alone.has(keyOf(task)) && !isExplained) || needsOwnCluster(task.point);
+    return (
+      (this.#alone.has(keyOf(task)) && !isExplained) ||
+      needsOwnCluster(task.point) ||
+      this.#isHardToRepeat(task)
+    );
+  }
+
+  /** Such a scenario may fail only once, so that run must identify it. */
+  #isHardToRepeat({ point }: EventTask): boolean {
+    if (point.phase !== 'scenario' || this.#state.sweep.runtime.name === 'sim') return false;
+    return (
+      !point.hasNoRoles &&
+      hasSeveralElections(point.scenario) &&
+      faultsOfScenario(point).includes('kill')
+    );
   }
 
   /** The likely causes of violations come first, and repetitions last. */

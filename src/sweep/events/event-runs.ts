@@ -14,7 +14,7 @@ import type { RunSpec } from '../../run/types.ts';
 import type { PlannedFault } from '../../runtime/faults.ts';
 import { isScenarioLevel } from '../required-levels.ts';
 import type { SweepState } from '../state.ts';
-import type { FinishedRun } from '../sweep-runs.ts';
+import type { FinishedRun, RunOptions } from '../sweep-runs.ts';
 import type { SweepRun } from '../types.ts';
 import { RUN_LENGTH, totalLength } from './batches.ts';
 import { type PlannedEvents, withPossiblePromotions } from './plan-events.ts';
@@ -36,7 +36,7 @@ export function runScenarios(
   state: SweepState,
   purpose: SweepRun['purpose'],
   tasks: readonly EventTask[],
-  discard?: AbortSignal,
+  options: Pick<RunOptions, 'discard' | 'observer' | 'onStarted'> = {},
 ): Promise<FinishedRun | null> {
   const faultInjected = ({ id }: PlannedFault): void => {
     const task = tasks.find((_, index) => id.startsWith(`${idAt(index)}.`));
@@ -48,9 +48,10 @@ export function runScenarios(
     else state.noteInjected(task, isRepeated ? `again on another cluster: ${text}` : text);
   };
   return state.runs.run(purpose, () => (state.isLate ? null : specOf(state, tasks)), {
-    discard,
+    ...options,
     hasPlainStart: true,
     observer: {
+      ...options.observer,
       faultInjected,
       isHurried: () => state.isLate && state.sweep.runtime.name !== 'sim',
     },

@@ -5,7 +5,7 @@ import { keyOf } from '../../run/points/selection.ts';
 import { isScenarioLevel } from '../required-levels.ts';
 import type { SweepState } from '../state.ts';
 import type { FinishedRun } from '../sweep-runs.ts';
-import { nextBatch } from './batches.ts';
+import { Batch, nextBatch, takeOver } from './batches.ts';
 import { EventOutcomes } from './event-outcomes.ts';
 import { type EventFault, type EventTask, needsFileSystem, runScenarios } from './event-runs.ts';
 import { learnFromScenarios } from './learning.ts';
@@ -18,6 +18,7 @@ export class EventSweep {
   isDriving = false;
   readonly #state: SweepState;
   readonly #outcomes: EventOutcomes;
+  #onStarted: (() => void) | undefined;
 
   constructor(state: SweepState) {
     this.#state = state;
@@ -41,12 +42,13 @@ export class EventSweep {
 
   async #drain(): Promise<void> {
     const state = this.#state;
-    const running = new Map<Promise<unknown>, readonly EventTask[]>();
+    const running = new Map<Promise<unknown>, Batch<EventTask>>();
     const begin = (tasks: readonly EventTask[], finished?: FinishedRun): void => {
-      const work: Promise<unknown> = this.#try(tasks, finished)
+      const batch = new Batch(tasks);
+      const work: Promise<unknown> = this.#try(batch, finished)
         .catch((error) => state.fail(error))
         .finally(() => running.delete(work));
-      running.set(work, tasks);
+      running.set(work, batch);
     };
     const { rehearsal } = state;
     const rehearsed = this.#waiting.filter((task) =>
@@ -56,59 +58,90 @@ export class EventSweep {
     for (const task of rehearsed) {
       state.noteInjected(task);
       // Only the confirmation of a violation takes time.
-      if (rehearsal?.results.verdict === 'valid') await this.#try([task], rehearsal);
+      if (rehearsal?.results.verdict === 'valid') await this.#try(new Batch([task]), rehearsal);
       else begin([task], rehearsal);
     }
     do {
-      while (running.size < state.jobs && this.hasWork) {
-        const tasks = this.#nextTasks([...running.values()].flat());
+      while (running.size < state.runs.jobs && !state.isLate && !state.signal.aborted) {
+        const tasks = this.#nextTasks([...running.values()]);
         if (tasks.length === 0) break;
         begin(tasks);
       }
-      if (running.size > 0) await Promise.race(running.keys());
+      const started = new Promise<void>((resolve) => {
+        this.#onStarted = resolve;
+      });
+      if (running.size > 0) await Promise.race([started, ...running.keys()]);
     } while (running.size > 0 || this.hasWork);
+  }
+
+  get #savesStarts(): boolean {
+    const { sweep, cluster, violations } = this.#state;
+    const isSlow = sweep.runtime.name !== 'sim' && (cluster?.startMs ?? 0) >= SLOW_START_MS;
+    return isSlow && violations.all.length === 0;
+  }
+
+  /** Lower values go first. */
+  #priorityOf({ point }: EventTask): number {
+    if (isScenarioLevel(this.#state.sweep.selection)) return lengthOf(point);
+    if (!this.#savesStarts) return 0;
+    // The short runs come last, so that all jobs end at about the same time.
+    return point.phase === 'event' ? Number(needsOwnCluster(point)) : -lengthOf(point);
   }
 
   /** In the order in which they are tried. */
   get #waiting(): readonly EventTask[] {
-    const { ledger, sweep } = this.#state;
+    const { ledger } = this.#state;
     const outcomes = this.#outcomes;
-    const complexityOf = ({ point }: EventTask): number =>
-      isScenarioLevel(sweep.selection) ? lengthOf(point) : 0;
     return ledger
       .pending('events')
       .map((key) => outcomes.taskFor(ledger.chainOf(key).at(-1) as EventFault))
       .toSorted(
-        (a, b) => outcomes.rankOf(a) - outcomes.rankOf(b) || complexityOf(a) - complexityOf(b),
+        (a, b) =>
+          outcomes.rankOf(a) - outcomes.rankOf(b) || this.#priorityOf(a) - this.#priorityOf(b),
       );
   }
 
-  /** Empty if the results of the running tasks may make all others unnecessary. */
-  #nextTasks(running: readonly EventTask[]): readonly EventTask[] {
+  /** Empty if it is better to wait for the runs in progress. */
+  #nextTasks(batches: readonly Batch<EventTask>[]): readonly EventTask[] {
     const state = this.#state;
-    const { jobs, cluster, sweep, violations } = state;
+    const { runs, sweep } = state;
+    // Tasks that become due in the meantime can then join the next run, or go before it.
+    const starting = batches.filter(({ isStarting }) => isStarting);
+    if (starting.length >= runs.startsMax) return [];
     const outcomes = this.#outcomes;
     const all = this.#waiting;
     const due = all.filter((task) => !outcomes.repetitions.isPremature(task));
-    const waiting = due.length + running.length > 0 ? due : all;
+    const waiting = due.length + batches.length > 0 ? due : all;
     const [first] = waiting;
-    if (first === undefined || outcomes.runsAlone(first)) return waiting.slice(0, 1);
+    if (first === undefined) return takeOver(batches);
+    if (outcomes.runsAlone(first)) return [first];
     const isReal = sweep.runtime.name !== 'sim';
     const hasFileSystem = needsFileSystem(first, state);
     const mayJoin = (task: EventTask): boolean =>
       !outcomes.runsAlone(task) && (!isReal || needsFileSystem(task, state) === hasFileSystem);
-    const savesStarts =
-      isReal && (cluster?.startMs ?? 0) >= SLOW_START_MS && violations.all.length === 0;
-    return nextBatch(waiting, mayJoin, { jobs, running, savesStarts });
+    return nextBatch(waiting, mayJoin, {
+      jobs: runs.jobs,
+      running: batches.flatMap(({ unfinished }) => unfinished),
+      savesStarts: this.#savesStarts,
+      isQueued: starting.length > 0,
+    });
   }
 
   /** `finished` is a run that has already performed these tasks. */
-  async #try(tasks: readonly EventTask[], finished?: FinishedRun): Promise<void> {
+  async #try(batch: Batch<EventTask>, finished?: FinishedRun): Promise<void> {
+    const { tasks } = batch;
+    const observer = { beginsScenario: (index: number) => batch.begin(index) };
+    const onStarted = (): void => {
+      batch.isStarting = false;
+      this.#onStarted?.();
+    };
+    if (finished) onStarted();
     const state = this.#state;
     for (const task of tasks) state.ledger.claimed.add(keyOf(task));
     this.#outcomes.repetitions.begin(tasks);
     try {
-      const run = finished ?? (await runScenarios(state, 'explore', tasks));
+      const run =
+        finished ?? (await runScenarios(state, 'explore', tasks, { observer, onStarted }));
       if (run !== null) await this.#outcomes.settle(run, tasks);
     } catch (error) {
       // Whether an image can have its clock shifted shows only at its start.
@@ -116,7 +149,7 @@ export class EventSweep {
       if (!(error instanceof CapabilityError) || task === undefined) throw error;
       this.#outcomes.skip(task, error.message);
     } finally {
-      for (const task of tasks) state.ledger.claimed.delete(keyOf(task));
+      for (const task of batch.tasks) state.ledger.claimed.delete(keyOf(task));
     }
     this.#outcomes.repetitions.dropNeedless();
     learnFromScenarios(state);

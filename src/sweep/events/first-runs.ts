@@ -18,7 +18,7 @@ export async function runFirstScenario(
   const control = runControl(state, rate);
   if (state.jobs === 1) return (await control) ? runScenarios(state, 'explore', [task]) : null;
   const discard = new AbortController();
-  const scenario = runScenarios(state, 'explore', [task], discard.signal);
+  const scenario = runScenarios(state, 'explore', [task], { discard: discard.signal });
   // Any other error can wait, because the run without faults may explain it better.
   scenario.catch((error: unknown) => {
     if (error instanceof InputError) state.fail(error);

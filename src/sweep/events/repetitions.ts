@@ -1,5 +1,6 @@
 // Decides which scenarios of `core` need a second cluster after they have passed on the first.
 
+import { scenarioNamed } from '../../../nemeses/scenario/catalog.ts';
 import { keyOf } from '../../run/points/selection.ts';
 import type { SweepState } from '../state.ts';
 import type { EventTask } from './event-runs.ts';
@@ -8,6 +9,12 @@ import { namesOnlyScenarios } from './scenario-points.ts';
 
 /** Until this share of the scenarios has passed, even the common events look rare. */
 const KNOWN_SHARE_MIN = 0.75;
+
+/** A bug may then depend on the winners, so a second turn is a new test, and a violation may not recur. */
+export function hasSeveralElections(scenario: string): boolean {
+  const steps = scenarioNamed(scenario)?.steps ?? [];
+  return steps.filter((step) => 'await' in step && step.await === 'failover').length > 1;
+}
 
 export class Repetitions {
   readonly #state: SweepState;
@@ -24,9 +31,9 @@ export class Repetitions {
     const { scenario } = task.point;
     if (!cluster?.hasLeader || namesOnlyScenarios(sweep.selection.only)) return;
     const steps = sweep.events?.scenarios.find(({ name }) => name === scenario)?.steps ?? [];
-    // After several elections, a bug may depend on their winners, so a second turn is a new test.
-    const elections = steps.filter((step) => 'await' in step && step.await === 'failover');
-    if (elections.length <= 1) this.#optional.set(keyOf(task), scenario);
+    // The events of a snapshot are rare, and its long scenario should not be repeated last.
+    const hasSnapshot = steps.some((step) => 'await' in step && step.await === 'snapshot');
+    if (!hasSeveralElections(scenario) && !hasSnapshot) this.#optional.set(keyOf(task), scenario);
   }
 
   /** A turn that has begun must pass. */

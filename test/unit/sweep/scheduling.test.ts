@@ -84,3 +84,35 @@ it.each([
   await clock.runUntilSettled(sleep(clock, 5_000));
   expect(starting).toBe(count);
 });
+
+it('lets an idle job take over the faults of a slow run, and tries each once', async () => {
+  const clock = createVirtualClock();
+  const during = ({ trigger }, observer) => {
+    observer.phase('main');
+    return sleep(clock, trigger?.event === 'logs voting' ? 10_000 : Number(Boolean(trigger)));
+  };
+  const { verdict, triggers, counts } = await clock.runUntilSettled(
+    sweepEvents({ jobs: 2, during }),
+  );
+  expect([verdict, counts.passed]).toEqual(['valid', 9]);
+  expect([triggers.length, new Set(triggers.map((each) => JSON.stringify(each))).size]).toEqual([
+    6, 6,
+  ]);
+  expect(clock.now()).toBe(20e9);
+});
+
+it('identifies restarts between elections as the cause of a violation that does not recur', async () => {
+  const cause = 'late-node-returns';
+  const failures = [LOST];
+  const { violations } = await sweepEvents({
+    runtime: { name: 'process' },
+    events: {
+      ...events,
+      scenarios: scenarios.filter(({ name }) => [...NAMES, cause].includes(name)),
+    },
+    result: (plan) => plan.some(({ name }) => name === cause) && failures.pop(),
+  });
+  expect(violations).toMatchObject([
+    { faults: [{ point: { scenario: cause } }], recurrence: { failed: 1, clusters: 3 } },
+  ]);
+});

@@ -19,17 +19,23 @@ export const LOST = {
 };
 export const doubt = (code) => ({ verdict: 'unknown', doubts: [{ code, text: code }] });
 
-/** `result` gets the params of a run's scenarios, and `record` those of one. */
+/** `result` gets the params of a run's scenarios, and `record` and `during` those of one. */
 export async function sweepEvents({
   result = () => null,
   record = () => null,
+  during,
   selection = {},
   ...settings
 } = {}) {
   const performed = [];
   const execute = async ({ planned: { spec } }, observer) => {
-    for (const { id } of spec.plan ?? []) observer.faultInjected({ id: `${id}.1` });
-    const plan = (spec.plan ?? []).map(({ params }) => params);
+    const plan = [];
+    for (const { id, params } of spec.plan ?? []) {
+      if (observer.beginsScenario?.(plan.length) === false) break;
+      observer.faultInjected({ id: `${id}.1` });
+      plan.push(params);
+      if (during) await during(params, observer);
+    }
     performed.push(...plan);
     const records = plan.map((params) => ({
       ...{ outcome: 'performed', from: 0, until: 0, hasLeader: true, failoverMs: 700 },
