@@ -107,7 +107,7 @@ function mayBeIncomplete(value: unknown, isWhole: boolean): boolean {
   if (!value || value === -1) return true;
   // A list of names may be empty, or have gaps and duplicates.
   if (Array.isArray(value)) return value.every((each) => !each || typeof each === 'string');
-  if (typeof value !== 'object' || value instanceof Date || value instanceof Set) return false;
+  if (typeof value !== 'object' || value.constructor?.name !== 'Object') return false;
   // A hook may pass on an error response, which lacks the expected fields.
   return isWhole || Object.keys(value).length === 0;
 }

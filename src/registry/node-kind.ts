@@ -80,3 +80,8 @@ export function isStockServer({ implementation }: System, node: string): boolean
 export function lacksVolumes({ implementation }: System, node: string): boolean {
   return implementation.kind === 'server' && implementation.withoutVolumes?.includes(node) === true;
 }
+
+/** Whether a system has services that are not nodes. */
+export function hasHelpers({ implementation }: System): boolean {
+  return implementation.kind === 'server' && (implementation.helpers ?? []).length > 0;
+}

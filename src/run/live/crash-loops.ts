@@ -2,6 +2,7 @@
 
 import type { Clock } from '../../base/clock.ts';
 import type { NodeId } from '../../node/types.ts';
+import { hasHelpers } from '../../registry/node-kind.ts';
 import { RepeatedExits } from '../../runtime/lifecycle/repeated-exits.ts';
 import type { NodeExit } from '../../runtime/types.ts';
 import type { System } from '../../system/system.ts';
@@ -35,20 +36,18 @@ export class CrashLoops {
    * peers, so each of them must have responded meanwhile, or have a lasting error itself.
    */
   isPermanent(node: NodeId, healedAt: number | null): boolean {
-    const { recovery, reportsRoles, implementation } = this.#system;
+    const { recovery, reportsRoles } = this.#system;
     if (recovery === undefined) return false;
     const now = this.#clock.now();
     const peers = [...this.#upSince].filter(
       ([peer]) => peer !== node && !this.#exits.isRepeating(peer, now),
     );
-    const hasHelpers =
-      implementation.kind === 'server' && (implementation.helpers ?? []).length > 0;
     const hasUncheckedPeers = peers.length > 0 && (recovery.isApplication || !reportsRoles);
     return this.#exits.isPermanent(node, {
       now,
       since: Math.max(healedAt ?? 0, ...peers.map(([, since]) => since)),
       declaredMs: healedAt === null ? recovery.startWithinMs : recovery.withinMs,
-      hasDependencies: hasHelpers || hasUncheckedPeers,
+      hasDependencies: hasHelpers(this.#system) || hasUncheckedPeers,
       isFirstStart: healedAt === null,
     });
   }

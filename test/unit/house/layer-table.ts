@@ -587,6 +587,7 @@ export const layers: readonly Layer[] = [
       'src/generator/',
       'src/history/',
       'src/runtime/observation/assertion-output.ts',
+      'src/runtime/lifecycle/repeated-exits.ts',
       'src/runtime/lifecycle/restart-policy.ts',
       // Scenarios match events and clock faults by the same rules as the runtimes.
       'src/runtime/observation/node-events.ts',

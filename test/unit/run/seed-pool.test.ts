@@ -1,7 +1,7 @@
 // Threads that simulate: from the sources they run the sources, and one that breaks says why.
 
 import { afterAll, expect, it } from 'vitest';
-import { HarnessError } from '../../../src/base/errors.ts';
+import { HarnessError, InputError } from '../../../src/base/errors.ts';
 import { bundled } from '../../../src/registry/registry.ts';
 import { SeedPool } from '../../../src/search/seed-pool.ts';
 import { runSpec } from '../../support/run-spec.ts';
@@ -16,13 +16,19 @@ it('a seed comes to a verdict', async () => {
 });
 
 it('a thread that throws is named with its seed, and says why', async () => {
-  const spec = runSpec({ system: 'no-such-system', seed: 7 });
+  const spec = { ...runSpec({ seed: 7 }), nemesis: null };
   const error: unknown = await pool.run({ spec, roughness: 'calm' }).catch((each) => each);
   expect(error).toBeInstanceOf(HarnessError);
   const { message, hint, cause } = error as HarnessError;
   expect(message).toBe('the simulation of seed 7 crashed');
-  expect((cause as Error).message).toMatch(/no-such-system/);
+  expect((cause as Error).message).toMatch(/null|not iterable/);
   expect(hint).not.toBe('');
+});
+
+slowTest('bad input in a thread is not a crash', async () => {
+  const running = pool.run({ spec: runSpec({ system: 'no-such-system' }), roughness: 'calm' });
+  await expect(running).rejects.toBeInstanceOf(InputError);
+  await expect(running).rejects.toThrow('no-such-system');
 });
 
 slowTest('after one that threw, another takes its place', async () => {
