@@ -1,6 +1,6 @@
 // Chooses the scenarios for the topology of a sweep's first cluster, and reports that topology.
 
-import { type Scenario, suits } from '../../../nemeses/scenario/catalog.ts';
+import { type Scenario, scenarioNamed, suits } from '../../../nemeses/scenario/catalog.ts';
 import { count, sentenceList } from '../../base/text.ts';
 import type { RunResults } from '../../run/types.ts';
 import { describeTopology } from '../../system/topology.ts';
@@ -34,6 +34,13 @@ export function adoptTopology(
   const text = `the scenarios apply to a shard of ${count(size, 'node')}, which is too small for ${sentenceList(omitted.map(({ name }) => name))}`;
   if (omitted.length > 0) state.notes.add(text);
   return led.filter((scenario) => !omitted.includes(scenario));
+}
+
+/** Whether a scenario must target each node in turn, because any of them could be a leader. */
+export function seeksHiddenLeader(cluster: ClusterFacts | undefined, name: string): boolean {
+  const scenario = scenarioNamed(name);
+  const mayHide = !cluster?.hasLeader && cluster?.topology?.source !== 'config';
+  return mayHide && scenario !== undefined && suits(scenario, 'known');
 }
 
 /** A primary without a replica must still keep its data when it is disturbed. */

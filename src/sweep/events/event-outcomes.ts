@@ -13,6 +13,7 @@ import type { SweepState } from '../state.ts';
 import type { FinishedRun } from '../sweep-runs.ts';
 import { faultsOf } from '../violations.ts';
 import { unreachedAfter, whyUnreached } from './cluster-facts.ts';
+import { seeksHiddenLeader } from './cluster-topology.ts';
 import { type EventFault, type EventTask, runScenarios } from './event-runs.ts';
 import { hasSeveralElections, Repetitions } from './repetitions.ts';
 import { faultsOfScenario, needsOwnCluster } from './scenario-points.ts';
@@ -96,10 +97,11 @@ export class EventOutcomes {
   #describe(run: FinishedRun, tasks: readonly EventTask[]): ScenarioRun {
     const { cluster, sweep } = this.#state;
     const expectsLeader = cluster?.hasLeader === true;
-    const turns = Math.max(
-      isScenarioLevel(sweep.selection) ? 1 : TURNS,
-      expectsLeader ? 0 : sweep.planned.spec.nodes,
-    );
+    const isOnce = isScenarioLevel(sweep.selection);
+    const turnsOf = ({ point }: EventTask): number => {
+      if (isOnce && !seeksHiddenLeader(cluster, point.scenario)) return 1;
+      return Math.max(isOnce ? 1 : TURNS, expectsLeader ? 0 : sweep.planned.spec.nodes);
+    };
     return {
       ...run,
       kind: 'scenarios',
@@ -107,7 +109,7 @@ export class EventOutcomes {
         fault: keyOf(task),
         isAtMoment: splitEvent(task.point.event ?? '')[0] === 'moment',
         unreached: whyUnreached(cluster, task, run.results.scenarios?.[index]),
-        hasMoreTurns: task.point.phase === 'scenario' && task.turn + 1 < turns,
+        hasMoreTurns: task.point.phase === 'scenario' && task.turn + 1 < turnsOf(task),
       })),
       injected: faultsOf(run).map(keyOf),
       expectsLeader,

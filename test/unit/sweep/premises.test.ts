@@ -82,3 +82,17 @@ it.each([
     expect(notes[0]).toMatch(/^topology: .*from status/);
   },
 );
+
+it.each([
+  ['config', 1],
+  ['writes', 3],
+])('without a leader by %s, the level scenarios has %i turns of bridge', async (source, turns) => {
+  const { performed } = await sweepEvents({
+    selection: { levels: ['scenarios'], only: ['bridge', 'below-quorum'] },
+    events: { scenarios, faults: [] },
+    record: () => ({ hasLeader: false }),
+    result: () => ({ topology: { kind: 'leaderless', source, leaders: [] } }),
+  });
+  const names = performed.flatMap(({ name, ignoreRoles }) => (ignoreRoles ? name : []));
+  expect(names.sort()).toEqual(['below-quorum', ...Array(turns).fill('bridge')]);
+});
