@@ -2,6 +2,7 @@
 
 import { formatElapsed, formatMoment } from '../base/duration.ts';
 import { count, sentenceList } from '../base/text.ts';
+import { OPENING_ID } from '../faults/plan/opening.ts';
 import type { Crash, FaultRecord, FaultRecovery, RunResults } from '../run/types.ts';
 
 export interface RunNote {
@@ -23,7 +24,12 @@ export function recoveryNotes(results: RunResults): readonly RunNote[] {
   // Runs of older versions have no warnings for these nemeses.
   const listsNemeses =
     verdict === 'valid' && !results.warnings?.some(({ code }) => code === 'nemesis-untested');
-  const unseen = faults.filter(({ recovery }) => recovery?.outcome === 'interrupted');
+  // The turns of a quorum rehearsal follow each other at once by design.
+  const isTurn = (id: string): boolean =>
+    results.topology?.kind === 'leaderless' && id.split('-')[0] === OPENING_ID;
+  const unseen = faults.filter(
+    ({ id, recovery }) => recovery?.outcome === 'interrupted' && !isTurn(id),
+  );
   const hidden = crashes.length - LISTED_MAX;
   const warnings = [
     ...(unseen.length === 0 || verdict === 'invalid'

@@ -16,6 +16,8 @@ export interface QuorumSettings {
   readonly members: Nodes;
   /** The members that form quorums; at least three. */
   readonly group: Nodes;
+  /** Set if the nodes do not talk to each other, as in Redlock, so that a partition removes none. */
+  readonly areUnconnected?: boolean;
   /** The faults that have been healed so far. */
   readonly records: () => readonly FaultRecord[];
 }
@@ -31,12 +33,12 @@ interface TurnTimes {
 /** Null if none of the nemeses can cut off chosen nodes. */
 export function quorumTurns(
   nemeses: readonly Nemesis[],
-  { members, group, records }: QuorumSettings,
+  { members, group, areUnconnected, records }: QuorumSettings,
   { limitMs, marginMs, lastMs }: TurnTimes,
 ): Pick<Opening, 'fault' | 'following'> | null {
   const { isolate, kill, pause } = stepFaultRecords;
-  const step = [isolate, kill, pause].find(({ nemesis }) =>
-    nemeses.some(({ name, kind = name }) => kind === nemesis.name),
+  const step = (areUnconnected ? [pause, kill, isolate] : [isolate, kill, pause]).find(
+    ({ nemesis }) => nemeses.some(({ name, kind = name }) => kind === nemesis.name),
   );
   if (step === undefined) return null;
   const size = minorityOf(group.length);

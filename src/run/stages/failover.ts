@@ -81,7 +81,13 @@ export function planOpening(
   };
   if (found.kind !== 'leaderless')
     return rehearsalOf(run, measure) ?? openingFor(spec, plan, nemeses, false);
-  const quorum = { members: live.roster.members, group, records: () => faults.records };
+  const areUnconnected = live.services?.links.length === 0;
+  const quorum = {
+    members: live.roster.members,
+    group,
+    areUnconnected,
+    records: () => faults.records,
+  };
   return group.length < NODES_MIN ? null : rehearsalOf(run, measure, quorum);
 }
 

@@ -20,6 +20,9 @@ import { storeResolvedPlan } from './store.ts';
 /** The provisional limit of a phase that ends with its plan. Each wait in it has its own limit. */
 const OPEN_ENDED_MS = 24 * 3_600_000;
 
+/** A busy Docker engine can take a second to list the connections of its nodes. */
+const OBSERVATION_MS = 2_000;
+
 /** Returns the rest of the load. */
 export async function mainPhase(
   run: PreparedRun,
@@ -33,6 +36,7 @@ export async function mainPhase(
   const opening = mustLearn ? null : planOpening(run, live, faults);
   const chooseOpening = async (): Promise<Opening | null> => {
     await learnTopology(run, live);
+    if (live.services?.links.length === 0) await live.services.refresh(OBSERVATION_MS);
     return planOpening(run, live, faults);
   };
   const coversFaults = spec.coversFaults === true && spec.plan === null;

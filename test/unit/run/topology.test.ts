@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { kill } from '../../../nemeses/kill.ts';
+import { partition } from '../../../nemeses/partition/partition.ts';
 import { quorumTurns } from '../../../src/faults/plan/quorum-turns.ts';
 import { Roster } from '../../../src/faults/roster.ts';
 import { TopologyWatch } from '../../../src/run/topology/watch.ts';
@@ -126,6 +127,14 @@ describe('the turns of a cluster without a leader', () => {
     ['abcde', ['ab', 'cd', 'ea', 'abc']],
   ])('leave each quorum of %s, and then one node fewer', (names, targets) => {
     expect(targetsOf(names)).toEqual(targets);
+  });
+
+  it.each([
+    [false, 'partition'],
+    [true, 'kill'],
+  ])('use a fault that removes a node, with areUnconnected %s', (areUnconnected, kind) => {
+    const settings = { members: nodes, group: nodes, areUnconnected };
+    expect(quorumTurns([kill, partition], settings, { limitMs: 9_000 }).fault.kind).toBe(kind);
   });
 
   it('end when a quorum does not serve', () => {
