@@ -146,8 +146,6 @@ export function withHunted(end: RunEnd, hunted: Outcome | undefined): RunEnd {
   const both = mergeRepeated(hunted, stored);
   if (keysOf(both).every((key) => keysOf(stored).includes(key))) return end;
   const [first, ...others] = both.violations.map(clipped);
-  // A known entry may accept the stored run's gaps, such as `nondeterminism`, for these violations.
-  const signatures = both.violations.map(({ signature }) => signature);
   return {
     ...end,
     verdict: first === undefined ? 'unknown' : 'invalid',
@@ -156,7 +154,7 @@ export function withHunted(end: RunEnd, hunted: Outcome | undefined): RunEnd {
     text: end.text || clip((first ?? both.gaps[0])?.text ?? '', TEXT_MAX),
     doubts: [...new Set(both.gaps.map(({ code }) => code))],
     findings: both.otherFindings.map(clipped),
-    ...storedGaps({ ...both, gaps: both.gaps.map((gap) => ({ ...gap, signatures })) }),
+    ...storedGaps(both),
   };
 }
 

@@ -81,7 +81,7 @@ export async function searchForWorst(
     throw new InterruptedError({ message: 'interrupted before the search was complete' });
   }
   const stored = await storeSeed(chosen, first, worst);
-  // A nondeterministic program may have another result in the run that is stored.
-  const outcome = merge([outcomeOfSearch(results, 'complete'), outcomeOfRun(stored.results)]);
+  const rerun = { result: worst, outcome: outcomeOfRun(stored.results) };
+  const outcome = outcomeOfSearch(results, 'complete', [rerun]);
   return { results, worst: stored, gated: gate(outcome) };
 }

@@ -3,7 +3,7 @@
 import { count, formatNumber } from '../base/text.ts';
 import { type Gated, gate, type Policy } from '../verdict/gate.ts';
 import type { Limit } from '../verdict/limits.ts';
-import { limitKey, merge, type Outcome, PASSED } from '../verdict/outcome.ts';
+import { limitKey, merge, mergeRepeated, type Outcome, PASSED } from '../verdict/outcome.ts';
 import type { SeedResult } from './seed-job.ts';
 
 export const UNFINISHED_SEARCH: Outcome = {
@@ -12,14 +12,27 @@ export const UNFINISHED_SEARCH: Outcome = {
   isWhole: false,
 };
 
-/** A hunt that has used its time is `complete`. */
+/** A seed that ran again to be stored. A nondeterministic program may then have another result. */
+export interface Rerun {
+  readonly result: SeedResult;
+  readonly outcome: Outcome;
+}
+
+/** A hunt that has used its time is `complete`. Reruns can add findings and gaps, but remove none. */
 export function outcomeOfSearch(
   results: readonly SeedResult[],
   ending: Outcome['ending'],
+  reruns: readonly Rerun[] = [],
 ): Outcome {
   const isFinished = ending === 'complete' && results.length > 0;
-  const merged = merge([...results.map(outcomeOfSeed), isFinished ? PASSED : UNFINISHED_SEARCH]);
+  const merged = merge([...results.map(outcomeOfSeed), ...reruns.map(outcomeOfRerun), isFinished ? PASSED : UNFINISHED_SEARCH]);
   return { ...merged, limits: withCounts(merged.limits, results), ending };
+}
+
+/** Leaves out the limits, which are counted once for each seed. */
+function outcomeOfRerun({ result, outcome }: Rerun): Outcome {
+  const both = mergeRepeated(outcomeOfSeed(result), outcomeOfSeed({ ...result, outcome }));
+  return { ...both, limits: [] };
 }
 
 /** Each text describes one seed, so it gets the number of seeds with the same limit. */

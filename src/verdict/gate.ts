@@ -1,7 +1,7 @@
 // Turns an outcome into a status, for every command. docs/exit-codes.md describes the same steps.
 
 import {
-  acceptsGap,
+  isGapAccepted,
   type GatedFinding,
   gateFindings,
   type KnownFailure,
@@ -47,12 +47,7 @@ export function gate(outcome: Outcome, { expect, known, today }: Policy = NOTHIN
   const { isWhole, limits, ending } = outcome;
   const entries = expect === 'valid' ? known : [];
   const findings = gateFindings(findingsOf(outcome), entries, today);
-  const accepting = entries.filter((entry) =>
-    outcome.violations.some((each) => matches(entry, each)),
-  );
-  const gaps = outcome.gaps.filter(
-    (gap) => !accepting.some((entry) => acceptsGap(entry, gap, today)),
-  );
+  const gaps = outcome.gaps.filter((gap) => !isGapAccepted(gap, outcome.violations, entries, today));
   const unmatched = entries.filter(
     (entry) => isWhole && !findings.some((finding) => matches(entry, finding)),
   );

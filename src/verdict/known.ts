@@ -54,17 +54,23 @@ export function gateFindings(
   });
 }
 
-export function acceptsGap(
-  entry: KnownFailure,
+/**
+ * A gap names the signatures of its run, but not their actions. So for one of these signatures, every
+ * violation must have an entry that lists the gap's code.
+ */
+export function isGapAccepted(
   { code, signatures = [] }: Gap,
+  violations: readonly Finding[],
+  entries: readonly KnownFailure[],
   today: string,
 ): boolean {
-  return (
-    isCurrent(entry, today) &&
-    reasonOf(code).isAcceptable &&
-    entry.reasons?.includes(code) === true &&
-    signatures.some((signature) => matches(entry, { kind: 'violation', signature }))
-  );
+  if (!reasonOf(code).isAcceptable) return false;
+  const listing = entries.filter(({ reasons }) => reasons?.includes(code));
+  const gated = gateFindings(violations, listing, today);
+  return signatures.some((signature) => {
+    const causes = gated.filter((each) => each.signature === signature);
+    return causes.length > 0 && causes.every(({ isAccepted }) => isAccepted);
+  });
 }
 
 /** The codes that an entry for this violation would have to list to accept these gaps. */

@@ -83,7 +83,10 @@ export function mergeRepeated(earlier: Outcome, later: Outcome): Outcome {
   const gaps = earlier.gaps.filter(
     ({ code }) => !['untested', 'undecided'].includes(reasonOf(code).kind),
   );
-  return merge([later, { ...earlier, gaps }]);
+  // The difference between the runs belongs to the violations of both.
+  const signatures = merge([later, earlier]).violations.map(({ signature }) => signature);
+  const laterGaps = later.gaps.map((gap) => gap.code === 'nondeterminism' ? { ...gap, signatures } : gap);
+  return merge([{ ...later, gaps: laterGaps }, { ...earlier, gaps }]);
 }
 
 export function findingsOf({ violations, otherFindings }: Outcome): readonly Finding[] {

@@ -12,7 +12,7 @@ import { runDefaults } from '../../run/defaults.ts';
 import { outcomeOfRun } from '../../run/outcome.ts';
 import type { CorpusFolder } from '../../search/corpus-folder.ts';
 import { type Group, groupResults } from '../../search/groups.ts';
-import { outcomeOfSearch } from '../../search/outcome.ts';
+import { outcomeOfSearch, type Rerun } from '../../search/outcome.ts';
 import type { SeedJob } from '../../search/seed-job.ts';
 import type { Chosen } from '../../spec/choose-parts.ts';
 import { settingArguments } from '../../spec/settings.ts';
@@ -65,7 +65,7 @@ export async function search(
     share: Math.max(done / seeds, (hostMonotonicMs() - began) / budgetMs),
     detail: `${formatNumber(failed)} not valid`,
   }));
-  const { results, groups, stored, violations, isInterrupted } = await interruptible(
+  const { results, groups, stored, reruns, isInterrupted } = await interruptible(
     output,
     async (signal) => {
       const results = await runSearch(chosen, first, {
@@ -94,8 +94,7 @@ export async function search(
     results.length < seeds &&
     groups.some(({ status }) => status !== 'known');
   const ending = isInterrupted ? 'interrupted' : hasBailed ? 'bail' : 'complete';
-  // A nondeterministic program may have another violation in the run that is stored.
-  const outcome = merge([outcomeOfSearch(results, ending), { ...PASSED, violations }]);
+  const outcome = outcomeOfSearch(results, ending, reruns);
   const limits = [...(folder?.limits ?? []), ...outcome.limits];
   const gated = applyKnown({ ...outcome, limits }, settings.reporting);
   const wallMs = hostMonotonicMs() - began;
@@ -136,27 +135,27 @@ function searchCommand(
 }
 
 /**
- * The first seeds of each group, run once more to be kept; the same seed gives the same run. What
- * the report tells first is kept last, so that `latest` is that.
+ * Runs the first seeds of each group again to store them. The report's first seed is stored last, so
+ * that `latest` points to it.
  */
 async function storeFirsts(
   output: Output,
   chosen: Chosen,
   groups: readonly Group[],
   first: SeedJob,
-): Promise<{ readonly stored: readonly StoredSeed[]; readonly violations: readonly Finding[] }> {
-  const violations: Finding[] = [];
+): Promise<{ readonly stored: readonly StoredSeed[]; readonly reruns: readonly Rerun[] }> {
+  const reruns: Rerun[] = [];
   const stored: StoredSeed[] = [];
   const firsts = groups.flatMap((group) => group.results.slice(0, RUNS_STORED));
   for (const result of firsts.reverse()) {
     const { directory, results } = await storeSeed(chosen, first, result);
     storeReport(output, directory);
-    violations.push(...outcomeOfRun(results).violations);
+    reruns.push({ result, outcome: outcomeOfRun(results) });
     stored.unshift({
       seed: result.seed,
       directory: shownPath(directory),
       nondeterminism: nondeterminismOf(results),
     });
   }
-  return { stored, violations };
+  return { stored, reruns };
 }

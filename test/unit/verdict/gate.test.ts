@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { withKnown } from '../../../src/campaign/applied-known.ts';
 import { gateCell } from '../../../src/campaign/cell-gate.ts';
-import { endOfResults, endOfSweep } from '../../../src/campaign/run-end.ts';
+import { endOfResults, endOfSweep, outcomeOfEnd, withHunted } from '../../../src/campaign/run-end.ts';
 import { NO_MEASUREMENTS, resultsOfHistory } from '../../../src/check/history-results.ts';
 import { exitCodeOf } from '../../../src/cli/exit-codes.ts';
 import { concludeHistory } from '../../../src/run/judge.ts';
@@ -54,6 +54,36 @@ describe('a known entry', () => {
     expect(statusOf(outage, withOutage)).toBe('known');
     const worse = runWith(['crash'], ['no-recovery', 'node-behind']);
     expect(statusOf(outcomeOfRun(worse), withOutage)).toBe('unknown');
+  });
+
+  it('accepts no gap of a violation outside its actions', () => {
+    const inActions = (...actions) => ({
+      ...outage,
+      violations: actions.map((action) => ({ ...outage.violations[0], actions: [action] })),
+    });
+    const order = { ...withOutage, actions: ['order'] };
+    const refund = entry('c/crash', { actions: ['refund'] });
+    expect(statusOf(inActions('order'), order, refund)).toBe('known');
+    expect(statusOf(inActions('refund'), order, refund)).toBe('unknown');
+    expect(statusOf(inActions('order', 'refund'), order, refund)).toBe('unknown');
+    expect(statusOf(inActions('order', 'refund'), order, { ...withOutage, ...refund })).toBe('known');
+  });
+
+  it.each([
+    [['crash'], [], [], 'known'],
+    [['crash'], ['no-recovery'], [], 'unknown'],
+    [['crash'], ['no-recovery'], ['no-recovery'], 'known'],
+    [[], ['nondeterminism'], [], 'unknown'],
+    [[], ['nondeterminism'], ['nondeterminism'], 'known'],
+    [[], ['nondeterminism', 'no-recovery'], ['nondeterminism', 'no-recovery'], 'unknown'],
+    [['stale'], [], [], 'invalid'],
+  ])('for a rerun with %j and %j, and the reasons %j, gives %s', (kinds, codes, reasons, status) => {
+    const result = { seed: 1, outcome: outcomeOfRun(runWith(['crash'])) };
+    const rerun = runWith(kinds, codes);
+    const inSearch = outcomeOfSearch([result], 'complete', [{ result, outcome: outcomeOfRun(rerun) }]);
+    const inCampaign = outcomeOfEnd(withHunted(endOfResults(rerun), result.outcome));
+    for (const outcome of [inSearch, inCampaign])
+      expect(statusOf(outcome, entry('c/crash', { reasons }))).toBe(status);
   });
 
   it('accepts no gap of a run without its violation', () => {
