@@ -71,6 +71,9 @@ export class NodeError extends OrdealError {
   override readonly code = 'node';
 }
 
+/** A start without faults was abandoned before its time limit, so that another can replace it. */
+export class StuckStartError extends NodeError {}
+
 /** A node's disk refused a write: full, or failing. */
 export class StorageError extends OrdealError {
   override readonly code = 'storage';

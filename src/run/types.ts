@@ -196,6 +196,8 @@ export interface RunObserver {
   isHurried?(): boolean;
   /** Called before each scenario with its position in the plan. If false, the run omits the rest. */
   beginsScenario?(index: number): boolean;
+  /** If the running services are not ready after this time, the run throws a `StuckStartError`. */
+  abandonStartAfterMs?(): number | undefined;
   nodeExit?(exit: NodeExit): void;
   /** A node's role or leader is another than before; null where it does not answer. */
   nodeStatus?(node: NodeId, status: NodeStatus | null): void;

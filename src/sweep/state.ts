@@ -120,6 +120,7 @@ export class SweepState {
           if (!warnings.has(text)) observer.warning?.(text);
           warnings.add(text);
         },
+        onAbandoned: (text) => this.warnings.note({ code: 'start-abandoned', text }),
         onFinished: (run, purpose) => {
           this.checkers.observe(run, purpose);
           this.violations.observe(run);

@@ -4,7 +4,7 @@ import { existsSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import pLimit, { type LimitFunction } from 'p-limit';
 import { hostMonotonicMs } from '../base/clock.ts';
-import { HarnessError, InterruptedError, messageOf } from '../base/errors.ts';
+import { HarnessError, InterruptedError, messageOf, StuckStartError } from '../base/errors.ts';
 import { createNewFolder } from '../base/new-folder.ts';
 import type { Point, PointFault } from '../faults/vocabulary/point.ts';
 import type { executeRun } from '../launch/execute.ts';
@@ -28,6 +28,8 @@ import type { SweepResults, SweepRun } from './types.ts';
 const STARTS_AWAITED = 8;
 /** Stands in for a start that has not been measured yet. */
 const START_MS_GUESS = 5_000;
+/** Other clusters can slow a start down several times. A start that takes longer is probably stuck. */
+const STUCK_START = { minimumMs: 90_000, starts: 6 };
 
 export interface SweepRunsParts extends Ending {
   /** Absent if this system cannot start from a snapshot. */
@@ -42,6 +44,8 @@ export interface SweepRunsParts extends Ending {
   /** How long a start usually takes. */
   readonly startMs: () => number;
   readonly onWarning: (text: string) => void;
+  /** Called when a cluster that did not become ready is replaced. */
+  readonly onAbandoned: (text: string) => void;
   readonly onFinished: (run: FinishedRun, purpose: SweepRun['purpose']) => void;
 }
 
@@ -74,6 +78,7 @@ export class SweepRuns {
   readonly #running = new Set<Promise<unknown>>();
   readonly #starts = new StartQueue();
   #number = 0;
+  #hasAbandonedStart = false;
   #snapshot: Snapshot | undefined;
 
   constructor(parts: SweepRunsParts, stored: SweepResults | null) {
@@ -170,7 +175,30 @@ export class SweepRuns {
     await this.#snapshot?.remove().catch((error) => this.#parts.onWarning(messageOf(error)));
   }
 
+  /**
+   * Undefined if the start gets its full time, and its failure ends the sweep. That applies until a
+   * start of this kind has been measured, and again after a cluster has been replaced. In a
+   * simulation, only the system can be at fault.
+   */
+  #stuckStartMs(isRestored: boolean): number | undefined {
+    const { runtime, startMs } = this.#parts;
+    const isMeasured = startMs() > 0 && isRestored === this.hasSnapshot;
+    if (!isMeasured || this.#hasAbandonedStart || runtime.name === 'sim') return undefined;
+    return Math.max(STUCK_START.minimumMs, STUCK_START.starts * startMs());
+  }
+
+  /** Repeats the run on a new cluster if its start is stuck. */
   async #execute(
+    purpose: SweepRun['purpose'],
+    changes: Partial<RunSpec>,
+    options: RunOptions,
+  ): Promise<FinishedRun | null> {
+    const run = await this.#attempt(purpose, changes, options);
+    if (run !== 'stuck') return run;
+    return this.#parts.signal.aborted ? null : this.#execute(purpose, changes, options);
+  }
+
+  async #attempt(
     purpose: SweepRun['purpose'],
     changes: Partial<RunSpec>,
     {
@@ -180,7 +208,7 @@ export class SweepRuns {
       faultsIn,
       isRestored = changes.exploration?.isRestored === true,
     }: RunOptions,
-  ): Promise<FinishedRun | null> {
+  ): Promise<FinishedRun | 'stuck' | null> {
     const { execute, chosen, planned, runtime, costs, onWarning, onFinished } = this.#parts;
     do this.#number++;
     while (existsSync(join(this.#parts.directory, `run-${this.#number}`)));
@@ -195,7 +223,7 @@ export class SweepRuns {
     try {
       const { results } = await execute(
         { chosen, planned: { ...planned, spec }, runtime, directory, signal, snapshot },
-        { ...costs.measure(group, watching), warning: onWarning },
+        { ...costs.measure(group, watching), warning: onWarning, abandonStartAfterMs: () => this.#stuckStartMs(snapshot !== undefined) },
       ).catch(invalidOutcomeOf);
       if (discard?.aborted) return null;
       const name = basename(directory);
@@ -209,7 +237,12 @@ export class SweepRuns {
       return run;
     } catch (error) {
       if (discard?.aborted || (error instanceof InterruptedError && signal.aborted)) return null;
-      throw error;
+      if (!(error instanceof StuckStartError)) throw error;
+      this.#hasAbandonedStart = true;
+      const text = `${basename(directory)} was abandoned before its first fault, and repeated on a new cluster: ${error.message}`;
+      onWarning(text);
+      this.#parts.onAbandoned(text);
+      return 'stuck';
     } finally {
       limit.close();
     }

@@ -60,6 +60,7 @@ export const limitLabels: Readonly<Record<LimitCode, Label | null>> = {
     general: 'protocol faults on opaque links',
     of: (name) => `protocol faults on ${name}`,
   },
+  'start-abandoned': null,
   'late-effect': null,
   'request-unanswered': null,
   'output-unverified': null,

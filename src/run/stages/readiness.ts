@@ -10,18 +10,23 @@ import { leadersIn } from '../../system/roles.ts';
 import type { LiveRun } from '../live-run.ts';
 import type { Statuses } from '../monitor.ts';
 import type { PreparedRun } from './prepare.ts';
+import { watchStart } from './stuck-start.ts';
 
 const LAST_POLLS_MS = 1_000;
 /** Time for the remaining nodes to replace a leader that has exited, before their final reads. */
 const SETTLE_MS = 5_000;
 
 /** Waits until the cluster serves for the first time; throws where the user is to mend that. */
-export async function awaitStart(run: PreparedRun, live: LiveRun): Promise<boolean> {
+export function awaitStart(run: PreparedRun, live: LiveRun): Promise<boolean> {
+  return watchStart(run, live, (abandoned) => awaitReady(run, live, abandoned));
+}
+
+async function awaitReady(run: PreparedRun, live: LiveRun, abandoned: AbortSignal): Promise<boolean> {
   const { system } = run.dependencies;
   const { monitor, signals, exits } = live;
   // A node that exits before any fault will not come back, unless it has a restart policy.
   const isFinal = system.explainStart !== undefined;
-  const overdue = run.points === null ? [] : [run.points.session.start.signal];
+  const overdue = run.points === null ? [abandoned] : [abandoned, run.points.session.start.signal];
   const signal = isFinal ? AbortSignal.any([signals.run, exits.signal, ...overdue]) : signals.run;
   const limitMs = system.recovery?.startWithinMs ?? START_WITHIN_MS;
   const setUp = (): Promise<boolean> => monitor.setUp(limitMs, signal);

@@ -25,6 +25,8 @@ export interface Links {
   httpCalls?(): Promise<readonly HttpCalls[]>;
   /** The links whose use can be counted. Counting may start with the first call. */
   activity?(): Promise<readonly LinkActivity[]>;
+  /** Tests the network after a failed start. Returns clauses for the error's message. */
+  diagnose?(): Promise<readonly string[]>;
   /** The connections that clients have open, each with its node. */
   clients(): readonly Link[];
   /**

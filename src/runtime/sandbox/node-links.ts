@@ -24,6 +24,7 @@ import type { LinkGate } from '../links/link-gate.ts';
 import type { Ability, ExtraAbility } from '../types.ts';
 import { ClientForwards } from './client-forwards.ts';
 import { attemptsIn } from './connection-attempts.ts';
+import { diagnoseLinks } from './diagnose-links.ts';
 import { type KernelDelay, kernelDelay } from './kernel-delay.ts';
 import { type LinkPeer, probeCount } from './links.ts';
 import type { NetworkEnd } from './network-end.ts';
@@ -96,6 +97,13 @@ export class NodeLinks {
   /** Resolves when the relays know the ports on which these nodes listen. Default: all nodes. */
   refreshPorts(nodes?: readonly NodeId[]): Promise<void> {
     return this.#mirror.refresh(nodes);
+  }
+
+  /** Empty without relays, because the sandboxes may then answer no probes. */
+  async diagnose(): Promise<readonly string[]> {
+    const { peers, endOf } = this.#parts;
+    if (!peers.every(({ id }) => endOf(id).packets.hasRelay)) return [];
+    return await diagnoseLinks(this.#mirror, (link, options) => this.transit(link, options));
   }
 
   peer(id: NodeId): LinkPeer {

@@ -18,6 +18,10 @@ export class PortMirror {
     this.#forwards = forwards;
   }
 
+  get listening(): ReadonlyMap<NodeId, readonly number[]> {
+    return this.#listening;
+  }
+
   /** To be called before the node starts. */
   async add(peer: LinkPeer, end: NetworkEnd): Promise<void> {
     this.#ends.set(peer.id, end);

@@ -13,6 +13,7 @@ export function createSandboxedLinks(network: () => NodeLinks): Links {
     activity: () => network().activity(),
     httpCalls: () => network().httpCalls(),
     exchanges: (link, fault) => network().exchanges(link, fault),
+    diagnose: () => network().diagnose(),
     clients: () => network().clients(),
   };
 }
