@@ -4,9 +4,9 @@
 import type Docker from 'dockerode';
 import { HarnessError } from '../../base/errors.ts';
 import type { Address } from '../abilities/servers.ts';
-import { acceptsConnection } from '../sandbox/accepts-connection.ts';
 import type { Agent } from '../sandbox/agent.ts';
 import { NetworkEnd } from '../sandbox/network-end.ts';
+import { PortProbe } from '../sandbox/port-probe.ts';
 import { Entrances } from '../sandbox/tunnel/entrances.ts';
 import { attachAgent } from './attach-agent.ts';
 import { assertionMount, endpointSpec, type NodePlace, sandboxSpec } from './container-specs.ts';
@@ -19,6 +19,7 @@ const DEVICE = 'eth0';
 export class Sandbox extends NetworkEnd {
   /** It has the network of the node. */
   readonly container: Docker.Container;
+  readonly #probe = new PortProbe();
   #place: NodePlace;
   /** Null if this machine reaches the node directly. */
   #entrances: Entrances | null = null;
@@ -103,7 +104,7 @@ export class Sandbox extends NetworkEnd {
 
   /** Whether the node accepts connections at an address from `wayTo`. */
   async isListeningBehind(way: Address, timeoutMs: number): Promise<boolean> {
-    if (this.#entrances === null) return await acceptsConnection(way, timeoutMs);
+    if (this.#entrances === null) return await this.#probe.isListening(way, timeoutMs);
     const address = { host: this.#place.address, port: this.portBehind(way) };
     const isListening = await this.agent.canConnect(address, timeoutMs);
     if (isListening) await this.catchUp(way);

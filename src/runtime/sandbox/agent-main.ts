@@ -20,12 +20,12 @@ import type { Address } from '../abilities/servers.ts';
 import { type CallCommand, type CallEvent, CallReporter } from '../calls/remote-calls.ts';
 import { AssertionFiles } from '../observation/assertion-files.ts';
 import type { AssertionOutput } from '../observation/assertion-output.ts';
-import { acceptsConnection } from './accepts-connection.ts';
 import { ClockKeeper } from './clock/clock-keeper.ts';
 import { Household } from './household.ts';
 import { followListeners, type InboundAddresses } from './inbound-addresses.ts';
 import { watchListeningPorts } from './listening-ports.ts';
 import { allProcesses, type GroupSignal, networkOf } from './neighbours.ts';
+import { PortProbe } from './port-probe.ts';
 import { ProbeListener, sendNumbered, sendProbe, type TransitRequest } from './prober.ts';
 import { Relay, type RelayRoute, type RelayState } from './relay.ts';
 import { runTool } from './run-tool.ts';
@@ -125,6 +125,7 @@ const assertions = new AssertionFiles(createRealClock(), (assertion) => {
   process.stdout.write(Buffer.from(`${JSON.stringify({ assertion } satisfies AssertionNotice)}\n`));
 });
 let checkPorts: (() => void) | null = null;
+const portProbe = new PortProbe();
 const relay = new Relay();
 const probes = new ProbeListener();
 const {
@@ -239,7 +240,7 @@ async function perform(request: AgentRequest): Promise<string> {
     case 'count-numbered':
       return JSON.stringify(probes.counts(request.address));
     case 'connect':
-      return String(await acceptsConnection(request.address, request.timeoutMs));
+      return String(await portProbe.isListening(request.address, request.timeoutMs));
     case 'follow-listeners':
       // A later failure ends the agent, and with it the run.
       void followListeners(request.inbound);

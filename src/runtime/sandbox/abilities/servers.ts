@@ -2,8 +2,8 @@
 
 import type { NodeId } from '../../../node/types.ts';
 import type { Address, Servers } from '../../abilities/servers.ts';
-import { acceptsConnection } from '../accepts-connection.ts';
 import type { ClientForwards } from '../client-forwards.ts';
+import { PortProbe } from '../port-probe.ts';
 
 export interface SandboxedServer {
   readonly host: string;
@@ -21,6 +21,7 @@ export function createSandboxedServers(
   serverOf: (id: NodeId) => SandboxedServer,
   clients: ClientForwards | null,
 ): Servers {
+  const probe = new PortProbe();
   return {
     async endpoint(client, id, port) {
       const target = (): Address => serverOf(id).address(port);
@@ -28,7 +29,7 @@ export function createSandboxedServers(
     },
     async isListening(id, port, timeoutMs) {
       const address = serverOf(id).address(port);
-      const isListening = await acceptsConnection(address, timeoutMs);
+      const isListening = await probe.isListening(address, timeoutMs);
       if (isListening) await clients?.catchUp(id, address);
       return isListening;
     },
