@@ -203,7 +203,9 @@ export class Confirmer {
   #specOf(faults: readonly PointFault[], isQuiet: boolean): Partial<RunSpec> {
     const { ledger, learned } = this.#state;
     const { startMs = 0, periodMs = 0, lagsMs = {}, background = [], heads = [] } = learned ?? {};
-    const slowestMs = Math.max(startMs, periodMs, ...Object.values(lagsMs));
+    const { delayMs = 0 } =
+      ledger.points.find(({ point }) => point.id === faults[1]?.point.id) ?? {};
+    const slowestMs = Math.max(startMs, periodMs, delayMs, ...Object.values(lagsMs));
     const timeLimitMs = Math.max(REACH_MS, Math.ceil(slowestMs / 1_000) * 6_000);
     const at = ledger.isEarly(faults[0] as PointFault) ? 0 : 1;
     const plan = faults.map((fault, index) => ({

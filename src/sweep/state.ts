@@ -223,6 +223,7 @@ export class SweepState {
         ...{ kinds, group, selection, points, learned },
         ...(isRestored && { isRestored }),
         ...(tlsServers && { tlsServers }),
+        ...(this.levels.required.includes('second-faults') && { awaitsDelays: true }),
         scope: ledger.scope,
         faultsMax: runtime.name === 'sim' ? Math.min(faultsMax, SIMULATED_FAULTS_MAX) : faultsMax,
         settled: [...ledger.withheld(group), ...withheld],

@@ -63,6 +63,8 @@ export interface SeenPoint {
   readonly isMinor?: boolean;
   /** No further fault may follow one of its faults until the checks hold again. */
   readonly needsPatience?: boolean;
+  /** For background work on a failed request, such as a retry: its time after `cause`. */
+  readonly delayMs?: number;
 }
 
 /** What earlier runs have learned about the system. */
@@ -113,6 +115,8 @@ export interface Scope {
 
 /** The part of a sweep that one run performs. */
 export interface Exploration {
+  /** Whether to wait for each point's `delayMs`. That is too slow for an optional level. */
+  readonly awaitsDelays?: boolean;
   readonly kinds: readonly StepKind[];
   /** Null for a run that finds points without any fault. Only the first one lacks `learned`. */
   readonly group: FaultGroup | null;

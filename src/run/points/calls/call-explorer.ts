@@ -195,6 +195,16 @@ export class CallExplorer implements Explorer {
     await (stepper.live.recovery?.suspendDuring(read) ?? read());
   }
 
+  /** A retry may follow its cause much later than any job that runs without faults. */
+  async #awaitSecondFault(stepper: Stepper, { point }: Target): Promise<void> {
+    const { spec, table, dependencies } = this.#session;
+    const hasCome = (): boolean => this.#session.trial.length > 1;
+    await stepper.until(hasCome, this.#jobMs);
+    const delayMs = table?.get(point.id)?.delayMs;
+    if (delayMs === undefined || !spec.exploration?.awaitsDelays) return;
+    await stepper.until(() => hasCome() || dependencies.observer.isHurried?.() === true, delayMs);
+  }
+
   /** Waits for the recovery from the trial in progress, if there is one. */
   async #awaitTrial({ stepper, symptoms }: Driving, target: Target | null): Promise<void> {
     const session = this.#session;
@@ -214,7 +224,7 @@ export class CallExplorer implements Explorer {
       );
       await this.#awaitQuiet(stepper);
       if (target?.cause !== undefined && target.point.phase !== 'action')
-        await stepper.until(() => session.trial.length > 1, this.#jobMs);
+        await this.#awaitSecondFault(stepper, target);
     }
     const [first, ...rest] = session.trial;
     for (const fault of target?.cause ? rest : [first])

@@ -3,19 +3,14 @@
 import { pointOf } from '../../../../nemeses/index.ts';
 import { sleep } from '../../../base/clock.ts';
 import { type Json, type JsonObject, objectIn } from '../../../base/json.ts';
-import type {
-  CallName,
-  CallPoint,
-  PointEffect,
-  PointFault,
-} from '../../../faults/vocabulary/point.ts';
+import type { CallName, CallPoint, PointEffect } from '../../../faults/vocabulary/point.ts';
 import type { Op } from '../../../history/types.ts';
 import type { NodeId } from '../../../node/types.ts';
 import type { HeldCall } from '../../../runtime/abilities/points.ts';
 import { keyOf, pointId } from '../selection.ts';
 import type { PointSession } from '../session.ts';
 import type { Stepper } from '../stepper.ts';
-import type { Learned } from '../types.ts';
+import type { Learned, SeenPoint } from '../types.ts';
 import { CallNames, callKey } from './call-names.ts';
 import { CallPoints, type LocatedCall } from './call-points.ts';
 import { CallTracker, type TrackedCall } from './call-tracker.ts';
@@ -29,6 +24,8 @@ import { StartChain } from './start-chain.ts';
 import type { Strand } from './strand.ts';
 
 const PASS_ALL: Interceptor = () => false;
+/** A quicker retry can occur while its own request is still open. */
+const SLOW_RETRY_MS = 5_000;
 const LOOK_MS = 5;
 /** Time for the callee to process a request that has no reply. */
 const DELIVERY_MS = 20;
@@ -187,6 +184,7 @@ export class CallGate {
 
   #wanted(located: LocatedCall, { strand }: TrackedCall): readonly PointEffect[] {
     const { phase } = located.point;
+    if (this.#resemblesRetry(located.point, strand)) return [];
     const wanted = this.#session.see({ ...located, ...this.#causeOf(strand) });
     if (phase !== 'start') {
       if (!this.tracker.hasActed) return [];
@@ -196,14 +194,25 @@ export class CallGate {
     return this.#session.table === null ? wanted : this.#chain.allowed(located, wanted);
   }
 
+  /**
+   * Directly after a slow retry, the same call of a new request is taken for background work too.
+   * Recording it would make the retry's point seem reachable without its cause.
+   */
+  #resemblesRetry({ id }: CallPoint, { requests }: Strand): boolean {
+    const { delayMs = 0 } = this.#session.table?.get(id) ?? {};
+    return delayMs > SLOW_RETRY_MS && requests.has(this.tracker.action?.request ?? '');
+  }
+
   /** A job may deal with a failed request long after the trial of its fault. */
-  #causeOf({ phase, requests, fault }: Strand): { readonly cause?: PointFault } {
-    const { injections, table } = this.#session;
+  #causeOf({ phase, requests, fault }: Strand): Pick<SeenPoint, 'cause' | 'delayMs'> {
+    const { injections, table, clock } = this.#session;
     const [request] = requests;
     if (phase !== 'background' || requests.size !== 1 || fault !== null || table === null)
       return {};
     const cause = injections.find((each) => each.requests.has(request as string));
-    return cause ? { cause: { point: cause.point, effect: cause.effect } } : {};
+    if (cause === undefined) return {};
+    const { point, effect, time } = cause;
+    return { cause: { point, effect }, delayMs: Math.ceil((clock.now() - time) / 1e6) };
   }
 
   #inject(call: HeldCall, tracked: TrackedCall, point: CallPoint, effect: PointEffect): void {
