@@ -57,8 +57,14 @@ describe('the only seat', () => {
 });
 
 nightlyTest('a sweep does not wait for a shop that has sold out', async () => {
-  const { output } = await ordeal('none', { ...ONE_SEAT, setup: [{ post: '/refill/2' }] }, SWEEP);
-  expect(output).toMatch(/within \d(\.\d)? s: every book was refused.*renewedBy/);
+  const setup = [{ post: '/refill/2' }];
+  const { exitCode, output } = await ordeal('none', { ...ONE_SEAT, setup }, SWEEP);
+  // No clients competed for the last seat, so the run without faults already ends the sweep.
+  expect([exitCode, output]).toEqual([
+    2,
+    expect.stringMatching(/, 1 run, .*book kept being refused.*renewedBy/),
+  ]);
+  expect(output).not.toContain('did not recover');
 });
 
 describe('a renewed seat', () => {
