@@ -21,7 +21,7 @@ const SLOW_FILES = [
   'test/simulation/{long-run-confirm,nothing-tested,verdict-agreement}.test.ts',
   'test/simulation/{long-run-report,metrics,shrink-liveness,sim-other-node}.test.ts',
   'test/unit/{base/worker-pool,node/tcp-transport,schema/problem,search/open-corpus,software/compare}.test.ts',
-  'test/unit/{campaign/kubernetes,sweep/reason-table}.test.ts',
+  'test/unit/{campaign/kubernetes,sweep/reason-table,sweep/stuck-start}.test.ts',
   'test/unit/checkers/{elle/contradiction,elle/long-invalid,windows/against-whole}.test.ts',
   'test/unit/checkers/linearizable/{budgets,threads,decide/long,search/tables}.test.ts',
   'test/unit/cli/{damaged-runs,partial-run}.test.ts',

@@ -15,7 +15,6 @@ import { type SearchOptions, searchSeeds } from '../search/seeds.ts';
 import { specOfSeed } from '../search/simulate-seed.ts';
 import type { Chosen } from '../spec/choose-parts.ts';
 import { type Gated, gate } from '../verdict/gate.ts';
-import { merge } from '../verdict/outcome.ts';
 import { worstFirst } from '../verdict/status.ts';
 
 export interface SearchRun

@@ -25,7 +25,11 @@ export function outcomeOfSearch(
   reruns: readonly Rerun[] = [],
 ): Outcome {
   const isFinished = ending === 'complete' && results.length > 0;
-  const merged = merge([...results.map(outcomeOfSeed), ...reruns.map(outcomeOfRerun), isFinished ? PASSED : UNFINISHED_SEARCH]);
+  const merged = merge([
+    ...results.map(outcomeOfSeed),
+    ...reruns.map(outcomeOfRerun),
+    isFinished ? PASSED : UNFINISHED_SEARCH,
+  ]);
   return { ...merged, limits: withCounts(merged.limits, results), ending };
 }
 

@@ -187,6 +187,10 @@ export class SweepRuns {
     return Math.max(STUCK_START.minimumMs, STUCK_START.starts * startMs());
   }
 
+  #halveJobs(): void {
+    this.#limit.concurrency = Math.ceil(this.#limit.concurrency / 2);
+  }
+
   /** Repeats the run on a new cluster if its start is stuck. */
   async #execute(
     purpose: SweepRun['purpose'],
@@ -223,13 +227,17 @@ export class SweepRuns {
     try {
       const { results } = await execute(
         { chosen, planned: { ...planned, spec }, runtime, directory, signal, snapshot },
-        { ...costs.measure(group, watching), warning: onWarning, abandonStartAfterMs: () => this.#stuckStartMs(snapshot !== undefined) },
+        {
+          ...costs.measure(group, watching),
+          warning: onWarning,
+          abandonStartAfterMs: () => this.#stuckStartMs(snapshot !== undefined),
+        },
       ).catch(invalidOutcomeOf);
       if (discard?.aborted) return null;
       const name = basename(directory);
       const { verdict, faults } = results;
       this.finished.push({ directory: name, purpose, verdict, faults: faults.length });
-      if (wasOverloaded(results)) this.#limit.concurrency = Math.ceil(this.#limit.concurrency / 2);
+      if (wasOverloaded(results)) this.#halveJobs();
       costs.noteScenarios(results.scenarios?.length ?? 0, hostMonotonicMs() - startedMs);
       const signatures = violationsOf(results).map(({ signature }) => signature);
       const run = { name, results, signatures, faults: faultsIn?.(results) };
@@ -239,6 +247,7 @@ export class SweepRuns {
       if (discard?.aborted || (error instanceof InterruptedError && signal.aborted)) return null;
       if (!(error instanceof StuckStartError)) throw error;
       this.#hasAbandonedStart = true;
+      this.#halveJobs();
       const text = `${basename(directory)} was abandoned before its first fault, and repeated on a new cluster: ${error.message}`;
       onWarning(text);
       this.#parts.onAbandoned(text);

@@ -160,7 +160,12 @@ export interface SweepGap {
 
 /** A limit that does not change the verdict: a warning of a run, or something that the sweep left out. */
 export interface SweepWarning extends Omit<RunWarning, 'code'> {
-  readonly code: RunWarning['code'] | 'scenario-skipped' | 'events-unseen' | 'points-not-swept' | 'start-abandoned';
+  readonly code:
+    | RunWarning['code']
+    | 'scenario-skipped'
+    | 'events-unseen'
+    | 'points-not-swept'
+    | 'start-abandoned';
 }
 
 export interface SweepResults {

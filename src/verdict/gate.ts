@@ -1,9 +1,9 @@
 // Turns an outcome into a status, for every command. docs/exit-codes.md describes the same steps.
 
 import {
-  isGapAccepted,
   type GatedFinding,
   gateFindings,
+  isGapAccepted,
   type KnownFailure,
   labelOf,
   matches,
@@ -47,7 +47,9 @@ export function gate(outcome: Outcome, { expect, known, today }: Policy = NOTHIN
   const { isWhole, limits, ending } = outcome;
   const entries = expect === 'valid' ? known : [];
   const findings = gateFindings(findingsOf(outcome), entries, today);
-  const gaps = outcome.gaps.filter((gap) => !isGapAccepted(gap, outcome.violations, entries, today));
+  const gaps = outcome.gaps.filter(
+    (gap) => !isGapAccepted(gap, outcome.violations, entries, today),
+  );
   const unmatched = entries.filter(
     (entry) => isWhole && !findings.some((finding) => matches(entry, finding)),
   );

@@ -85,8 +85,13 @@ export function mergeRepeated(earlier: Outcome, later: Outcome): Outcome {
   );
   // The difference between the runs belongs to the violations of both.
   const signatures = merge([later, earlier]).violations.map(({ signature }) => signature);
-  const laterGaps = later.gaps.map((gap) => gap.code === 'nondeterminism' ? { ...gap, signatures } : gap);
-  return merge([{ ...later, gaps: laterGaps }, { ...earlier, gaps }]);
+  const laterGaps = later.gaps.map((gap) =>
+    gap.code === 'nondeterminism' ? { ...gap, signatures } : gap,
+  );
+  return merge([
+    { ...later, gaps: laterGaps },
+    { ...earlier, gaps },
+  ]);
 }
 
 export function findingsOf({ violations, otherFindings }: Outcome): readonly Finding[] {

@@ -16,7 +16,6 @@ import { outcomeOfSearch, type Rerun } from '../../search/outcome.ts';
 import type { SeedJob } from '../../search/seed-job.ts';
 import type { Chosen } from '../../spec/choose-parts.ts';
 import { settingArguments } from '../../spec/settings.ts';
-import { type Finding, merge, PASSED } from '../../verdict/outcome.ts';
 import { nondeterminismOf } from '../../verdict/run-facts.ts';
 import { saveCode } from '../coverage/code.ts';
 import type { ExitCode } from '../exit-codes.ts';

@@ -21,7 +21,11 @@ export function awaitStart(run: PreparedRun, live: LiveRun): Promise<boolean> {
   return watchStart(run, live, (abandoned) => awaitReady(run, live, abandoned));
 }
 
-async function awaitReady(run: PreparedRun, live: LiveRun, abandoned: AbortSignal): Promise<boolean> {
+async function awaitReady(
+  run: PreparedRun,
+  live: LiveRun,
+  abandoned: AbortSignal,
+): Promise<boolean> {
   const { system } = run.dependencies;
   const { monitor, signals, exits } = live;
   // A node that exits before any fault will not come back, unless it has a restart policy.

@@ -31,7 +31,11 @@ export async function watchStart(
     if (!isStuck || hasFaults() || signals.run.aborted || exits.fatal !== null) throw cause;
     const network = (await cluster.links?.diagnose?.().catch((error) => [messageOf(error)])) ?? [];
     const hint = hintOf(cause);
-    const parts = { message: [messageOf(cause), ...network].join('; '), ...(hint && { hint }), cause };
+    const parts = {
+      message: [messageOf(cause), ...network].join('; '),
+      ...(hint && { hint }),
+      cause,
+    };
     if (abandoned.signal.aborted) throw new StuckStartError(parts);
     throw network.length === 0 ? cause : new NodeError(parts);
   }
@@ -39,6 +43,7 @@ export async function watchStart(
 
 /** A config's `startWithin` is a guarantee, so no other cluster can replace one that misses it. */
 function abandonLimitMs({ dependencies: { system, observer } }: PreparedRun): number | undefined {
-  const mayAbandon = system.explainStart !== undefined && system.recovery?.startWithinMs === undefined;
+  const mayAbandon =
+    system.explainStart !== undefined && system.recovery?.startWithinMs === undefined;
   return mayAbandon ? observer.abandonStartAfterMs?.() : undefined;
 }

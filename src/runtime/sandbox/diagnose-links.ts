@@ -20,9 +20,13 @@ export async function diagnoseLinks(
   const nodes = [...mirror.listening.keys()].sort();
   if (nodes.length < 2) return [];
   const ports = nodes.flatMap((node) =>
-    (mirror.listening.get(node) ?? []).filter((port) => port !== PROBE_PORT).map((port) => `${node}:${port}`),
+    (mirror.listening.get(node) ?? [])
+      .filter((port) => port !== PROBE_PORT)
+      .map((port) => `${node}:${port}`),
   );
-  const links = nodes.flatMap((from) => nodes.filter((to) => to !== from).map((to) => ({ from, to })));
+  const links = nodes.flatMap((from) =>
+    nodes.filter((to) => to !== from).map((to) => ({ from, to })),
+  );
   const probes = links.map(async (link) => {
     const result = await transit(link, PROBE).then(({ kind }) => kind, messageOf);
     return result === 'arrived' ? [] : [`${link.from} → ${link.to} (${result})`];

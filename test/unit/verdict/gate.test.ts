@@ -4,7 +4,12 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { withKnown } from '../../../src/campaign/applied-known.ts';
 import { gateCell } from '../../../src/campaign/cell-gate.ts';
-import { endOfResults, endOfSweep, outcomeOfEnd, withHunted } from '../../../src/campaign/run-end.ts';
+import {
+  endOfResults,
+  endOfSweep,
+  outcomeOfEnd,
+  withHunted,
+} from '../../../src/campaign/run-end.ts';
 import { NO_MEASUREMENTS, resultsOfHistory } from '../../../src/check/history-results.ts';
 import { exitCodeOf } from '../../../src/cli/exit-codes.ts';
 import { concludeHistory } from '../../../src/run/judge.ts';
@@ -66,7 +71,9 @@ describe('a known entry', () => {
     expect(statusOf(inActions('order'), order, refund)).toBe('known');
     expect(statusOf(inActions('refund'), order, refund)).toBe('unknown');
     expect(statusOf(inActions('order', 'refund'), order, refund)).toBe('unknown');
-    expect(statusOf(inActions('order', 'refund'), order, { ...withOutage, ...refund })).toBe('known');
+    expect(statusOf(inActions('order', 'refund'), order, { ...withOutage, ...refund })).toBe(
+      'known',
+    );
   });
 
   it.each([
@@ -77,14 +84,19 @@ describe('a known entry', () => {
     [[], ['nondeterminism'], ['nondeterminism'], 'known'],
     [[], ['nondeterminism', 'no-recovery'], ['nondeterminism', 'no-recovery'], 'unknown'],
     [['stale'], [], [], 'invalid'],
-  ])('for a rerun with %j and %j, and the reasons %j, gives %s', (kinds, codes, reasons, status) => {
-    const result = { seed: 1, outcome: outcomeOfRun(runWith(['crash'])) };
-    const rerun = runWith(kinds, codes);
-    const inSearch = outcomeOfSearch([result], 'complete', [{ result, outcome: outcomeOfRun(rerun) }]);
-    const inCampaign = outcomeOfEnd(withHunted(endOfResults(rerun), result.outcome));
-    for (const outcome of [inSearch, inCampaign])
-      expect(statusOf(outcome, entry('c/crash', { reasons }))).toBe(status);
-  });
+  ])(
+    'for a rerun with %j and %j, and the reasons %j, gives %s',
+    (kinds, codes, reasons, status) => {
+      const result = { seed: 1, outcome: outcomeOfRun(runWith(['crash'])) };
+      const rerun = runWith(kinds, codes);
+      const inSearch = outcomeOfSearch([result], 'complete', [
+        { result, outcome: outcomeOfRun(rerun) },
+      ]);
+      const inCampaign = outcomeOfEnd(withHunted(endOfResults(rerun), result.outcome));
+      for (const outcome of [inSearch, inCampaign])
+        expect(statusOf(outcome, entry('c/crash', { reasons }))).toBe(status);
+    },
+  );
 
   it('accepts no gap of a run without its violation', () => {
     for (const kinds of [[], ['stale']]) {

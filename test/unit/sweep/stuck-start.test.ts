@@ -1,0 +1,74 @@
+// A sweep whose clusters do not all become ready. Its runs are simulated, but count as real ones.
+
+import { expect, it } from 'vitest';
+import { NodeError } from '../../../src/base/errors.ts';
+import { runTest } from '../../../src/run/run.ts';
+import { DEFAULT_SIM_PROFILE } from '../../../src/runtime/sim/profile.ts';
+import { createSimRuntime } from '../../../src/runtime/sim/sim-runtime.ts';
+import { Costs } from '../../../src/sweep/costs.ts';
+import { SweepRuns } from '../../../src/sweep/sweep-runs.ts';
+import { partsOf } from '../../support/bundled.ts';
+import { raftKvSpec } from '../../support/run-spec.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+/** Performs one run of a sweep in which the first `stuck` clusters never become ready. */
+async function runWith({ stuck = 1, startMs = 5_000, runtime = 'docker', recovery = undefined }) {
+  const spec = raftKvSpec({ nodes: 1, nemesis: [], timeLimitMs: 1_000 });
+  const parts = partsOf(spec);
+  const unready = {
+    ...parts.system,
+    recovery,
+    status: async () => null,
+    explainStart: async ({ waitedMs }) => new NodeError({ message: `waited ${waitedMs} ms` }),
+  };
+  const { signal } = new AbortController();
+  const abandoned = [];
+  let clusters = 0;
+  const execute = (_, observer) =>
+    runTest(spec, {
+      ...{ ...parts, observer, signal, directory: null, version: '0.0.0' },
+      ...(++clusters <= stuck && { system: unready }),
+      runtime: createSimRuntime({ profile: DEFAULT_SIM_PROFILE, keepLogs: false }),
+    });
+  const runs = new SweepRuns(
+    {
+      ...{ execute, signal, interruption: signal, jobs: 1, costs: new Costs(1, false) },
+      ...{ planned: { spec }, runtime: { name: runtime }, directory: temporaryFolder('stuck') },
+      leftMs: () => 1e9,
+      startMs: () => startMs,
+      onWarning: () => undefined,
+      onFinished: () => undefined,
+      onAbandoned: (text) => abandoned.push(text),
+    },
+    null,
+  );
+  const end = await runs
+    .run('confirm', () => ({}))
+    .then(
+      ({ name }) => name,
+      ({ message }) => message,
+    );
+  return { end, abandoned };
+}
+
+it('replaces a stuck cluster early, and reports it', async () => {
+  expect(await runWith({})).toEqual({
+    end: 'run-2',
+    abandoned: [expect.stringMatching(/^run-1 was abandoned.*waited 90000 ms$/)],
+  });
+});
+
+it('gives the replacement its full time, and then fails', async () => {
+  expect(await runWith({ stuck: 2 })).toEqual({
+    end: 'waited 240000 ms',
+    abandoned: [expect.any(String)],
+  });
+});
+
+it.each([
+  ['before any start has succeeded', { startMs: 0 }],
+  ['in a simulation', { runtime: 'sim' }],
+  ['if the config sets startWithin', { recovery: { startWithinMs: 240_000 } }],
+])('replaces no cluster %s', async (_, settings) => {
+  expect(await runWith(settings)).toEqual({ end: 'waited 240000 ms', abandoned: [] });
+});
