@@ -41,6 +41,12 @@ describe('a failover that loses data', () => {
     expect(run.faults.map(({ id }) => id)).toContain('f0');
   });
 
+  nightlyTest('no-roles-no-warning: isolates the only node that serves', async () => {
+    const run = await simulate('no-roles-no-warning --rate 10 --nemesis partition');
+    expectViolation(run, LOST_ELEMENT);
+    expect(run.topology).toEqual({ kind: 'leader', source: 'writes', leaders: ['n1'] });
+  });
+
   it('slow-failover: fails a campaign, which waits for it', async () => {
     const { exitCode, junit } = await gate('slow-failover');
     expect(exitCode, junit).toBe(1);

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { describeWithEngine, engine } from '../docker/support/engine.ts';
 import { nightlyTest } from '../support/tiers.ts';
-import { copyProject, expectViolation, ordealIn, runIn } from './run-project.ts';
+import { copyProject, expectViolation, runIn, sweepIn } from './run-project.ts';
 
 async function expectStaleLock(runtime, data, env = {}) {
   const folder = copyProject('store');
@@ -28,12 +28,8 @@ async function expectStaleLock(runtime, data, env = {}) {
   expectViolation(await runIn(folder, `mapping ${flags}`, env), /^panic\//);
 }
 
-async function sweep(flags) {
-  const { stdout } = await ordealIn(
-    copyProject('store'),
-    `sweep mapping --points events --seed 1 --json ${flags}`,
-  );
-  return JSON.parse(stdout).results;
+function sweep(flags) {
+  return sweepIn(copyProject('store'), `mapping --points events ${flags}`);
 }
 
 it('kills a simulated node between two file operations', () => expectStaleLock('sim', '/data'));

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect } from 'vitest';
 import type { RunResults } from '../../src/run/types.ts';
+import type { SweepResults } from '../../src/sweep/types.ts';
 import { entry } from '../cli/support/ordeal.ts';
 import { root } from '../support/imports.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
@@ -18,6 +19,8 @@ export type Environment = Readonly<Record<string, string>>;
 export interface Run extends RunResults {
   /** Each named as `checker/kind`. */
   readonly violations: readonly string[];
+  /** The codes of the limits that the verdict line names. */
+  readonly limits: readonly string[];
   /** The summaries of the violations. */
   readonly summaries: string;
   /** The command and its findings, for the message of a failed test. */
@@ -43,7 +46,8 @@ export async function runIn(folder: string, flags: string, env: Environment = {}
   const command = `run ${flags} --seed ${SEED}`;
   const { stdout, stderr, exitCode } = await ordealIn(folder, `${command} --json`, env);
   expect(stdout, `ordeal ${command}\n${stdout}${stderr}`).toContain('"results"');
-  const results: RunResults = JSON.parse(stdout).results;
+  const { results, limits }: { results: RunResults; limits: { code: string }[] } =
+    JSON.parse(stdout);
   expect(exitCode).toBe(EXIT_CODES[results.verdict]);
   const found = Object.entries(results.checkers).flatMap(([checker, result]) =>
     result.verdict === 'invalid'
@@ -55,9 +59,19 @@ export async function runIn(folder: string, flags: string, env: Environment = {}
   return {
     ...results,
     violations,
+    limits: limits.map(({ code }) => code),
     summaries: found.map(({ summary }) => summary).join('\n'),
     description: [`ordeal ${command}`, ...violations, found[0]?.summary, ...reasons].join('; '),
   };
+}
+
+export async function sweepIn(folder: string, flags: string): Promise<SweepResults> {
+  const command = `sweep ${flags} --seed ${SEED}`;
+  const { stdout, stderr, exitCode } = await ordealIn(folder, `${command} --json`);
+  expect(stdout, `ordeal ${command}\n${stdout}${stderr}`).toContain('"results"');
+  const results: SweepResults = JSON.parse(stdout).results;
+  expect(exitCode).toBe(EXIT_CODES[results.verdict]);
+  return results;
 }
 
 export function expectViolation(run: Run, violation: RegExp): void {
