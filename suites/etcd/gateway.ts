@@ -1,7 +1,11 @@
 // What clients send to etcd's HTTP gateway, which speaks JSON in the place of gRPC: keys and values
 // in base64, and numbers of 64 bits as texts.
 
+import { Agent, type IncomingMessage, request } from 'node:http';
 import type { Links } from 'ordeal';
+
+/** Closes idle connections, because the address of a node may soon belong to another cluster. */
+const agent = new Agent({ keepAlive: true, timeout: 4_000 });
 
 export const base64 = (value: string | number) => Buffer.from(String(value)).toString('base64');
 
@@ -58,8 +62,7 @@ export async function post(
   body: object,
   signal?: AbortSignal,
 ): Promise<Reply> {
-  const response = await send(url('client'), path, body, signal);
-  return (await response.json()) as Reply;
+  return jsonOf<Reply>(await send(url('client'), path, body, signal));
 }
 
 /** The answers to a request that has many. */
@@ -71,18 +74,40 @@ export async function* stream(
 ): AsyncGenerator<Update> {
   const response = await send(url('client'), path, body, signal);
   let text = '';
-  for await (const chunk of response.body ?? []) {
-    text += Buffer.from(chunk).toString();
+  for await (const chunk of response) {
+    text += chunk;
     const lines = text.split('\n');
     text = lines.pop() ?? '';
     for (const line of lines) yield (JSON.parse(line) as Reply).result ?? {};
   }
 }
 
-async function send(url: string, path: string, body: object, signal: AbortSignal | undefined) {
-  const options = { method: 'POST', body: JSON.stringify(body), ...(signal && { signal }) };
-  const response = await fetch(`${url}/v3/${path}`, options);
-  if (response.ok) return response;
-  const { code, message } = (await response.json()) as { code: number; message: string };
+/** Avoids `fetch`, which would take almost half of Ordeal's processor time in a sweep. */
+async function send(
+  url: string,
+  path: string,
+  body: object,
+  signal: AbortSignal | undefined,
+): Promise<IncomingMessage> {
+  signal?.throwIfAborted();
+  const response = await new Promise<IncomingMessage>((resolve, reject) => {
+    const sent = request(`${url}/v3/${path}`, { method: 'POST', agent }, resolve);
+    const abort = (): void => {
+      reject(signal?.reason);
+      sent.destroy();
+    };
+    signal?.addEventListener('abort', abort);
+    sent.on('close', () => signal?.removeEventListener('abort', abort));
+    sent.on('error', reject).end(JSON.stringify(body));
+  });
+  response.setEncoding('utf8');
+  if (response.statusCode === 200) return response;
+  const { code, message } = await jsonOf<{ code: number; message: string }>(response);
   throw Object.assign(new Error(message), { grpc: code });
+}
+
+async function jsonOf<T>(response: IncomingMessage): Promise<T> {
+  let text = '';
+  for await (const chunk of response) text += chunk;
+  return JSON.parse(text);
 }
