@@ -2,7 +2,6 @@
 
 import { formatElapsed, formatMoment } from '../base/duration.ts';
 import { count, sentenceList } from '../base/text.ts';
-import { OPENING_ID } from '../faults/plan/opening.ts';
 import type { Crash, FaultRecord, FaultRecovery, RunResults } from '../run/types.ts';
 
 export interface RunNote {
@@ -25,10 +24,10 @@ export function recoveryNotes(results: RunResults): readonly RunNote[] {
   const listsNemeses =
     verdict === 'valid' && !results.warnings?.some(({ code }) => code === 'nemesis-untested');
   // The turns of a quorum rehearsal follow each other at once by design.
-  const isTurn = (id: string): boolean =>
-    results.topology?.kind === 'leaderless' && id.split('-')[0] === OPENING_ID;
+  const isTurn = ({ evidence }: FaultRecord): boolean =>
+    results.topology?.kind === 'leaderless' && evidence.ending?.condition === 'serving';
   const unseen = faults.filter(
-    ({ id, recovery }) => recovery?.outcome === 'interrupted' && !isTurn(id),
+    (fault) => fault.recovery?.outcome === 'interrupted' && !isTurn(fault),
   );
   const hidden = crashes.length - LISTED_MAX;
   const warnings = [
