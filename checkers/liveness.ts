@@ -2,6 +2,7 @@
 // within a bound, whatever became of the others. The only checker that is told more than a history:
 // who was left in peace, and when.
 
+import { isUnavailable } from '../src/history/expected-error.ts';
 import { eventsDuring, type RecordedHistory } from '../src/history/recorded-history.ts';
 import type { Op } from '../src/history/types.ts';
 import type { CheckResult } from './checker.ts';
@@ -64,12 +65,27 @@ export function stuckSubjects(
   return [...asked].flatMap(([subject, times]) => (times >= ASKED_IN_VAIN ? [subject] : []));
 }
 
-/** Followers and other shards refuse a key, which proves nothing until every node has had a request. */
-function missedItsLeader(subject: string, ops: readonly Op[], core: readonly string[]): boolean {
+type TopologyKind = 'leader' | 'sharded' | 'leaderless' | 'unknown';
+
+/** Followers and other shards refuse a key, which proves nothing until its leader has had a request. */
+function missedItsLeader(
+  subject: string,
+  ops: readonly Op[],
+  core: readonly string[],
+  topology: TopologyKind | undefined,
+): boolean {
+  if (topology === undefined || topology === 'leaderless') return false;
   const results = ops.filter(({ type, node = '' }) => type !== 'invoke' && core.includes(node));
   const own = results.filter((op) => subjectsOf(op).includes(subject));
   const tried = new Set(own.map(({ node }) => node));
-  return own.every(({ type }) => type === 'fail') && results.some(({ node }) => !tried.has(node));
+  const isFromLeader = (op: Op): boolean =>
+    topology === 'leader' &&
+    !isUnavailable(op) &&
+    results.some(({ type, f, node }) => type === 'ok' && f === op.f && node === op.node);
+  return (
+    own.every((op) => op.type === 'fail' && !isFromLeader(op)) &&
+    results.some(({ node }) => !tried.has(node))
+  );
 }
 
 /** What the history shows of the attempt; null where too little was asked to tell. */
@@ -77,6 +93,7 @@ export function judgeLiveness(
   history: RecordedHistory,
   attempt: LivenessAttempt,
   operations: readonly string[],
+  topology?: TopologyKind,
 ): CheckResult | null {
   const { from, until, core, broken, spent = [] } = attempt;
   const required = operations.filter((f) => !spent.includes(f));
@@ -95,7 +112,7 @@ export function judgeLiveness(
     kinds.length > 0
       ? kinds
       : stuckSubjects(during, required, settledNs).filter(
-          (subject) => !served.has(subject) && !missedItsLeader(subject, settled, core),
+          (subject) => !served.has(subject) && !missedItsLeader(subject, settled, core, topology),
         );
   if (stuck.length === 0) {
     const first = during.find(({ type }) => type === 'ok');

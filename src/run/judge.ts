@@ -173,7 +173,7 @@ async function checkHistory(
   check: typeof checkRecorded,
 ): Promise<{ readonly checked: readonly NamedResult[]; readonly dropped: readonly Violation[] }> {
   const { spec, work, measured } = run;
-  const { liveness, stopped } = measured;
+  const { liveness, stopped, topology } = measured;
   const checkEvents = (events: RecordedHistory): ReturnType<typeof check> =>
     check(work.checkers, events, budget, windowEventsOf(spec));
   const found = await checkEvents(history);
@@ -190,7 +190,8 @@ async function checkHistory(
     ...ownResult(
       run,
       'liveness',
-      liveness && unlessCutOff(judgeLiveness(history, liveness, work.required), measured),
+      liveness &&
+        unlessCutOff(judgeLiveness(history, liveness, work.required, topology?.kind), measured),
     ),
   ];
   return { checked, dropped: droppedViolations(found, Object.fromEntries(checked)) };

@@ -69,8 +69,8 @@ export function planOpening(
     return hasLeader ? openingFor(spec, plan, nemeses) : null;
   }
   // The stored plan of a rehearsed run gets the recovery limit that the run had.
-  const stored = spec.plan?.find(({ id }) => id === OPENING_ID);
-  if (stored !== undefined) scaleRecovery(run, stored.until - stored.at - marginMsOf(spec));
+  for (const { id, at, until } of spec.plan ?? [])
+    if (id.split('-')[0] === OPENING_ID) scaleRecovery(run, until - at - marginMsOf(spec));
   if (spec.plan !== null || !testsFailover(run, live)) return null;
   const { found, group } = live.topology;
   if (found === null || found.kind === 'unknown' || group.length < 2) return null;

@@ -42,7 +42,8 @@ function reportQuorums(run: PreparedRun, live: LiveRun): void {
   const unserved = unservedTurn(live.faults);
   if (unserved !== undefined) {
     const text = `the remaining majority served no write in ${describeWait(unserved)}; ${remedyOf(run, live)}`;
-    if (mustFailOver(run, live)) run.doubts.push({ code: 'no-failover', text });
+    if (mustFailOver(run, live) && !lacksClients(run, live))
+      run.doubts.push({ code: 'no-failover', text });
     else run.warnings.push({ code: 'quorum-untested', text });
     return;
   }
@@ -75,7 +76,7 @@ function reportLeader(run: PreparedRun, live: LiveRun): void {
   const isDisputed = found?.kind === 'unknown' && found.leaders.length > 1;
   const why = isDisputed ? found.reason : explain(run, live, isShort);
   const isSmall = failovers !== null && run.spec.nodes < NODES_MIN;
-  const isExcused = isShort || isSmall || mayBeLeaderless || isDisputed;
+  const isExcused = isShort || isSmall || mayBeLeaderless || isDisputed || lacksClients(run, live);
   // A cluster whose leader could not be isolated has not shown that it lacks a failover by design.
   const isUnexplained =
     failovers === null ? declaresLeader(run) : live.faults.every(({ id }) => id !== OPENING_ID);
@@ -114,6 +115,13 @@ function describeWait(fault: FaultRecord): string {
   return `the ${Math.round((fault.healedAt - fault.injectedAt) / 1e9)} s of ${faultNames([fault])}`;
 }
 
+/** Without roles, only a client on a node can show that it serves. */
+function lacksClients({ spec }: PreparedRun, { topology: { found }, clients }: LiveRun): boolean {
+  const needsClients = found !== null && found.kind !== 'unknown' && found.source !== 'status';
+  return needsClients && spec.concurrency < clients.renewal.clientNodes.length;
+}
+
 function remedyOf(run: PreparedRun, live: LiveRun): string {
+  if (lacksClients(run, live)) return 'raise --concurrency, so that each node has a client';
   return mustFailOver(run, live) ? PROMISED_REMEDY : UNPROMISED_REMEDY;
 }

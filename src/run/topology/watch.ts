@@ -133,7 +133,8 @@ export class TopologyWatch {
     // All the keys in use may belong to one shard.
     if (stated === 'sharded' && kind === 'leader' && source === 'writes')
       return { ...observed, kind: stated };
-    const isStated = stated === 'leaderless' && (kind === stated || kind === 'unknown');
+    const isUnproven = kind === 'unknown' || (source === 'writes' && !canProveLeader(writes));
+    const isStated = stated === 'leaderless' && (kind === stated || isUnproven);
     if (kind !== 'leaderless' && !isStated) return observed;
     const { members } = this.#roster;
     const isProxied = clientNodes.length < 2;
@@ -151,6 +152,12 @@ export class TopologyWatch {
     this.found = topology;
     this.#parts?.onFound();
   }
+}
+
+/** By chance, one node may serve all of a few writes, or its clients may always win a lock. */
+function canProveLeader(writes: readonly WriteResult[]): boolean {
+  const unserved = writes.filter(({ outcome }) => outcome === 'declined' || outcome === 'failed');
+  return unserved.length >= SAMPLE.perNode;
 }
 
 /** For a cluster in which no node, or more than one, reports that it leads. */

@@ -17,17 +17,21 @@ export interface WriteResult {
 
 export class WriteResults {
   readonly #operations: Workload['operations'];
+  /** Otherwise every operation counts as a write, as it does for a failover. */
+  readonly #hasWrites: boolean;
   readonly #open = new Map<Op['process'], Op>();
 
   constructor(operations: Workload['operations']) {
     this.#operations = operations;
+    this.#hasWrites = Object.values(operations).some(({ idempotent }) => idempotent !== true);
   }
 
   /** Takes each event of the history. A redirected write has a result on each of its two nodes. */
   of(op: Op): readonly WriteResult[] {
     const invocation = this.#open.get(op.process);
     this.#open.delete(op.process);
-    if (op.type === 'invoke' && changesState(op, this.#operations)) this.#open.set(op.process, op);
+    if (op.type === 'invoke' && (!this.#hasWrites || changesState(op, this.#operations)))
+      this.#open.set(op.process, op);
     if (invocation?.node === undefined || op.error?.code === NOT_OFFERED) return [];
     const { node: home } = invocation;
     const key = keyOf(invocation);

@@ -10,14 +10,14 @@ const nodes = ['n1', 'n2', 'n3', 'n4'];
 const refusal = { type: 'fail', error: { code: 'not-leader', text: '' } };
 
 /** Each of the `roles` is `role` or `role/shard`. */
-function cluster(roles = 'node node node node', parts = {}) {
+function cluster(roles = 'node node node node', parts = {}, shape = {}) {
   const statuses = new Map(
     roles.split(' ').map((text, index) => {
       const [role, shard] = text.split('/');
       return [nodes[index], { role, shard, leader: null, details: {} }];
     }),
   );
-  const watch = new TopologyWatch(new Roster(nodes), { write: {} });
+  const watch = new TopologyWatch(new Roster(nodes), { write: shape });
   watch.begin({
     ...{ clientNodes: nodes, statuses: () => statuses },
     ...{ isStarting: () => false, onFound: () => undefined, ...parts },
@@ -78,6 +78,24 @@ describe('without roles', () => {
 
   it('does not believe a config that the writes contradict', () => {
     expect(cluster(undefined, { stated: 'leaderless' }).load(onN2).kind).toBe('leader');
+  });
+
+  it('believes a leaderless config if the first fault comes after a few writes', () => {
+    const { write, watch } = cluster(undefined, { stated: 'leaderless' });
+    write('n1', 'a', true);
+    write('n2', 'a', { type: 'info', error: { code: 'timeout' } });
+    watch.op({ process: 'nemesis' });
+    expect(watch.found).toMatchObject({ kind: 'leaderless', source: 'config' });
+  });
+
+  it('believes a leaderless config if the clients of one node always win a lock', () => {
+    const { load } = cluster(undefined, { stated: 'leaderless' }, { refused: 'it is taken' });
+    const taken = { type: 'fail', error: { code: 'taken', text: '' } };
+    expect(load((node) => onN2(node) || taken).kind).toBe('leaderless');
+  });
+
+  it('uses every operation of a workload that has no writes', () => {
+    expect(cluster(undefined, {}, { idempotent: true }).load(onN2).kind).toBe('leader');
   });
 
   it.each([
