@@ -9,6 +9,7 @@ import { changesState } from '../untested.ts';
 import { Answers } from './answers.ts';
 import type { ClusterFacts } from './cluster-facts.ts';
 import { type Access, isDeliberate, suggestsStart } from './refusals.ts';
+import { ShardRecovery } from './shard-recovery.ts';
 import { Sharding } from './sharding.ts';
 
 /** Some workloads rarely read, so a failed read is out of date after writes for this long. */
@@ -24,6 +25,7 @@ export interface EarlyError {
 export class NodeBaseline {
   readonly answers: Readonly<Record<Access, Answers>>;
   readonly #operations: Workload['operations'];
+  readonly #cluster: ClusterFacts;
   readonly #sharding: Sharding;
   readonly #open = new Map<Op['process'], Op>();
   /** Each node's latest result that no fault overlapped, since the cluster first served. */
@@ -33,14 +35,27 @@ export class NodeBaseline {
   #servedAt = Number.POSITIVE_INFINITY;
   #faultAt = 0;
   #activeFaults = 0;
+  /** How many nodes had taken writes at the first fault. */
+  #writers: number | null = null;
 
   constructor(operations: Workload['operations'], cluster: ClusterFacts) {
     this.#operations = operations;
+    this.#cluster = cluster;
     this.#sharding = new Sharding(cluster);
     this.answers = {
       read: new Answers('read', cluster, this.#sharding),
       write: new Answers('write', cluster, this.#sharding),
     };
+  }
+
+  get isSharded(): boolean {
+    return this.#cluster.topology() === 'sharded' || this.#sharding.refusesKeys;
+  }
+
+  watchShards(from: number, limitMs: number): ShardRecovery {
+    const { clientNodes } = this.#cluster;
+    const writers = this.#writers ?? 0;
+    return new ShardRecovery({ operations: this.#operations, clientNodes, writers, from, limitMs });
   }
 
   accessOf(op: Op): Access {
@@ -62,6 +77,7 @@ export class NodeBaseline {
     if (f.endsWith('-start')) this.#activeFaults++;
     if (f.endsWith('-heal')) this.#activeFaults--;
     this.#faultAt = time;
+    this.#writers ??= this.answers.write.served.size;
     for (const answers of Object.values(this.answers)) answers.noteFault();
   }
 

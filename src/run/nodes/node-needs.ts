@@ -1,9 +1,11 @@
 // What each node of a cluster must show in a round of the recovery watch.
 
 import type { NodeId } from '../../node/types.ts';
+import { runDefaults } from '../defaults.ts';
 import type { NodeNeed } from '../recovery/service.ts';
 import type { NodeBaseline } from './node-baseline.ts';
 import { type Access, suggestsStart } from './refusals.ts';
+import type { ShardRecovery } from './shard-recovery.ts';
 
 type Rule = Pick<NodeNeed, 'isAwaited' | 'isOptional' | 'applies' | 'accepts'>;
 
@@ -36,6 +38,16 @@ export class NodeNeeds {
     return this.#nodes().some((node) =>
       ACCESSES.some((access) => this.#baseline.isFailing(node, access)),
     );
+  }
+
+  get hasShards(): boolean {
+    return this.#baseline.isSharded && this.#nodes().length > 0;
+  }
+
+  /** Null without shards. A short `recoverWithin` has too few writes to try a key on each node. */
+  watchShards(from: number, limitMs: number): ShardRecovery | null {
+    if (!this.hasShards) return null;
+    return this.#baseline.watchShards(from, Math.max(limitMs, runDefaults.recoverWithinMs));
   }
 
   /** The first fault waits for the baseline, but a node that gets no request does not fail the run. */

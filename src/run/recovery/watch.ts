@@ -1,6 +1,6 @@
 // Waits for the system to recover whenever its last active fault has been healed. Recovery takes two
 // rounds with a pause between them, because a system may serve for a moment and then fail. In a
-// cluster, the second round also waits for each node.
+// cluster, the second round also waits for each node and shard.
 //
 //   fault ├────┤                           ├── next fault
 //   ops    ✗ ✗ ✗ ✗ ✗ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓
@@ -16,6 +16,7 @@ import type { Op } from '../../history/types.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { Remote } from '../../runtime/abilities/remote.ts';
 import type { NodeNeeds } from '../nodes/node-needs.ts';
+import type { ShardRecovery } from '../nodes/shard-recovery.ts';
 import { stallExcuse } from '../tunnel-stalls.ts';
 import type { FaultRecord, FaultRecovery } from '../types.ts';
 import type { Baseline } from './baseline.ts';
@@ -83,6 +84,8 @@ export class RecoveryWatch {
   #wait: AbortController | null = null;
   /** The first wait, once the system serves and only single nodes are missing. */
   #joinWait: AbortController | null = null;
+  #shards: ShardRecovery | null = null;
+  #isLastWait = false;
 
   constructor(parts: RecoveryWatchParts) {
     this.#parts = parts;
@@ -107,7 +110,9 @@ export class RecoveryWatch {
 
   op(op: Op): void {
     this.#parts.baseline.op(op);
-    if (op.process !== 'nemesis') this.round?.op(op);
+    if (op.process === 'nemesis') return;
+    this.round?.op(op);
+    this.#shards?.op(op);
   }
 
   injected({ id, kind }: Pick<FaultRecord, 'id' | 'kind'>): void {
@@ -130,11 +135,9 @@ export class RecoveryWatch {
 
   /** Tests once that the system works, unless a fault is active or a wait is in progress. */
   verify(): void {
-    const { baseline, nodeNeeds } = this.#parts;
+    const { baseline } = this.#parts;
     this.#begin((signal) =>
-      baseline.hasServed
-        ? this.#awaitRound(true, signal, undefined, nodeNeeds?.afterFault())
-        : this.#awaitStart(signal),
+      baseline.hasServed ? this.#awaitEachPart(true, signal) : this.#awaitStart(signal),
     );
   }
 
@@ -162,10 +165,11 @@ export class RecoveryWatch {
   verifyAtEnd(isCrashing: boolean): void {
     const { baseline, nodeNeeds } = this.#parts;
     const isFailing = baseline.isFailing || nodeNeeds?.isFailing;
+    const isUnproven = this.#healed.length > 0 && (!this.#hasRecovered || nodeNeeds?.hasShards);
+    this.#isLastWait = true;
     if (this.#wait === this.#joinWait) this.cancel();
     if (!baseline.hasServed) this.cancel();
-    else if (isFailing || isCrashing || (this.#healed.length > 0 && !this.#hasRecovered))
-      this.verify();
+    else if (isFailing || isCrashing || isUnproven) this.verify();
   }
 
   /** Resolves to whether the system works and has no fault, after at most `limitMs`. */
@@ -231,14 +235,36 @@ export class RecoveryWatch {
     const tookMs = Math.round((recoveredAt - from) / 1e6);
     await sleep(clock, Math.min(PAUSE_MS.maximum, Math.max(PAUSE_MS.minimum, tookMs)), signal);
     if (signal.aborted) return;
-    const confirmedAt = await this.#awaitRound(
-      false,
-      signal,
-      from,
-      this.#parts.nodeNeeds?.afterFault(),
-    );
+    const confirmedAt = await this.#awaitEachPart(false, signal, from);
     // A procedure may have ended meanwhile.
     if (confirmedAt !== null) this.#record('recovered', confirmedAt);
+  }
+
+  /** A round that includes each node of a cluster, and then each shard. */
+  async #awaitEachPart(
+    acceptsRefusals: boolean,
+    signal: AbortSignal,
+    upSince?: number,
+  ): Promise<number | null> {
+    const { clock, nodeNeeds, limitMs, isFutile } = this.#parts;
+    const from = clock.now();
+    const shards = nodeNeeds?.watchShards(from, limitMs) ?? null;
+    this.#shards = shards;
+    try {
+      const perNode = nodeNeeds?.afterFault();
+      const servedAt = await this.#awaitRound(acceptsRefusals, signal, upSince, perNode);
+      if (servedAt === null || shards === null) return servedAt;
+      while (this.hasLoad && shards.isAwaited(clock.now(), this.#isLastWait)) {
+        await sleep(clock, TICK_MS, signal);
+        if (signal.aborted || this.#parts.signal.aborted || isFutile()) return null;
+      }
+      const obstacle = this.#procedures.size > 0 ? null : shards.obstacle(clock.now());
+      if (obstacle === null) return servedAt;
+      this.#fail(obstacle, from, null);
+      return null;
+    } finally {
+      if (this.#shards === shards) this.#shards = null;
+    }
   }
 
   /** Resolves to when the system worked; null if it did not, or if that is unknown. */
@@ -283,20 +309,19 @@ export class RecoveryWatch {
       const obstacle = isOverdue ? this.#obstacleOf(round, nodes) : null;
       if (obstacle === null)
         return this.hasLoad || round.hasPassed(now) ? round.passedAt(now) : null;
-      const waitedMs = (now - from) / 1e6;
-      const faults = [...this.#healed];
-      const stall = stallExcuse(this.#parts.stalls?.() ?? [], { from, to: now });
-      this.failure = {
-        faults,
-        obstacle,
-        waitedMs,
-        stall,
-        starvation: starvation?.evidence ?? null,
-      };
-      for (const { id } of faults) this.outcomes.delete(id);
-      this.#record('not-recovered', now);
+      this.#fail(obstacle, from, starvation);
       return null;
     }
+  }
+
+  #fail(obstacle: Obstacle, from: number, starvation: Starvation | null): void {
+    const now = this.#parts.clock.now();
+    const waitedMs = (now - from) / 1e6;
+    const faults = [...this.#healed];
+    const stall = stallExcuse(this.#parts.stalls?.() ?? [], { from, to: now });
+    this.failure = { faults, obstacle, waitedMs, stall, starvation: starvation?.evidence ?? null };
+    for (const { id } of faults) this.outcomes.delete(id);
+    this.#record('not-recovered', now);
   }
 
   #obstacleOf(round: Round, nodes: Obstacle | null): Obstacle | null {

@@ -3,6 +3,7 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { fail } from '../../../src/library/ordeal.ts';
 import { Starvation } from '../../../src/run/recovery/starvation.ts';
+import { firstOrAll, slowTest } from '../../support/tiers.ts';
 import { FakeStore, fault } from './support/fake-store.ts';
 
 let store: FakeStore;
@@ -52,4 +53,41 @@ it('nodes that never agree on who serves may refer to each other', async () => {
   const refusing = () => (store.seconds > 6 ? 'n2' : `n${(Math.floor(store.seconds * 3) % 3) + 1}`);
   store.errorOf = (node) => node === refusing() && fail('not-leader');
   expect((await store.test({ recoverWithin: '5s' }, KILL)).verdict).toBe('valid');
+});
+
+describe('a shard that serves reads, but no writes after a fault', () => {
+  function refuseWritesUntil(seconds: number, forwards = false): void {
+    store.errorOf = (node, key, f) => {
+      const isStuck = f === 'add' && !isOdd(key) && store.seconds > 6 && store.seconds < seconds;
+      return (isStuck || (!forwards && node !== (isOdd(key) ? 'n1' : 'n2'))) && MOVED;
+    };
+  }
+  const STUCK = {
+    verdict: 'unknown',
+    doubts: [{ code: 'no-recovery', text: expect.stringMatching(/no node took a write.*MOVED/) }],
+  };
+
+  describe.each(
+    firstOrAll([
+      ['with fixed keys', KILL],
+      ['with changing keys', { ...KILL, operationsPerKeyMax: 40 }],
+      ['with one client in ten on its leader', { ...KILL, nodes: 10, concurrency: 10 }],
+    ]),
+  )('%s', (_, spec) => {
+    it('is reported', async () => {
+      refuseWritesUntil(Infinity);
+      expect(await store.test(SHARDED, spec)).toMatchObject(STUCK);
+    });
+
+    slowTest('passes if it recovers', async () => {
+      refuseWritesUntil(11);
+      expect(await store.test(SHARDED, spec)).toMatchObject({ verdict: 'valid', doubts: [] });
+    });
+  });
+
+  it('is reported if the nodes forward requests', async () => {
+    refuseWritesUntil(Infinity, true);
+    const status = ({ home }) => ({ role: 'leader', shard: home });
+    expect(await store.test({ ...SHARDED, status }, KILL)).toMatchObject(STUCK);
+  });
 });

@@ -11,7 +11,7 @@ export const fault = (kind, nodes, params?) => ({
 
 export class FakeStore extends FakeServers {
   /** Returns or throws the error of a request. The node serves it if the result is falsy. */
-  errorOf: (node: string, key: string) => unknown = () => null;
+  errorOf: (node: string, key: string, f: 'add' | 'read') => unknown = () => null;
 
   get seconds(): number {
     return this.clock.now() / 1e9;
@@ -26,9 +26,11 @@ export class FakeStore extends FakeServers {
       workloads: ['set'],
       client: ({ url, home }) => {
         url('client');
-        const add = (key, value) => this.errorOf(home, key) || void added.push({ key, value });
+        const add = (key, value) =>
+          this.errorOf(home, key, 'add') || void added.push({ key, value });
         const read = (key) =>
-          this.errorOf(home, key) || added.flatMap((each) => (each.key === key ? each.value : []));
+          this.errorOf(home, key, 'read') ||
+          added.flatMap((each) => (each.key === key ? each.value : []));
         return { set: { add, read } };
       },
       ...fields,
