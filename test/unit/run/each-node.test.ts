@@ -178,16 +178,16 @@ describe('a leader that is never replaced', () => {
   });
 
   it.each([
-    [{}, 'valid', 'warnings'],
-    [{ automaticFailover: true }, 'unknown', 'doubts'],
-  ])('in a scenario, with %j, is %s', async (fields, verdict, list) => {
+    [{}, 'valid', 'warnings', ['no-failover', 'scenario-not-reached']],
+    [{ automaticFailover: true }, 'unknown', 'doubts', ['no-failover']],
+  ])('in a scenario, with %j, is %s', async (fields, verdict, list, expected) => {
     const set = [];
     const operations = () => ({ add: (_, each) => void set.push(each), read: () => [...set] });
     const steps = [{ inject: 'kill', on: 'leader' }, { await: 'failover' }];
     const plan = [{ id: 's1', kind: 'scenario', at: 0, until: 120_000, params: { steps } }];
     const spec = { plan, timeLimitMs: 120_000, rate: 5 };
     const results = await run('set', () => ({ operations, ...fields }), spec);
-    expect([results.verdict, codes(results[list])]).toEqual([verdict, ['no-failover']]);
+    expect([results.verdict, codes(results[list])]).toEqual([verdict, expected]);
   });
 });
 
