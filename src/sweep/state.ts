@@ -419,7 +419,7 @@ export class SweepState {
   }
 
   #shortfalls(ending: SweepResults['ending']): readonly string[] {
-    const { pending, skipped } = this.ledger.counts;
+    const { pending, skipped, passed, violated, inconclusive } = this.ledger.counts;
     if (ending !== 'complete') {
       const text = `the sweep ${ENDINGS[ending]}`;
       const lacksEvents = this.ledger.trials.some(
@@ -434,8 +434,11 @@ export class SweepState {
         return [`${text} before it had found all points${progress}`];
       return [pending === 0 ? text : `${text} with ${count(pending, 'fault')} left to try`];
     }
+    const { only = [] } = this.sweep.selection;
+    const lacksPremises = only.length > 0 && passed + violated + inconclusive === 0;
     if (this.ledger.trials.some(wasInjected))
       return [
+        ...(lacksPremises ? ['no scenario that --only selects was reached'] : []),
         ...this.ledger.unmatched.map((flag) => `no point matches ${flag}`),
         ...this.ledger.untestedFlags.map((flag) => `no fault that matches ${flag} was injected`),
         ...this.levels.gaps,

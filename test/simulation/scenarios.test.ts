@@ -69,6 +69,13 @@ test.each([
   expect((await run(behind, shortLog, { ...bundled, systems })).verdict).toBe(verdict);
 });
 
+test('another missing premise does not hide a promised install', async () => {
+  const moments = [{ name: 'snapshot-installed', summary: '', event: 'logs typo' }];
+  const systems = new Map([['raft-kv', { ...bundled.systems.get('raft-kv'), moments }]]);
+  const steps = [pauseAll, writes, { heal: 'all' }, { await: 'recovery' }, ...behind];
+  expect((await run(steps, shortLog, { ...bundled, systems })).verdict).toBe('unknown');
+});
+
 test.each([
   [{ inject: 'kill', on: 'leader', from: 'others' }, 'from'],
   [{ await: 'writes', failovers: 3 }, 'failovers'],
@@ -98,3 +105,22 @@ test('a scenario that outlasts the workload makes the run unknown', async () => 
     expect.stringContaining('ran out of operations'),
   ]);
 });
+
+test.each([
+  [2, { failoverWithinMs: 3_000 }, 'valid', undefined],
+  [3, {}, 'valid', 'writes'],
+  [3, { failoverWithinMs: 3_000 }, 'unknown', 'quorum'],
+])(
+  'with %i copies of a write and %j, a lost node gives %s',
+  async (W, promise, verdict, premise) => {
+    const system = 'quorum-register';
+    const recovery = { topology: 'leaderless', ...promise };
+    const systems = new Map([[system, { ...bundled.systems.get(system), recovery }]]);
+    const results = await run(
+      [isolate, writes],
+      { system, options: { W } },
+      { ...bundled, systems },
+    );
+    expect([results.verdict, results.scenarios[0].unmet?.premise]).toEqual([verdict, premise]);
+  },
+);

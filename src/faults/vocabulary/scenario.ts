@@ -134,6 +134,7 @@ export type Premise =
   | 'roles'
   | 'shard'
   | 'failover'
+  | 'quorum'
   | 'writes'
   | 'reads'
   | 'snapshot'
@@ -167,7 +168,7 @@ export interface ScenarioRecord {
   readonly isPromoted?: boolean;
   /** Set if an awaited failover did not happen, and the system does not guarantee it. */
   readonly lacksFailover?: true;
-  /** Its first premise that did not occur. Such a scenario is not reached, even if it was performed. */
+  /** A premise that did not occur. Such a scenario is not reached, even if it was performed. */
   readonly unmet?: UnmetPremise;
   /** The event which proved that a lagging node installed a snapshot. */
   readonly install?: { readonly node: NodeId; readonly event: string };

@@ -123,8 +123,8 @@ async function perform(
     run.doubts.push({ code: obstacle?.code ?? 'fault-not-carried-out', text });
   }
   // The premise of a trigger is its event.
-  const premise = outcome.outcome === 'performed' && !params.trigger ? steps.unmet : undefined;
-  const unmet = premise && describeUnmet(premise, parts);
+  const premises = outcome.outcome === 'performed' && !params.trigger ? steps.unmet : [];
+  const unmet = describeUnmet(premises, parts);
   if (unmet !== undefined) reportUnmet(run, fault, unmet);
   return {
     ...{ id: fault.id, ...outcome, from, until: live.recording.recorder.history.length },

@@ -53,6 +53,11 @@ export class FailoverTiming {
     return mustFailOver(this.#run, this.#live) || !(this.#hasWaitedInVain || this.#isExploring);
   }
 
+  /** Without a leader, a promised failover means that the cluster serves without a minority. */
+  get promisesQuorum(): boolean {
+    return this.#scope.hasPeers && mustFailOver(this.#run, this.#live);
+  }
+
   /** In this run, or earlier in its sweep. */
   get hasFailedOver(): boolean {
     return (this.#plannedMs ?? this.measuredMs) !== undefined;

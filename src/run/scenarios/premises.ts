@@ -1,20 +1,32 @@
 // Says which premise of a scenario did not occur, and how the user can bring it about.
 
+import { formatDuration } from '../../base/duration.ts';
 import {
   INSTALL_MOMENT,
   type Premise,
   type UnmetPremise,
 } from '../../faults/vocabulary/scenario.ts';
+import { PROMISED_REMEDY } from '../failover-promise.ts';
 import type { StepParts } from './steps.ts';
 
 const NO_REPLICA = 'the busiest shard has no replica; give each shard one';
 const SHORT_LOG =
   'configure a snapshot every 20 to 50 writes and a short log (in Nomad and Consul: raft_snapshot_threshold, raft_snapshot_interval and raft_trailing_logs), or add a `maintenance` command that truncates the log';
 
-export function describeUnmet(premise: Premise, parts: StepParts): UnmetPremise {
+/** Describes the first of them, unless a later one is promised. */
+export function describeUnmet(
+  unmet: readonly Premise[],
+  parts: StepParts,
+): UnmetPremise | undefined {
+  const premise = unmet.find((each) => isPromisedBy(parts, each)) ?? unmet[0];
+  if (premise === undefined) return undefined;
   if (parts.scope.lacksReplica) return { premise, reason: NO_REPLICA };
-  const isPromised = premise === 'snapshot' && parts.snapshots.isDeclared;
+  const isPromised = isPromisedBy(parts, premise);
   return { premise, reason: reasonFor(premise, parts), ...(isPromised && { isPromised }) };
+}
+
+function isPromisedBy({ snapshots }: StepParts, premise: Premise): boolean {
+  return premise === 'quorum' || (premise === 'snapshot' && snapshots.isDeclared);
 }
 
 function reasonFor(premise: Premise, { timing, snapshots }: StepParts): string {
@@ -27,6 +39,8 @@ function reasonFor(premise: Premise, { timing, snapshots }: StepParts): string {
       return timing.failsOver
         ? 'no new leader served a write; if a failover needs more time, set `failoverWithin` and `progress: majority`'
         : 'no new leader served a write; that needs automatic failover, and at least three nodes';
+    case 'quorum':
+      return `the remaining majority served no write within ${formatDuration(timing.withinMs)}; ${PROMISED_REMEDY}`;
     case 'writes':
       return 'the remaining nodes acknowledged no write, so no node missed one; if they need more time, raise `failoverWithin` or --rate';
     case 'reads':

@@ -20,15 +20,22 @@ export class Scope {
     this.isShard = this.hasLeader && kind === 'sharded';
   }
 
+  /** Unless the config says otherwise, the nodes that take writes may be mere frontends of the others. */
   get nodes(): readonly NodeId[] {
     const { topology, roster } = this.#live;
-    return this.isShard || topology.found?.kind === 'leaderless' ? topology.group : roster.members;
+    return this.isShard || topology.found?.source === 'config' ? topology.group : roster.members;
   }
 
   /** The fewest nodes that can have a leader. A primary with one replica relies on outside voters. */
   get quorum(): number {
     const { length } = this.nodes;
     return this.isShard && length === 2 ? 1 : majorityOf(length);
+  }
+
+  /** Whether the nodes all take the same writes, so that any majority of them could serve. */
+  get hasPeers(): boolean {
+    const { found, group } = this.#live.topology;
+    return found?.kind === 'leaderless' && group.length === this.nodes.length;
   }
 
   /** Writes show the primary of a shard, but not its replicas. */

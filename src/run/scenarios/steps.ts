@@ -51,6 +51,7 @@ export class Steps {
   /** In the order of the steps. */
   readonly #unmet = new Set<Premise>();
   #hasTargetedLeader = false;
+  #hasHealed = false;
   #awaitsInstall = false;
   /** The last wait for service was in vain, and no fault has been healed since. */
   #isStalled = false;
@@ -60,11 +61,13 @@ export class Steps {
     this.#parts = parts;
   }
 
-  /** The first premise that did not occur. A single node has no peer that could go on without it. */
-  get unmet(): Premise | undefined {
+  /** The premises that did not occur. A single node has no peer that could go on without it. */
+  get unmet(): readonly Premise[] {
     const { live, snapshots } = this.#parts;
-    if (live.roster.members.length === 1) return undefined;
-    return [...this.#unmet].find((each) => each !== 'snapshot' || snapshots.install === undefined);
+    if (live.roster.members.length === 1) return [];
+    return [...this.#unmet].filter(
+      (each) => each !== 'snapshot' || snapshots.install === undefined,
+    );
   }
 
   /** Call it before the steps of a trigger. */
@@ -105,6 +108,7 @@ export class Steps {
   #heal({ heal, only }: HealStep): Promise<void> {
     const { cast, faults, snapshots } = this.#parts;
     this.#isStalled = false;
+    this.#hasHealed = true;
     // A snapshot can arrive before the healing has returned.
     snapshots.noteAvailable(cast.nodesOf(heal));
     return faults.heal(
@@ -141,11 +145,23 @@ export class Steps {
   /** Waits for one successful operation, as a premise. */
   async #serves(kind: 'writes' | 'reads', signal: AbortSignal): Promise<boolean> {
     const { faults, waits, timing } = this.#parts;
-    const limitMs = Math.max(timing.writesMs, faults.hasQuorum ? timing.patienceMs : 0);
+    const isPromised = kind === 'writes' && timing.promisesQuorum && this.#hasLostOnlyMinority;
+    const limitMs = Math.max(
+      timing.writesMs,
+      faults.hasQuorum ? timing.patienceMs : 0,
+      isPromised ? timing.withinMs : 0,
+    );
     if (await waits[kind](1, limitMs, signal)) return true;
-    this.#unmet.add(kind);
+    this.#unmet.add(isPromised ? 'quorum' : kind);
     this.#isStalled = true;
     return false;
+  }
+
+  /** After other faults, such as the loss of its quorum, a correct cluster may wait for all nodes. */
+  get #hasLostOnlyMinority(): boolean {
+    const { scope, faults } = this.#parts;
+    if (this.#hasHealed || faults.mayPreventFailover) return false;
+    return faults.hasQuorum && faults.remaining.length < scope.nodes.length;
   }
 
   async #awaitSnapshot(restarts: boolean, signal: AbortSignal): Promise<void> {

@@ -2,7 +2,9 @@
 
 import { type Scenario, scenarioNamed, suits } from '../../../nemeses/scenario/catalog.ts';
 import { count, sentenceList } from '../../base/text.ts';
+import type { NodeId } from '../../node/types.ts';
 import type { RunResults } from '../../run/types.ts';
+import { nodeNames } from '../../system/node-names.ts';
 import { describeTopology } from '../../system/topology.ts';
 import type { SweepState } from '../state.ts';
 import type { ClusterFacts } from './cluster-facts.ts';
@@ -25,6 +27,7 @@ export function adoptTopology(
     if (warning.code === 'topology-unknown') state.warnings.add(warning);
   if (!cluster.hasLeader) {
     if (topology?.source !== 'config') state.notes.add(TURNS);
+    else if (topology.group !== undefined) return forGroup(state, topology.group, scenarios);
     return scenarios;
   }
   const led = scenarios.filter((scenario) => suits(scenario, 'known'));
@@ -34,6 +37,18 @@ export function adoptTopology(
   const text = `the scenarios apply to a shard of ${count(size, 'node')}, which is too small for ${sentenceList(omitted.map(({ name }) => name))}`;
   if (omitted.length > 0) state.notes.add(text);
   return led.filter((scenario) => !omitted.includes(scenario));
+}
+
+/** For a leaderless cluster in which only some nodes form the quorums. */
+function forGroup(
+  { sweep, warnings }: SweepState,
+  group: readonly NodeId[],
+  scenarios: readonly Scenario[],
+): readonly Scenario[] {
+  const subject = sentenceList(nodeNames(sweep.planned.spec).filter((id) => !group.includes(id)));
+  const text = `the scenarios target only ${sentenceList(group)}; to include ${subject}, remove topology: leaderless`;
+  warnings.add({ code: 'service-untested', text, subject });
+  return scenarios.filter(({ nodesMin = 2 }) => group.length >= nodesMin);
 }
 
 /** Whether a scenario must target each node in turn, because any of them could be a leader. */

@@ -14,17 +14,15 @@ import { namesOnlyScenarios, scenarioPoint } from './scenario-points.ts';
 
 const NO_FAILOVER = 'no other node took over from the leader, so failover was not tested';
 
-export async function discoverCluster(
-  state: SweepState,
-  { scenarios, rate }: PlannedEvents,
-): Promise<void> {
+export async function discoverCluster(state: SweepState, events: PlannedEvents): Promise<void> {
+  const { scenarios } = events;
   const first = scenarios.find(({ isRehearsal }) => isRehearsal) ?? scenarios[0];
   if (first === undefined) {
     state.obstacles = [sweepGap('no scenario applies to this system and its nemeses')];
     return;
   }
   const task = { point: scenarioPoint(first.name, true), effect: 'scenario', turn: 0 } as const;
-  const rehearsal = await runFirstScenario(state, task, rate);
+  const rehearsal = await runFirstScenario(state, task, events);
   if (rehearsal === null) return;
   const { scenarios: [record] = [], durationsMs } = rehearsal.results;
   state.obstacles = obstaclesOfFirstScenario(rehearsal);

@@ -1,10 +1,10 @@
 // Performs the run without faults and the first scenario, side by side if the sweep has several jobs.
 
 import { InputError } from '../../base/errors.ts';
-import type { RunSpec } from '../../run/types.ts';
 import type { SweepState } from '../state.ts';
 import type { FinishedRun } from '../sweep-runs.ts';
 import { type EventTask, runScenarios } from './event-runs.ts';
+import type { PlannedEvents } from './plan-events.ts';
 
 /** The run without faults lasts for this many operations, within these limits. */
 const CONTROL = { operations: 200, minimumMs: 5_000, maximumMs: 15_000 };
@@ -13,9 +13,9 @@ const CONTROL = { operations: 200, minimumMs: 5_000, maximumMs: 15_000 };
 export async function runFirstScenario(
   state: SweepState,
   task: EventTask,
-  rate: RunSpec['rate'],
+  events: PlannedEvents,
 ): Promise<FinishedRun | null> {
-  const control = runControl(state, rate);
+  const control = runControl(state, events);
   if (state.jobs === 1) return (await control) ? runScenarios(state, 'explore', [task]) : null;
   const discard = new AbortController();
   const scenario = runScenarios(state, 'explore', [task], { discard: discard.signal });
@@ -28,11 +28,11 @@ export async function runFirstScenario(
   return null;
 }
 
-async function runControl(state: SweepState, rate: RunSpec['rate']): Promise<boolean> {
+async function runControl(state: SweepState, { rate, options }: PlannedEvents): Promise<boolean> {
   const neededMs = Math.ceil(CONTROL.operations / (rate ?? CONTROL.operations)) * 1_000;
   const timeLimitMs = Math.min(CONTROL.maximumMs, Math.max(CONTROL.minimumMs, neededMs));
   state.report('running the workload without faults');
-  const run = await state.runs.run('control', () => ({ timeLimitMs, rate }), {
+  const run = await state.runs.run('control', () => ({ timeLimitMs, rate, options }), {
     hasPlainStart: true,
   });
   return state.acceptControl(run);

@@ -11,7 +11,9 @@ const statusOf = ({ points }) =>
   points.find(({ point }) => point.scenario === 'bridge').trials.scenario;
 
 it('names a scenario without its premise, until a resumed sweep reaches it', async () => {
-  const stored = await sweepEvents({ selection, record: () => ({ unmet }) });
+  const selection = { only: ['bridge', 'leader-killed'] };
+  const record = ({ name }) => name === 'bridge' && { unmet };
+  const stored = await sweepEvents({ selection, record });
   expect([stored.verdict, statusOf(stored)]).toEqual(['valid', 'not-reached']);
   expect(coverageLimits(stored).map(({ text }) => text)).toEqual([
     'scenario bridge was not reached: REMEDY',
@@ -24,6 +26,30 @@ it.each(['scenarios', 'core'])('passes no such scenario in the level %s', async 
   const record = () => ({ unmet, events: [] });
   const { counts } = await sweepEvents({ selection: { levels: [level] }, record });
   expect(counts).toMatchObject({ passed: 0, 'not-reached': 3 });
+});
+
+it('is unknown if it reaches nothing that --only selects', async () => {
+  expect(await sweepEvents({ selection, record: () => ({ unmet }) })).toMatchObject({
+    verdict: 'unknown',
+    reasons: ['no scenario that --only selects was reached'],
+  });
+});
+
+it('names the nodes outside the quorums, and omits the scenarios that need them', async () => {
+  const topology = { kind: 'leaderless', source: 'config', leaders: [], group: ['n1', 'n2'] };
+  const results = await sweepEvents({
+    selection: { levels: ['scenarios'] },
+    record: () => ({ hasLeader: false }),
+    result: () => ({ topology }),
+  });
+  expect(results.warnings).toMatchObject([{ code: 'service-untested', subject: 'n3' }]);
+  expect(results.performed.map(({ name }) => name)).not.toContain('bridge');
+});
+
+it('uses the options of the scenarios in the run without faults', async () => {
+  const options = { 'snapshot-count': 30 };
+  const { specs } = await sweepEvents({ selection, events: { scenarios, faults: [], options } });
+  expect(specs.find(({ plan }) => !plan)).toMatchObject({ options });
 });
 
 it('is unknown if the config promises the premise', async () => {

@@ -28,7 +28,9 @@ export async function sweepEvents({
   ...settings
 } = {}) {
   const performed = [];
+  const specs = [];
   const execute = async ({ planned: { spec } }, observer) => {
+    specs.push(spec);
     const plan = [];
     for (const { id, params } of spec.plan ?? []) {
       if (observer.beginsScenario?.(plan.length) === false) break;
@@ -61,7 +63,12 @@ export async function sweepEvents({
     },
     ...settings,
   });
-  return { ...results, performed, triggers: performed.flatMap(({ trigger }) => trigger ?? []) };
+  return {
+    ...results,
+    specs,
+    performed,
+    triggers: performed.flatMap(({ trigger }) => trigger ?? []),
+  };
 }
 
 /** Gives this result to the first run with several scenarios. */
