@@ -2,7 +2,7 @@
 // are slow to watch, so they get a search of their own, after the level `core`. So do the calls and
 // files of a cluster that is swept by its events.
 
-import { HookError, InputError, messageOf } from '../base/errors.ts';
+import { HookError, messageOf } from '../base/errors.ts';
 import { count, formatNumber } from '../base/text.ts';
 import type { StepKind } from '../faults/vocabulary/point.ts';
 import type { NodeId } from '../node/types.ts';
@@ -107,10 +107,7 @@ export async function discoverRest(state: SweepState): Promise<void> {
       state.report(`finding the points of ${levels.unsearched.join(' and ')}`);
       return state.isLate ? null : state.exploringSpec(exploration, DISCOVERY_MS);
     })
-    .catch((error: unknown) => {
-      if (error instanceof InputError) throw error;
-      return messageOf(error);
-    });
+    .catch(tolerate);
   if (run === null) return;
   if (typeof run !== 'string' && run.results.verdict === 'invalid')
     state.decisions.apply(keepGaps(run, STEP_POLICY), run);

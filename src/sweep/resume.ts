@@ -46,11 +46,15 @@ export function requireSameSettings(
   { directory, results }: SweepOutcome,
 ): void {
   const stored = results.resume?.fingerprint;
-  if (stored === fingerprintOf(request, spec)) return;
+  // Earlier versions set this field only for clusters that reported roles.
+  const { baseTimeLimitMs, ...older } = spec;
+  const matches = (source?: string): boolean =>
+    [spec, older].some((each) => stored === fingerprintOf(request, each, source));
+  if (matches()) return;
   // An edited config or an upgraded suite is a change of the software, which can be accepted.
   const first = join(directory, results.runs[0]?.directory ?? '');
   const source = existsSync(join(first, RunFile.test)) ? readStoredTest(first).source : undefined;
-  if (stored === fingerprintOf(request, spec, source?.sha256)) return;
+  if (matches(source?.sha256)) return;
   throw new UsageError({
     message: `--resume: the sweep in ${directory} had another config or other settings`,
     hint: 'use the command that it printed, or start a new sweep',

@@ -63,6 +63,7 @@ export class EventSweep {
     }
     do {
       while (running.size < state.runs.jobs && !state.isLate && !state.signal.aborted) {
+        this.#skipUnplanned();
         const tasks = this.#nextTasks([...running.values()]);
         if (tasks.length === 0) break;
         begin(tasks);
@@ -72,6 +73,15 @@ export class EventSweep {
       });
       if (running.size > 0) await Promise.race([started, ...running.keys()]);
     } while (running.size > 0 || this.hasWork);
+  }
+
+  /** After `--accept-changes`, a stored scenario may have no steps, and would pass without a fault. */
+  #skipUnplanned(): void {
+    const names = this.#state.sweep.events?.scenarios.map(({ name }) => name);
+    const unplanned = this.#waiting.filter(({ point }) => !names?.includes(point.scenario));
+    for (const task of unplanned)
+      this.#outcomes.skip(task, 'the scenario no longer applies to this system');
+    if (unplanned.length > 0) this.#skipUnplanned();
   }
 
   get #savesStarts(): boolean {

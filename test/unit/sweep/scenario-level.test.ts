@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { scenarios } from '../../../nemeses/scenario/catalog.ts';
-import { InputError } from '../../../src/base/errors.ts';
+import { HookError, InputError } from '../../../src/base/errors.ts';
 import { outcomeOfSweep } from '../../../src/sweep/outcome.ts';
 import { doubt, LOST, NAMES, sweepEvents } from './scripted-events.ts';
 
@@ -101,10 +101,35 @@ it.each([1, 2, 3])('starts no further run after bad input in run %d', async (num
   expect(runs).toBe(number);
 });
 
-it('ends at bad input in the search for an optional level', async () => {
-  const error = new InputError({ message: 'the hook is broken' });
+it('ends at a mistake in a hook in the search for an optional level', async () => {
+  const error = new HookError({ message: 'the hook is broken' });
   const settings = { kinds: ['calls'], selection: { levels: undefined } };
   await expect(sweepEvents({ ...settings, outcome: () => Promise.reject(error) })).rejects.toBe(
     error,
   );
+});
+
+it('keeps its verdict if the cluster of that search does not start', async () => {
+  const outcome = () => Promise.reject(new InputError({ message: 'db did not become healthy' }));
+  const { verdict, notes } = await sweepEvents({
+    kinds: ['calls'],
+    selection: { levels: undefined },
+    outcome,
+  });
+  expect(verdict).toBe('valid');
+  expect(notes).toContainEqual(expect.stringContaining('failed: db did not become healthy'));
+});
+
+it('does not pass a stored scenario that a changed config excludes', async () => {
+  const stored = await sweepEvents({ selection });
+  const events = {
+    scenarios: scenarios.filter(({ name }) => name === 'bridge'),
+    faults: ['isolate'],
+  };
+  const resumed = await sweepEvents({ stored, events });
+  expect(new Set(namesOf(resumed))).toEqual(new Set(['bridge']));
+  expect(resumed.warnings).toMatchObject([
+    { code: 'scenario-skipped', subject: 'leader-isolated' },
+    { code: 'scenario-skipped', subject: 'leader-killed' },
+  ]);
 });
