@@ -39,6 +39,11 @@ export class HookError extends InputError {
   readonly isHookError = true;
 }
 
+/** A service exited during the first start of its cluster. Reports name it as any other bad input. */
+export class StartExitError extends InputError {
+  override name = 'InputError';
+}
+
 /** Several problems that were found together. The message has them all, in one line. */
 export class InputErrorList extends InputError {
   readonly problems: readonly InputError[];
@@ -71,7 +76,7 @@ export class NodeError extends OrdealError {
   override readonly code = 'node';
 }
 
-/** A start without faults was abandoned before its time limit, so that another can replace it. */
+/** A start without faults was too slow or had an exit, and was abandoned so that another can replace it. */
 export class StuckStartError extends NodeError {}
 
 /** A node's disk refused a write: full, or failing. */

@@ -1,7 +1,7 @@
 // Why a system of the user's own does not come to serve: what the definition says, held against
 // what is there.
 
-import { InputError, NodeError, type OrdealError } from '../base/errors.ts';
+import { NodeError, type OrdealError, StartExitError } from '../base/errors.ts';
 import { startHint } from '../base/start-hint.ts';
 import { START_WITHIN_HINT } from '../base/start-limit.ts';
 import { sanitize } from '../base/text.ts';
@@ -29,7 +29,7 @@ export async function explainStart(
     ) {
       const hint =
         'a one-off job cannot be a node: list only long-running services, such as nodes: [kv1, kv2]';
-      return new InputError({ message, hint });
+      return new StartExitError({ message, hint });
     }
     const remedy =
       startHint(exit.reason, folder) ??
@@ -37,7 +37,7 @@ export async function explainStart(
         ? 'the program started, and then failed with this error'
         : `check its command in the definition of ${definition.name}`);
     const hint = `${remedy}; full log: nodes/${exit.node}.log in the run folder`;
-    return new InputError({ message, hint });
+    return new StartExitError({ message, hint });
   }
   const waited = `${definition.name} did not become ready within ${waitedMs / 1_000} s`;
   const [silent] = [...statuses].find(([, status]) => status === null) ?? [];

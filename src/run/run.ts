@@ -16,6 +16,7 @@ import { concludeRun, concludeUnstartedRun } from './stages/conclude.ts';
 import { recordFailedStart } from './stages/failed-start.ts';
 import { performRun } from './stages/perform.ts';
 import { type PreparedRun, prepareRun } from './stages/prepare.ts';
+import { abandonAfterExit } from './stages/stuck-start.ts';
 import type { RunOutcome, RunSpec, RunWarning } from './types.ts';
 import { updateResults, withWarnings } from './warnings.ts';
 
@@ -75,7 +76,7 @@ async function runStages(run: PreparedRun, scrubber: Scrubber | null): Promise<R
     return await concludeRun(run, live);
   } catch (error) {
     if (error instanceof EngineLostError) run.doubts.push(lossOf(error));
-    else if (!recordFailedStart(run, error)) throw error;
+    else if (!recordFailedStart(run, error)) throw abandonAfterExit(run, error);
     return await concludeUnstartedRun(run);
   }
 }

@@ -198,6 +198,8 @@ export interface RunObserver {
   beginsScenario?(index: number): boolean;
   /** If the running services are not ready after this time, the run throws a `StuckStartError`. */
   abandonStartAfterMs?(): number | undefined;
+  /** Whether it also does so if a service exits during a start without faults. */
+  abandonsStartAtExit?(): boolean | undefined;
   nodeExit?(exit: NodeExit): void;
   /** A node's role or leader is another than before; null where it does not answer. */
   nodeStatus?(node: NodeId, status: NodeStatus | null): void;

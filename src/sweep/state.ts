@@ -15,13 +15,13 @@ import { CheckerVerdicts } from './checker-verdicts.ts';
 import { Costs } from './costs.ts';
 import { Decisions } from './decisions.ts';
 import type { ClusterFacts } from './events/cluster-facts.ts';
+import { resumedCluster } from './events/resumed-cluster.ts';
 import { symptomOf } from './events/symptoms.ts';
 import { FootprintFindings } from './footprint-findings.ts';
 import { Gaps, reasonsOf } from './gaps.ts';
 import { Ledger, type Trial, wasInjected } from './ledger.ts';
 import { LevelPlan } from './level-plan.ts';
 import type { PlannedSweep } from './plan-sweep.ts';
-import { isScenarioLevel } from './required-levels.ts';
 import { isResumable } from './resumable.ts';
 import { OVERTIME_MS } from './run-limit.ts';
 import { SWEEP_FILE } from './stored-sweep.ts';
@@ -78,10 +78,7 @@ export class SweepState {
     // Each run in progress listens.
     setMaxListeners(0, this.signal);
     this.learned = stored?.resume?.learned as Learned | undefined;
-    this.cluster = stored?.resume?.cluster as ClusterFacts | undefined;
-    // The level `scenarios` has learned no events, so `core` begins with the first turns again.
-    if (this.cluster && stored && isScenarioLevel(stored.selection) && !isScenarioLevel(selection))
-      this.cluster = { ...this.cluster, turns: {}, sightings: {} };
+    this.cluster = stored ? resumedCluster(stored, selection) : undefined;
     this.gaps = new Gaps(stored);
     this.notes = new Set([...notes, ...(stored?.notes ?? [])]);
     this.warnings = new Warnings(stored, this.notes);
@@ -120,7 +117,8 @@ export class SweepState {
           if (!warnings.has(text)) observer.warning?.(text);
           warnings.add(text);
         },
-        onAbandoned: (text) => this.warnings.note({ code: 'start-abandoned', text }),
+        onAbandoned: (text, subject) =>
+          this.warnings.note({ code: 'start-abandoned', text, subject }),
         onFinished: (run, purpose) => {
           this.checkers.observe(run, purpose);
           this.violations.observe(run);

@@ -4,7 +4,13 @@ import { existsSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import pLimit, { type LimitFunction } from 'p-limit';
 import { hostMonotonicMs } from '../base/clock.ts';
-import { HarnessError, InterruptedError, messageOf, StuckStartError } from '../base/errors.ts';
+import {
+  HarnessError,
+  InterruptedError,
+  messageOf,
+  StartExitError,
+  StuckStartError,
+} from '../base/errors.ts';
 import { createNewFolder } from '../base/new-folder.ts';
 import type { Point, PointFault } from '../faults/vocabulary/point.ts';
 import type { executeRun } from '../launch/execute.ts';
@@ -45,7 +51,7 @@ export interface SweepRunsParts extends Ending {
   readonly startMs: () => number;
   readonly onWarning: (text: string) => void;
   /** Called when a cluster that did not become ready is replaced. */
-  readonly onAbandoned: (text: string) => void;
+  readonly onAbandoned: (text: string, run: string) => void;
   readonly onFinished: (run: FinishedRun, purpose: SweepRun['purpose']) => void;
 }
 
@@ -78,6 +84,7 @@ export class SweepRuns {
   readonly #running = new Set<Promise<unknown>>();
   readonly #starts = new StartQueue();
   #number = 0;
+  #hasStarted = false;
   #hasAbandonedStart = false;
   #snapshot: Snapshot | undefined;
 
@@ -134,6 +141,7 @@ export class SweepRuns {
   ): Promise<FinishedRun | null> {
     const started = new AbortController();
     const phase = (name: RunPhase): void => {
+      if (name === 'main') this.#hasStarted = true;
       if (name !== 'start') started.abort();
     };
     if (options.onStarted) started.signal.addEventListener('abort', options.onStarted);
@@ -177,7 +185,7 @@ export class SweepRuns {
 
   /**
    * Undefined if the start gets its full time, and its failure ends the sweep. That applies until a
-   * start of this kind has been measured, and again after a cluster has been replaced. In a
+   * start of this kind has been measured, and again after a slow one has been replaced. In a
    * simulation, only the system can be at fault.
    */
   #stuckStartMs(isRestored: boolean): number | undefined {
@@ -187,19 +195,26 @@ export class SweepRuns {
     return Math.max(STUCK_START.minimumMs, STUCK_START.starts * startMs());
   }
 
+  /** Once a cluster has started, the config is correct, so an exit may be a race in the system. */
+  get #mayExitByChance(): boolean {
+    const { runtime, startMs } = this.#parts;
+    return runtime.name !== 'sim' && (this.#hasStarted || startMs() > 0);
+  }
+
   #halveJobs(): void {
     this.#limit.concurrency = Math.ceil(this.#limit.concurrency / 2);
   }
 
-  /** Repeats the run on a new cluster if its start is stuck. */
+  /** Repeats the run on a new cluster if its start is abandoned. That cluster must start. */
   async #execute(
     purpose: SweepRun['purpose'],
     changes: Partial<RunSpec>,
     options: RunOptions,
+    isReplacement = false,
   ): Promise<FinishedRun | null> {
-    const run = await this.#attempt(purpose, changes, options);
+    const run = await this.#attempt(purpose, changes, options, isReplacement);
     if (run !== 'stuck') return run;
-    return this.#parts.signal.aborted ? null : this.#execute(purpose, changes, options);
+    return this.#parts.signal.aborted ? null : this.#execute(purpose, changes, options, true);
   }
 
   async #attempt(
@@ -212,6 +227,7 @@ export class SweepRuns {
       faultsIn,
       isRestored = changes.exploration?.isRestored === true,
     }: RunOptions,
+    isReplacement: boolean,
   ): Promise<FinishedRun | 'stuck' | null> {
     const { execute, chosen, planned, runtime, costs, onWarning, onFinished } = this.#parts;
     do this.#number++;
@@ -230,7 +246,10 @@ export class SweepRuns {
         {
           ...costs.measure(group, watching),
           warning: onWarning,
-          abandonStartAfterMs: () => this.#stuckStartMs(snapshot !== undefined),
+          ...(!isReplacement && {
+            abandonStartAfterMs: () => this.#stuckStartMs(snapshot !== undefined),
+            abandonsStartAtExit: () => this.#mayExitByChance,
+          }),
         },
       ).catch(invalidOutcomeOf);
       if (discard?.aborted) return null;
@@ -246,11 +265,13 @@ export class SweepRuns {
     } catch (error) {
       if (discard?.aborted || (error instanceof InterruptedError && signal.aborted)) return null;
       if (!(error instanceof StuckStartError)) throw error;
-      this.#hasAbandonedStart = true;
-      this.#halveJobs();
+      if (!(error.cause instanceof StartExitError)) {
+        this.#hasAbandonedStart = true;
+        this.#halveJobs();
+      }
       const text = `${basename(directory)} was abandoned before its first fault, and repeated on a new cluster: ${error.message}`;
       onWarning(text);
-      this.#parts.onAbandoned(text);
+      this.#parts.onAbandoned(text, basename(directory));
       return 'stuck';
     } finally {
       limit.close();

@@ -54,6 +54,7 @@ export function withSecrets(dependencies: RunDependencies, secrets: Secrets): Ru
   const redacting: Required<Omit<RunObserver, 'measured'>> & RunObserver = {
     isHurried: () => observer.isHurried?.() === true,
     beginsScenario: (index) => observer.beginsScenario?.(index) ?? true,
+    abandonsStartAtExit: () => observer.abandonsStartAtExit?.(),
     abandonStartAfterMs: () => observer.abandonStartAfterMs?.(),
     phase: (phase, detail) => observer.phase?.(phase, clean(detail)),
     op: (op) =>

@@ -1,7 +1,13 @@
-// Deals with a cluster whose services run, but do not become ready. The error gets the state of the
-// network, and a sweep can end the wait early to try another cluster.
+// Deals with a cluster that does not become ready. If its services run, the error gets the state of
+// the network. A sweep can abandon the start to try another cluster.
 
-import { hintOf, messageOf, NodeError, StuckStartError } from '../../base/errors.ts';
+import {
+  hintOf,
+  messageOf,
+  NodeError,
+  StartExitError,
+  StuckStartError,
+} from '../../base/errors.ts';
 import type { LiveRun } from '../live-run.ts';
 import type { PreparedRun } from './prepare.ts';
 
@@ -20,7 +26,7 @@ export async function watchStart(
     if (session) session.isArmed = false;
     abandoned.abort();
   };
-  const limitMs = abandonLimitMs(run);
+  const limitMs = mayAbandon(run) ? run.dependencies.observer.abandonStartAfterMs?.() : undefined;
   const timer = limitMs === undefined ? undefined : cluster.clock.setTimer(limitMs, abandon);
   try {
     const isReady = await wait(abandoned.signal).finally(() => timer?.cancel());
@@ -41,9 +47,19 @@ export async function watchStart(
   }
 }
 
+/** Returns a `StuckStartError` if `cause` is an exit after which a sweep tries another cluster. */
+export function abandonAfterExit(run: PreparedRun, cause: unknown): unknown {
+  if (!(cause instanceof StartExitError) || !mayAbandon(run)) return cause;
+  const { dependencies, points, panics, assertions } = run;
+  if (!dependencies.observer.abandonsStartAtExit?.() || points?.session.injections.length)
+    return cause;
+  // A new cluster must not hide a panic or a failed assertion.
+  const checks = [panics?.result(), assertions.addTo(null)];
+  if (checks.some((check) => check?.verdict === 'invalid')) return cause;
+  return new StuckStartError({ message: cause.message, cause });
+}
+
 /** A config's `startWithin` is a guarantee, so no other cluster can replace one that misses it. */
-function abandonLimitMs({ dependencies: { system, observer } }: PreparedRun): number | undefined {
-  const mayAbandon =
-    system.explainStart !== undefined && system.recovery?.startWithinMs === undefined;
-  return mayAbandon ? observer.abandonStartAfterMs?.() : undefined;
+function mayAbandon({ dependencies: { system } }: PreparedRun): boolean {
+  return system.explainStart !== undefined && system.recovery?.startWithinMs === undefined;
 }

@@ -2,7 +2,7 @@
 // dependencies and with their restart policies. It then waits for jobs and health checks.
 
 import { type Clock, sleep } from '../../base/clock.ts';
-import { InputError } from '../../base/errors.ts';
+import { type ErrorParts, InputError, StartExitError } from '../../base/errors.ts';
 import { startHint } from '../../base/start-hint.ts';
 import { START_WITHIN_HINT, START_WITHIN_MS } from '../../base/start-limit.ts';
 import { clip, count, sanitize } from '../../base/text.ts';
@@ -199,13 +199,15 @@ export class Startup {
       if (progress.crashLoop !== null && timeoutMs === undefined) throw progress.crashLoop;
       if (this.#elapsedMs(progress) > limitMs) {
         const within = `within ${Math.floor(this.#elapsedMs(progress) / 1_000)} s`;
-        throw until === 'completed'
-          ? failed(service, `the job ${service.id} did not finish ${within}`, JOB_HINT)
-          : failed(
-              service,
-              `${service.id} did not become healthy ${within}: ${obstacle}`,
-              START_WITHIN_HINT,
-            );
+        throw new InputError(
+          until === 'completed'
+            ? failed(service, `the job ${service.id} did not finish ${within}`, JOB_HINT)
+            : failed(
+                service,
+                `${service.id} did not become healthy ${within}: ${obstacle}`,
+                START_WITHIN_HINT,
+              ),
+        );
       }
       const ranCheck = until === 'healthy' && progress.startedAt !== null;
       await sleep(clock, ranCheck ? pollMs : Math.min(pollMs, QUICK_POLL_MS));
@@ -227,7 +229,7 @@ export class Startup {
       code === 0
         ? 'if it is a one-off job, remove it from nodes'
         : startHint(reason, process.cwd());
-    return failed(service, `${what}${after}: ${reason}`, remedy);
+    return new StartExitError(failed(service, `${what}${after}: ${reason}`, remedy));
   }
 }
 
@@ -243,15 +245,15 @@ async function obstacleTo(
   return until === 'healthy' ? await service.illness() : null;
 }
 
-function failed(service: StartingService, what: string, remedy?: string): InputError {
+function failed(service: StartingService, what: string, remedy?: string): ErrorParts {
   const lines = service
     .lastLines()
     .slice(-QUOTED.lines)
     .map((line) => clip(sanitize(line.trim()), QUOTED.length));
   const isQuoted = lines.every((line) => what.endsWith(line));
   const log = `full log: nodes/${service.id}.log in the run directory`;
-  return new InputError({
+  return {
     message: isQuoted ? what : `${what}; its log ends with: ${lines.join(' | ')}`,
     hint: remedy === undefined ? log : `${remedy}; ${log}`,
-  });
+  };
 }

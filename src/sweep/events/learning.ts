@@ -22,7 +22,9 @@ export function learnFromScenarios(state: SweepState): void {
   const faults = sweep.events.faults.filter((name) => !(storesNothing && name === 'power'));
   ledger.add({ points: learnEvents(sightings, { faults, hasLeader }), tried: {} });
   // A resumed sweep tries these scenarios again, and then has to learn their events.
-  const mayGrow = scenarios.some(({ status }) => ['inconclusive', 'skipped'].includes(status));
+  const mayGrow = scenarios.some(({ status }) =>
+    ['inconclusive', 'skipped', 'not-reached'].includes(status),
+  );
   state.cluster = { ...cluster, isLearned: true, sightings: mayGrow ? sightings : undefined };
   if (scenarios.every(({ status }) => ['passed', 'skipped', 'not-reached'].includes(status))) {
     const seen = Object.values(sightings).flat(2);

@@ -22,6 +22,21 @@ it('names a scenario without its premise, until a resumed sweep reaches it', asy
   expect([statusOf(resumed), coverageLimits(resumed)]).toEqual(['passed', []]);
 });
 
+it('learns the events of a scenario that only a resumed sweep reaches', async () => {
+  const stored = await sweepEvents({ record: () => ({ unmet, events: [] }) });
+  const { triggers } = await sweepEvents({ stored });
+  expect(triggers.map(({ event }) => event)).toContain('logs installing snapshot');
+});
+
+it('resumes such a scenario for each node if there is no leader', async () => {
+  const stored = await sweepEvents({ selection, record: () => ({ unmet, hasLeader: false }) });
+  const resumed = await sweepEvents({ selection, stored, record: () => ({ hasLeader: false }) });
+  expect([statusOf(resumed), resumed.performed.map(({ turn }) => turn)]).toEqual([
+    'passed',
+    [0, 1, 2],
+  ]);
+});
+
 it.each(['scenarios', 'core'])('passes no such scenario in the level %s', async (level) => {
   const record = () => ({ unmet, events: [] });
   const { counts } = await sweepEvents({ selection: { levels: [level] }, record });

@@ -1,7 +1,7 @@
 // A sweep whose clusters do not all become ready. Its runs are simulated, but count as real ones.
 
 import { expect, it } from 'vitest';
-import { NodeError } from '../../../src/base/errors.ts';
+import { NodeError, StartExitError } from '../../../src/base/errors.ts';
 import { runTest } from '../../../src/run/run.ts';
 import { DEFAULT_SIM_PROFILE } from '../../../src/runtime/sim/profile.ts';
 import { createSimRuntime } from '../../../src/runtime/sim/sim-runtime.ts';
@@ -11,15 +11,24 @@ import { partsOf } from '../../support/bundled.ts';
 import { raftKvSpec } from '../../support/run-spec.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
+const exit = new StartExitError({ message: 'n1 exited during startup' });
+
 /** Performs one run of a sweep in which the first `stuck` clusters never become ready. */
-async function runWith({ stuck = 1, startMs = 5_000, runtime = 'docker', recovery = undefined }) {
+async function runWith({
+  stuck = 1,
+  startMs = 5_000,
+  runtime = 'docker',
+  recovery = undefined,
+  exit = undefined,
+}) {
   const spec = raftKvSpec({ nodes: 1, nemesis: [], timeLimitMs: 1_000 });
   const parts = partsOf(spec);
   const unready = {
     ...parts.system,
     recovery,
     status: async () => null,
-    explainStart: async ({ waitedMs }) => new NodeError({ message: `waited ${waitedMs} ms` }),
+    explainStart: async ({ waitedMs }) =>
+      exit ?? new NodeError({ message: `waited ${waitedMs} ms` }),
   };
   const { signal } = new AbortController();
   const abandoned = [];
@@ -71,4 +80,15 @@ it.each([
   ['if the config sets startWithin', { recovery: { startWithinMs: 240_000 } }],
 ])('replaces no cluster %s', async (_, settings) => {
   expect(await runWith(settings)).toEqual({ end: 'waited 240000 ms', abandoned: [] });
+  expect(await runWith({ ...settings, exit })).toEqual({ end: exit.message, abandoned: [] });
+});
+
+it.each([
+  [1, 'run-2'],
+  [2, exit.message],
+])('after exits in %d starts, ends with "%s"', async (stuck, end) => {
+  expect(await runWith({ stuck, exit })).toEqual({
+    end,
+    abandoned: [expect.stringMatching(/^run-1 was abandoned.*n1 exited during startup$/)],
+  });
 });
