@@ -36,6 +36,8 @@ export class Monitor {
   beginPreparation: NodeAccess['beginPreparation'];
   /** Receives the mistakes of hooks. */
   giveUp: NodeAccess['giveUp'];
+  /** Once `status` has worked for a whole start, an error in a rare state is only a failed poll. */
+  hasStarted = false;
   #polling: Promise<Statuses> | null = null;
   #last: Statuses = new Map();
   /** What each node said last, or that it did not; a poll that goes on has its part in it. */
@@ -127,7 +129,8 @@ export class Monitor {
     }
     try {
       const { statusTimeoutMs = STATUS_TIMEOUT_MS } = this.#system;
-      const answer = await this.#system.status(this.accessTo(node), statusTimeoutMs);
+      const access = { ...this.accessTo(node), ...(this.hasStarted && { giveUp: undefined }) };
+      const answer = await this.#system.status(access, statusTimeoutMs);
       this.#errors.delete(node);
       if (answer === null) this.#drop(node);
       return answer;

@@ -46,6 +46,7 @@ export async function drive(run: PreparedRun, live: LiveRun): Promise<void> {
     await requireRole(run, live);
     await awaitLeader(run, live);
   }
+  live.monitor.hasStarted = true;
   live.clients.homes.excludeWitnesses(live.monitor.last);
   if (attempts !== null) await attempts.sample();
   const isRehearsed = await rehearse(run, live);

@@ -84,6 +84,15 @@ it('replicas that lag behind a dead primary have lost nothing', async () => {
   expect((await run('set', define, { plan: kill('n1') })).verdict).toBe('unknown');
 });
 
+it('a status that is invalid only during a fault does not end the run', async () => {
+  const set = [];
+  const define = (now) => ({
+    status: () => ({ role: 'node', leader: now() > 3 && now() < 4 ? 7 : 'n1' }),
+    operations: () => ({ add: (_, element) => void set.push(element), read: () => [...set] }),
+  });
+  expect((await run('set', define, { plan: kill('n2') })).verdict).toBe('valid');
+});
+
 it('an optional operation must not always end in an error', async () => {
   let held = null;
   const write = (_, value) => {
