@@ -76,7 +76,13 @@ export const layers: readonly Layer[] = [
       ...['ordeal', 'amqplib', 'bullmq', 'ioredis', 'mongodb', 'mysql2', 'nats', 'pg', 'pg-boss'],
       'redis-semaphore',
     ],
-    builtins: ['node:http2', 'node:net', 'node:stream/consumers', 'node:timers/promises'],
+    builtins: [
+      'node:http',
+      'node:http2',
+      'node:net',
+      'node:stream/consumers',
+      'node:timers/promises',
+    ],
   },
   {
     files: 'checkers/',

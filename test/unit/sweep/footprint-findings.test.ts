@@ -77,7 +77,7 @@ it('names a partial duplicate as a limit, because it may be a second charge', ()
   const findings = ['partly-doubled:charges', 'race:a'].map((kind) =>
     finding('passed', kind, false),
   );
-  const limits = coverageLimits({ counts, footprints: resultsOf({ findings }) });
+  const limits = coverageLimits({ counts, points: [], footprints: resultsOf({ findings }) });
   expect(limitsClause(limits)).toBe('not tested: harm of duplicate changes in charges');
 });
 
@@ -86,7 +86,7 @@ it('names the skipped writes of the recording and the search once, also after a 
   const earlier = resultsOf({ skipped: [mail] }, { skipped: [session] });
   const footprints = resultsOf({ skipped: [mail] }, { earlier });
   expect(footprints.untested).toEqual([]);
-  expect(coverageLimits({ counts, footprints })).toMatchObject([
+  expect(coverageLimits({ counts, points: [], footprints })).toMatchObject([
     { code: 'write-skipped', subject: 'UPDATE sessions' },
     { code: 'write-skipped', subject: 'POST /mail' },
   ]);
