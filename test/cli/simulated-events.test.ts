@@ -26,6 +26,16 @@ it('completes core on raft-kv, with faults at its moments', async () => {
   );
 });
 
+it('runs every scenario, and no fault at an event, in the level scenarios', async () => {
+  const command = `sweep raft-kv ${SMALL} --level scenarios --json`;
+  const { results, exitCode } = JSON.parse(
+    (await ordealIn(temporaryFolder('gate'), command)).stdout,
+  );
+  expect([exitCode, results.counts.pending]).toEqual([0, 0]);
+  expect(results.counts.passed).toBeGreaterThan(15);
+  expect(results.points.filter(({ point }) => point.event !== undefined)).toEqual([]);
+});
+
 it('names the scenario of a planted bug, and its command reproduces it', async () => {
   const folder = temporaryFolder('events');
   const { results, repeats } = await sweep(

@@ -26,6 +26,7 @@ const RUN_ELSEWHERE = {
   'package.test.ts': /^npm install --save-dev (git\+|\S+\.tgz)|npm ci && npm pack/,
   'test/docker/compose.test.ts': /^npx --no ordeal (init|run)( +#|$)/,
   'simulated-sweep.test.ts': /^npx --no ordeal sweep +#/,
+  'simulated-events.test.ts': /^npx --no ordeal sweep --level scenarios +#/,
   'test/docker/sweep-command.test.ts': /^npx --no ordeal sweep -- npm test +#/,
 };
 
