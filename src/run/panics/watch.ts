@@ -20,6 +20,8 @@ const SHOWN_LINES = 10;
 /** Older lines do not explain an exit. Writing a crash report or a core dump takes time. */
 const RECENT_NS = 30e9;
 const FRESH_NS = 2e9;
+/** A node can crash on a lost file system before a busy Docker engine reports that loss. */
+const LOSS_REPORT_NS = 2e9;
 /** Go may dump thousands of goroutines, which must not displace the panic's line. */
 const GO_TRACE = /^(goroutine \d|created by |\t\S+\.(go|s):\d|[^\s(]+\(.*\)$)/;
 const GO_TRACE_LINES_MAX = 200;
@@ -52,6 +54,12 @@ export class PanicWatch {
   /** Secrets are replaced first: after normalising a line, they could no longer be found. */
   result(secrets?: Secrets): CheckResult | null {
     return checkPanics(redactRecord(secrets, [...this.#panics.values()]));
+  }
+
+  /** Forgets the panics that a failure of the runtime, reported at this time, may have caused. */
+  noteRuntimeLoss(time: number): void {
+    for (const [kind, panic] of this.#panics)
+      if (panic.time >= time - LOSS_REPORT_NS) this.#panics.delete(kind);
   }
 
   /** The last log line of a running node; empty if there is none. */

@@ -80,6 +80,13 @@ function watchPanics({ panics, points }: PreparedRun, live: LiveRun): void {
     'isSuspended',
     () => hasRuntimeFailed(failures.doubts) || live.refusals.some(({ isOptional }) => !isOptional),
   );
+  live.signals.run.addEventListener(
+    'abort',
+    () => {
+      if (wasEngineLost(failures)) panics.noteRuntimeLoss(live.cluster.clock.now());
+    },
+    { once: true },
+  );
   hook(panics, 'causeOf', (node) => {
     if (!failures.hasServed) return 'start';
     const session = points?.session;

@@ -145,3 +145,13 @@ describe('panics', () => {
     expect(result).not.toMatch(/hunter|horse/);
   });
 });
+
+it.each([
+  [1.1e9, undefined],
+  [9e9, 'invalid'],
+])('a panic at 1 s, with a loss of the runtime at %d ns, is %s', (lostAt, verdict) => {
+  const watch = new PanicWatch({ panics: { patterns: [/broken/], allow: [] } });
+  watch.record('n1', 1e9, { kind: 'line', text: 'broken' });
+  watch.noteRuntimeLoss(lostAt);
+  expect(watch.result()?.verdict).toBe(verdict);
+});
