@@ -21,8 +21,9 @@ const EXPECTED_CODES: ReadonlySet<string> = new Set([
 ]);
 
 /** How a node says that another node takes this request; matched against `plainWords`. */
-const NOT_LEADER =
-  /\bnot-?(the-|a-)?(writable-)?(leader|primary|master)\b|\bread-?only\b|\bmoved-\d+-\S*:\d|^moved |\b(wrong|other|another|not-my)-shard\b/;
+const OTHER_SHARD = /\bmoved-\d+-\S*:\d|^moved |\b(wrong|other|another|not-my)-shard\b/;
+const OTHER_ROLE = /\bnot-?(the-|a-)?(writable-)?(leader|primary|master)\b|\bread-?only\b/;
+const NOT_LEADER = new RegExp(`${OTHER_ROLE.source}|${OTHER_SHARD.source}`);
 
 /** The request did not reach a working node, or the node did not understand it. */
 const BROKEN_CODES =
@@ -66,4 +67,10 @@ export function isUnreached({ error }: Op): boolean {
     /^(timeout|unreachable|closed|stuck|no-client|no-reply|not-sent)$/.test(code) ||
     /\bE(CONN|HOST|NET|PIPE|TIMEDOUT)|socket hang up|fetch failed/.test(`${code} ${text}`)
   );
+}
+
+/** Whether a node answered only that the key belongs to another shard. */
+export function namesOtherShard({ error }: Op): boolean {
+  const words = `${plainWords(error?.code ?? '')} ${plainWords(error?.text ?? '')}`;
+  return OTHER_SHARD.test(words) && !OTHER_ROLE.test(words);
 }

@@ -3,7 +3,12 @@
 
 import { NOT_OFFERED, type Workload } from '../../workloads/workload.ts';
 import { clip, count, formatNumber } from '../base/text.ts';
-import { isExpectedError, isUnavailable, isUnreached } from '../history/expected-error.ts';
+import {
+  isExpectedError,
+  isUnavailable,
+  isUnreached,
+  namesOtherShard,
+} from '../history/expected-error.ts';
 import {
   countEvents,
   eventsDuring,
@@ -63,7 +68,10 @@ function doubtMajority(history: RecordedHistory, context: FailureRateContext): r
     // From here on, even all errors of the run would not be a majority.
     if (++counted >= 2 * (fail + info)) return [];
     const canBeRefused = context.operations[op.f]?.refused !== undefined;
-    if (op.type !== 'ok' && !isExpectedError(op, canBeRefused)) errors.add(op);
+    if (op.type === 'ok') continue;
+    // Unless the run has seen the shards, these referrals mean that the client misses some of them.
+    const isMisrouted = context.topology?.kind !== 'sharded' && namesOtherShard(op);
+    if (isMisrouted || !isExpectedError(op, canBeRefused)) errors.add(op);
   }
   if (errors.count < ERRORS_MIN || errors.count * 2 <= counted) return [];
   const share = `${formatNumber(errors.count)} of ${formatNumber(counted)} operations`;
