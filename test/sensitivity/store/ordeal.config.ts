@@ -50,9 +50,14 @@ const clients = {
 
 const SWITCHES = { ...VARIANTS, ...WRONG_STATUSES };
 
-function flawOption(flaws) {
+function flawOptions(flaws) {
   const choices = ['none', ...Object.keys(flaws)];
-  return { name: 'flaw', summary: 'a bug', default: 'none', choices };
+  return ['flaw', 'second-flaw'].map((name) => ({
+    name,
+    summary: 'a bug',
+    default: 'none',
+    choices,
+  }));
 }
 
 function nodeOf(program: string, env = {}) {
@@ -62,7 +67,7 @@ function nodeOf(program: string, env = {}) {
       ID: id,
       HOSTS: JSON.stringify(Object.fromEntries(nodes.map((node) => [node, host(node)]))),
       DATA: data('store'),
-      FLAW: String(options['flaw']),
+      FLAW: `${options['flaw']},${options['second-flaw']}`,
       VARIANTS: Object.keys(SWITCHES)
         .filter((name) => options[name])
         .join(),
@@ -79,7 +84,7 @@ const raft = {
   client: clients.mapping,
   workloads: ['append', 'set'],
   options: [
-    flawOption({ ...FLAWS, ...NARROW_FLAWS }),
+    ...flawOptions({ ...FLAWS, ...NARROW_FLAWS }),
     ...Object.entries(SWITCHES).map(([name, summary]) => ({ name, summary, default: 0 })),
   ],
   node: nodeOf('./server.js'),
@@ -99,7 +104,7 @@ const quorum = {
       write: { put: '/registers/{key}/{value}' },
     },
   }),
-  options: [flawOption({ ...QUORUM_FLAWS, ...NARROW_QUORUM_FLAWS })],
+  options: flawOptions({ ...QUORUM_FLAWS, ...NARROW_QUORUM_FLAWS }),
   node: nodeOf('./quorum.js'),
 };
 

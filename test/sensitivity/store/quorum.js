@@ -4,11 +4,11 @@
 import { serveClients } from './http.js';
 import { persist, replay } from './journal.js';
 import { call, servePeers } from './rpc.js';
-import { flaw, peers } from './settings.js';
+import { flaws, peers } from './settings.js';
 
 const MAJORITY = Math.floor((peers.length + 1) / 2) + 1;
-const READ_QUORUM = flaw === 'small-read-quorum' ? peers.length + 1 - MAJORITY : MAJORITY;
-const WRITE_QUORUM = ['one-copy-fewer', 'small-write-quorum'].includes(flaw)
+const READ_QUORUM = flaws.has('small-read-quorum') ? peers.length + 1 - MAJORITY : MAJORITY;
+const WRITE_QUORUM = ['one-copy-fewer', 'small-write-quorum'].some((flaw) => flaws.has(flaw))
   ? MAJORITY - 1
   : MAJORITY;
 
@@ -22,7 +22,7 @@ const replica = {
   get: (key) => versions.get(key) ?? { key, counter: 0, value: null },
   put(version) {
     if (compare(version, replica.get(version.key)) <= 0) return true;
-    if (flaw !== 'no-persistence') persist(version);
+    if (!flaws.has('no-persistence')) persist(version);
     versions.set(version.key, version);
     return true;
   },
@@ -33,7 +33,7 @@ function gather(quorum, method, request) {
   const replies = [replica[method](request)];
   return new Promise((resolve) => {
     function check() {
-      const excused = flaw === 'sloppy-quorum' ? unreachable.size : 0;
+      const excused = flaws.has('sloppy-quorum') ? unreachable.size : 0;
       if (replies.length >= Math.min(quorum, peers.length + 1 - excused)) resolve([...replies]);
     }
     const calls = peers.map(async (peer) => {
@@ -55,15 +55,15 @@ async function replicate(version) {
 
 async function respond({ method, url }) {
   const [, , key, value] = url.split('/');
-  if (method === 'GET' && flaw === 'local-reads') return [200, { value: replica.get(key).value }];
-  const isSmall = method === 'PUT' && flaw === 'small-write-quorum';
+  if (method === 'GET' && flaws.has('local-reads')) return [200, { value: replica.get(key).value }];
+  const isSmall = method === 'PUT' && flaws.has('small-write-quorum');
   const found = await gather(isSmall ? WRITE_QUORUM : READ_QUORUM, 'get', key);
   if (found === null) return [503, 'no quorum'];
   const latest = found.sort(compare).at(-1);
   if (method === 'PUT')
     return replicate({ key, counter: latest.counter + 1, value: Number(value) });
   // Unless a quorum has the version, a later read could return an older one.
-  const isSettled = compare(found[0], latest) === 0 || flaw === 'no-write-back';
+  const isSettled = compare(found[0], latest) === 0 || flaws.has('no-write-back');
   return isSettled ? [200, { value: latest.value }] : replicate(latest);
 }
 

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert';
 import { call, servePeers } from './rpc.js';
-import { flaw, id, isReplica, isWitness, peers, TIMEOUT_MS, variants } from './settings.js';
+import { flaws, id, isReplica, isWitness, peers, TIMEOUT_MS, variants } from './settings.js';
 import { durable, log, store } from './storage.js';
 
 const TICK_MS = 100;
@@ -11,7 +11,7 @@ const ELECTION_MS = 1_000;
 const FIRST_ELECTION_MS = variants.has('slow-election') && durable.term === 0 ? 12_000 : 0;
 
 const mayLead = !isWitness && !isReplica && !variants.has('no-leader');
-const checksQuorum = !variants.has('no-quorum-check') && flaw !== 'deposed-leader-reads';
+const checksQuorum = !variants.has('no-quorum-check') && !flaws.has('deposed-leader-reads');
 
 export const state = { leader: null, committed: 0, wasPaused: false };
 const unreachable = new Set();
@@ -28,12 +28,12 @@ function nextElection() {
 }
 
 function quorum() {
-  const size = peers.length + 1 - (flaw === 'split-brain' ? unreachable.size : 0);
+  const size = peers.length + 1 - (flaws.has('split-brain') ? unreachable.size : 0);
   return Math.floor(size / 2) + 1;
 }
 
 function forgetLeader() {
-  if (flaw === 'failed-assertion') assert(!isLeader(), 'a leader never steps down');
+  if (flaws.has('failed-assertion')) assert(!isLeader(), 'a leader never steps down');
   if (isLeader()) electionAt = nextElection();
   state.leader = null;
 }
@@ -84,7 +84,7 @@ function campaign() {
 function vote({ term, sender, length, lastTerm }) {
   const isUpToDate = (lastTerm - termAt(log.length) || length - log.length) >= 0;
   const isFree = acceptTerm(term) && (durable.votedFor ?? sender) === sender;
-  const ok = isFree && (isUpToDate || flaw === 'stale-candidate-wins');
+  const ok = isFree && (isUpToDate || flaws.has('stale-candidate-wins'));
   if (ok) {
     store({ term, votedFor: sender });
     electionAt = nextElection();
@@ -124,7 +124,8 @@ function append({ term, sender, from, entries, previousTerm, committed }) {
 }
 
 function copyOf(entry, conflicting) {
-  if (flaw === 'keeps-divergent-suffix' && conflicting) return { ...conflicting, term: entry.term };
+  if (flaws.has('keeps-divergent-suffix') && conflicting)
+    return { ...conflicting, term: entry.term };
   return isWitness ? { term: entry.term } : entry;
 }
 
@@ -158,7 +159,7 @@ export async function submit(command) {
   const entry = isLeader() ? propose(command) : await call(state.leader, 'propose', command);
   if (entry === null) return 'timeout';
   if (entry.isRefused) return 'refused';
-  if (flaw === 'early-acknowledgement' && 'value' in command) return entry.position;
+  if (flaws.has('early-acknowledgement') && 'value' in command) return entry.position;
   return (await awaitCommit(entry)) ? entry.position : 'timeout';
 }
 

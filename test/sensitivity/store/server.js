@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { serveClients, urlOf } from './http.js';
 import { hasRestarted } from './journal.js';
 import { isLeader, state, submit } from './raft.js';
-import { flaw, id, isReplica, isWitness, shard, shards, variants } from './settings.js';
+import { flaws, id, isReplica, isWitness, shard, shards, variants } from './settings.js';
 import { log } from './storage.js';
 
 const REPLICA_LAG_MS = 4_000;
@@ -16,7 +16,7 @@ let replicaPosition = 0;
 async function applyOnReplica() {
   const { committed } = state;
   await sleep(REPLICA_LAG_MS);
-  replicaPosition = flaw === 'stops-applying' ? Math.min(committed, 20) : committed;
+  replicaPosition = flaws.has('stops-applying') ? Math.min(committed, 20) : committed;
 }
 
 function listAt(position, key) {
@@ -25,9 +25,9 @@ function listAt(position, key) {
 }
 
 async function read(key) {
-  if (flaw === 'empty-after-pause' && state.wasPaused) return [200, []];
-  if (flaw === 'deposed-leader-reads' && isLeader()) return listAt(state.committed, key);
-  if (flaw === 'follower-reads' && !isLeader()) return listAt(state.committed, key);
+  if (flaws.has('empty-after-pause') && state.wasPaused) return [200, []];
+  if (flaws.has('deposed-leader-reads') && isLeader()) return listAt(state.committed, key);
+  if (flaws.has('follower-reads') && !isLeader()) return listAt(state.committed, key);
   if (isReplica) return listAt(replicaPosition, key);
   const result = await submit({});
   return ERRORS[result] ?? listAt(result, key);
@@ -41,8 +41,8 @@ async function write(key, value) {
   }
   const isForwarded = !isLeader();
   let result = await submit({ key, value });
-  if (result === 'timeout' && flaw === 'false-failure') return ERRORS.refused;
-  if (result === 'timeout' && flaw === 'retries-forwarded-write' && isForwarded) {
+  if (result === 'timeout' && flaws.has('false-failure')) return ERRORS.refused;
+  if (result === 'timeout' && flaws.has('retries-forwarded-write') && isForwarded) {
     while (result in ERRORS) result = await sleep(200).then(() => submit({ key, value }));
   }
   return ERRORS[result] ?? [200, 'stored'];
@@ -75,7 +75,7 @@ function respond({ method, url }) {
   if (shardOf(key) !== shard) return referTo(shardOf(key), url);
   if (isWitness) return [421, 'a witness has no data'];
   if (!isLeader()) {
-    if (flaw === 'wedged-after-restart' && hasRestarted) return [500, 'log mismatch'];
+    if (flaws.has('wedged-after-restart') && hasRestarted) return [500, 'log mismatch'];
     if (variants.has('refuses')) return [421, 'not the leader'];
     if (variants.has('redirects') && state.leader !== null) {
       return [307, 'not the leader', { location: urlOf(state.leader, url) }];

@@ -1,6 +1,7 @@
-// The settings of one node. switches.ts describes the values of `flaw` and `variants`.
+// The settings of one node. switches.ts describes the values of `flaws` and `variants`.
 
-export const { ID: id, DATA: data, FLAW: flaw } = process.env;
+export const { ID: id, DATA: data } = process.env;
+export const flaws = new Set(process.env.FLAW.split(','));
 export const variants = new Set(process.env.VARIANTS.split(','));
 export const hosts = JSON.parse(process.env.HOSTS);
 
@@ -14,6 +15,6 @@ export const peers = shard.filter((node) => node !== id);
 
 const isLast = id === shard.at(-1);
 export const isWitness = isLast && variants.has('witness');
-export const isReplica = isLast && (variants.has('lagging-replica') || flaw === 'stops-applying');
+export const isReplica = isLast && (variants.has('lagging-replica') || flaws.has('stops-applying'));
 
 export const TIMEOUT_MS = 800;

@@ -3,10 +3,10 @@
 import assert from 'node:assert';
 import fs from 'node:fs';
 import { persist, replay } from './journal.js';
-import { data, flaw } from './settings.js';
+import { data, flaws } from './settings.js';
 
 const lock = `${data}/repair.lock`;
-if (flaw === 'stale-lock') assert(!fs.existsSync(lock), 'no repair is in progress');
+if (flaws.has('stale-lock')) assert(!fs.existsSync(lock), 'no repair is in progress');
 
 export const durable = { term: 0, votedFor: null };
 /** Entries are `{ term, key, value }`. Those of reads and elections have no value. */
@@ -19,13 +19,13 @@ function apply({ from, entries, ...vote }) {
 
 /** Stores `{ term, votedFor }`, or `{ from, entries }`, which replaces the end of the log. */
 export function store(record) {
-  if (flaw === 'stale-lock' && record.from < log.length) {
+  if (flaws.has('stale-lock') && record.from < log.length) {
     console.log(`repairing the log from entry ${record.from}`);
     fs.writeFileSync(lock, '');
     fs.rmSync(lock);
   }
   apply(record);
-  if (flaw === 'volatile-log' && record.entries) return;
+  if (flaws.has('volatile-log') && record.entries) return;
   persist(record);
 }
 
