@@ -21,6 +21,26 @@ export interface Anomaly {
   readonly details?: Json;
 }
 
+/** A hypothesis that explains some of the anomalies in a history. */
+export interface Diagnosis {
+  /** The id of the finding, such as `stale-read`, or `lost-write-or-stale-read` if both fit. */
+  readonly id: string;
+  /** The hypothesis in a few words, such as "Reads are stale". */
+  readonly title: string;
+  /** One sentence with the evidence for the first occurrence. */
+  readonly summary: string;
+  /** The key of the first occurrence, if it has one. */
+  readonly key?: string;
+  /** The `index` of each history event in that evidence, in ascending order. */
+  readonly ops: readonly number[];
+  /** The number of occurrences. */
+  readonly count: number;
+  /** Other hypotheses that fit some of the occurrences equally well. */
+  readonly alsoFits?: readonly string[];
+  /** The kinds of fault around each occurrence, without repetitions. Only a run has them. */
+  readonly faultKinds?: readonly (readonly string[])[];
+}
+
 /**
  * The name of a statistic that is set when a malformed operation makes a check `unknown`. Its value
  * is the `index` of that operation, so that callers can report the source line.
@@ -51,6 +71,10 @@ export type CheckResult =
       readonly verdict: 'invalid';
       /** At least one anomaly, the most informative first. */
       readonly anomalies: readonly Anomaly[];
+      /** Added by Ordeal after the check, if a hypothesis explains any anomaly. */
+      readonly diagnoses?: readonly Diagnosis[];
+      /** With `diagnoses`: the first anomaly of each kind that they do not explain. */
+      readonly unclassified?: readonly Pick<Anomaly, 'kind' | 'summary'>[];
       readonly statistics?: Json;
     }
   | {

@@ -7,6 +7,7 @@ import {
   type CheckResult,
   MALFORMED_OPERATION,
 } from '../../checkers/checker.ts';
+import { diagnoseResults } from '../../checkers/diagnosis/diagnose.ts';
 import { InputError } from '../base/errors.ts';
 import type { Events } from '../history/events.ts';
 import type { FormatName } from '../history/import/formats.ts';
@@ -107,8 +108,10 @@ export async function judgeHistoryFile(
       judging.malformed === undefined
         ? await runCheckers(judging.checkers, history, { ...budget, onViolation })
         : await checkMalformed(judging, judging.malformed, history, budget);
+    if (hasViolation(checkers)) await onViolation?.(checkers);
+    const diagnosed = await diagnoseResults(checkers, budget);
     checkpoints?.finish();
-    return judged(checkers);
+    return judged(diagnosed);
   } catch (error) {
     if (error instanceof InputError) return { file: path, error };
     throw error;

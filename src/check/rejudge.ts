@@ -87,13 +87,17 @@ export async function rejudgeRun(
   const onViolation =
     checkpoints &&
     (async (soFar: CheckResults) =>
-      save(await concludeHistory(history, run, budget, async () => soFar)));
+      // A copy has no classifiers, so the diagnosis waits for the other checkers.
+      save(await concludeHistory(history, run, budget, async () => structuredClone(soFar))));
   const check: typeof checkRecorded = async (checkers, events, limits, windowEvents) => {
     const checked = await checkRecorded(checkers, events, { ...limits, onViolation }, windowEvents);
-    checkpoints?.finish();
+    const needsDiagnosis = Object.values(checked).some(({ verdict }) => verdict === 'invalid');
+    if (needsDiagnosis) await onViolation?.(checked);
+    else checkpoints?.finish();
     return checked;
   };
   const results = await concludeHistory(history, run, budget, check);
+  checkpoints?.finish();
   if (test.hasRedactedResults && before !== null && results.verdict !== before.verdict) {
     warn(
       `the run was ${before.verdict} before the secrets in its history were replaced, and is ${results.verdict} without them`,

@@ -2,6 +2,7 @@
 
 import { AVAILABILITY, checkAvailability } from '../../checkers/availability.ts';
 import type { CheckBudget, Checker, CheckResult } from '../../checkers/checker.ts';
+import { diagnoseResults } from '../../checkers/diagnosis/diagnose.ts';
 import { judgeLiveness } from '../../checkers/liveness.ts';
 import { NODE_READS } from '../../checkers/node-reads.ts';
 import { PANIC } from '../../checkers/panic.ts';
@@ -27,6 +28,7 @@ import {
 } from '../verdict/run-facts.ts';
 import { unlessDistorted } from './distortions.ts';
 import { doubtFailureRate } from './failure-rate.ts';
+import { faultsOfOccurrences } from './finding-faults.ts';
 import { unconfirmed } from './interruption.ts';
 import { withoutExplained } from './recovery/result.ts';
 import { checkDespiteRelayedErrors } from './relayed-errors.ts';
@@ -115,7 +117,9 @@ export async function concludeHistory(
     ...OTHERS.flatMap(live),
     ...(budget === null ? [] : ownResult(run, AVAILABILITY, availabilityOf(history, run))),
   ]);
-  const checkers = unlessDistorted(found, run.measured);
+  const decided = unlessDistorted(found, run.measured);
+  const faultsOf = faultsOfOccurrences(history, measured.faults);
+  const checkers = budget === null ? decided : await diagnoseResults(decided, budget, faultsOf);
   const derived = budget === null ? [] : deriveDoubts(history, run, checkers);
   const kept = known.filter(({ text }) => derived.every((doubt) => doubt.text !== text));
   const { verdict, doubts } = judgeRun(checkers, [...kept, ...derived]);
@@ -221,6 +225,7 @@ function provenPart(
   const finalIndex =
     final === undefined || wasCutShort(measured) ? history.length : positionAt(history, final);
   const anomalies = result.anomalies.filter((anomaly) => isProven(name, anomaly, finalIndex));
+  if (anomalies.length > 0 && anomalies.length === result.anomalies.length) return result;
   return anomalies.length > 0 ? { ...result, anomalies } : unconfirmed(result);
 }
 

@@ -1,8 +1,9 @@
 // The results of one run, as an outcome for the gate.
 
-import { type Finding, type Gap, noBetterThan, type Outcome } from '../verdict/outcome.ts';
+import { type Finding, type Gap, idOf, noBetterThan, type Outcome } from '../verdict/outcome.ts';
 import { undecidedKeysOf, wasCutShort, wasInterrupted } from '../verdict/run-facts.ts';
-import { type Violation, violationsOf } from './signature.ts';
+import { findingsOfRun } from './findings.ts';
+import type { Violation } from './signature.ts';
 import type { FaultRecord, RunResults, RunWarning } from './types.ts';
 
 const STOPPED: Gap = {
@@ -11,8 +12,8 @@ const STOPPED: Gap = {
 };
 
 export function outcomeOfRun(results: RunResults): Outcome {
-  const violations = violationsOf(results).map(findingOf);
-  const signatures = violations.map(({ signature }) => signature);
+  const violations = findingsOfRun(results);
+  const signatures = [...new Set(violations.map(idOf))];
   const gaps = [...results.doubts, ...undecidedKeysOf(results)].map(
     ({ code, text, causes }): Gap => ({
       code,

@@ -9,7 +9,7 @@ import {
   matches,
   reasonsHint,
 } from './known.ts';
-import { findingsOf, type Gap, type Outcome } from './outcome.ts';
+import { findingsOf, type Gap, idOf, type Outcome } from './outcome.ts';
 import type { Status } from './status.ts';
 
 export interface Policy {
@@ -122,10 +122,10 @@ function firstAccepted(findings: readonly GatedFinding[]): GatedFinding | undefi
 }
 
 function gapText(gap: Gap, { findings, gaps }: Omit<Matched, 'unmatched'>): string {
-  const companions = findings.filter(({ signature }) => gap.signatures?.includes(signature));
+  const companions = findings.filter((each) => gap.signatures?.includes(idOf(each)));
   const accepted = firstAccepted([...companions, ...findings]);
   if (!accepted?.known) return gap.text;
-  const hint = reasonsHint(accepted.signature, gaps);
+  const hint = reasonsHint(idOf(accepted), gaps);
   const remedy = hint === null ? '' : `; ${hint}`;
   return `${labelOf(accepted.known)} is a known failure, but the result is inconclusive: ${gap.text}${remedy}`;
 }

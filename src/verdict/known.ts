@@ -1,6 +1,7 @@
 // Known failures, and the findings and gaps that they accept.
 
-import type { Finding, Gap } from './outcome.ts';
+import { hypothesesOf } from '../../checkers/diagnosis/hypotheses.ts';
+import { type Finding, type Gap, idOf } from './outcome.ts';
 import { reasonOf } from './reasons.ts';
 
 /** A failure that is reported, but passes the gate until its entry expires. */
@@ -10,7 +11,7 @@ export interface KnownFailure {
   readonly reason?: string;
   /** The last day on which it is accepted: `2026-12-31`, UTC. */
   readonly expires: string;
-  /** Null accepts any violation. */
+  /** The id of a finding, or a broad signature. Null accepts any violation. */
   readonly signature: string | null;
   /** Whether the gate fails once the failure no longer occurs. */
   readonly strict: boolean;
@@ -18,6 +19,8 @@ export interface KnownFailure {
   readonly reasons?: readonly string[];
   /** Accepts the finding only if it occurs in no other action. */
   readonly actions?: readonly string[];
+  /** Accepts only the occurrences during or after a fault of one of these kinds. */
+  readonly faults?: readonly string[];
 }
 
 export interface GatedFinding extends Finding {
@@ -32,12 +35,20 @@ export function labelOf({ issue, signature, reason }: KnownFailure): string {
 }
 
 /** An entry without a signature matches only violations, so that it cannot hide an untested write. */
-export function matches(
-  entry: KnownFailure,
-  { kind, signature }: Pick<Finding, 'kind' | 'signature'>,
-): boolean {
-  if (entry.signature !== null) return entry.signature === signature;
-  return kind === 'violation' || kind === 'unconfirmed';
+export function matches(entry: KnownFailure, finding: Finding): boolean {
+  if (entry.signature !== null) return namesOf(finding).flat().includes(entry.signature);
+  return finding.kind === 'violation' || finding.kind === 'unconfirmed';
+}
+
+/** The ways to accept a finding, the narrowest first. Each way needs entries for all of its names. */
+function namesOf(finding: Finding): readonly (readonly string[])[] {
+  const { id, signature, signatures = [signature] } = finding;
+  return id === undefined ? [[signature]] : [[id], hypothesesOf(id), signatures];
+}
+
+/** Whether the entry accepts this diagnosed finding without naming its diagnosis. */
+export function isBroad({ signature }: KnownFailure, { id }: Finding): boolean {
+  return id !== undefined && ![id, ...hypothesesOf(id)].includes(signature ?? '');
 }
 
 export function gateFindings(
@@ -49,13 +60,38 @@ export function gateFindings(
     const matching = entries.filter(
       (entry) => matches(entry, finding) && coversActions(entry, finding),
     );
-    const current = matching.find((entry) => isCurrent(entry, today));
-    return { ...finding, known: current ?? matching[0] ?? null, isAccepted: current !== undefined };
+    const current = coveringEntries(
+      finding,
+      matching.filter((entry) => isCurrent(entry, today)),
+    );
+    const known =
+      current.find((entry) => isBroad(entry, finding)) ??
+      current[0] ??
+      coveringEntries(finding, matching).find((entry) => !isCurrent(entry, today));
+    return { ...finding, known: known ?? null, isAccepted: current.length > 0 };
   });
 }
 
+/** The entries that together accept every occurrence. Empty if there are no such entries. */
+function coveringEntries(
+  finding: Finding,
+  entries: readonly KnownFailure[],
+): readonly KnownFailure[] {
+  const occurrences = finding.faultKinds?.length ? finding.faultKinds : [[]];
+  const covers = occurrences.map((kinds) => {
+    const applying = entries.filter(
+      ({ faults }) => faults?.some((kind) => kinds.includes(kind)) ?? true,
+    );
+    const named = (name: string | null): KnownFailure | undefined =>
+      applying.find(({ signature }) => signature === name);
+    const names = [...namesOf(finding), [null]].find((way) => way.length > 0 && way.every(named));
+    return (names ?? []).flatMap((name) => named(name) ?? []);
+  });
+  return covers.every((cover) => cover.length > 0) ? covers.flat() : [];
+}
+
 /**
- * A gap names the signatures of its run, but not their actions. So for one of these signatures, every
+ * A gap names the ids of its run, but not their actions or faults. So for one of these ids, every
  * violation must have an entry that lists the gap's code.
  */
 export function isGapAccepted(
@@ -66,10 +102,16 @@ export function isGapAccepted(
 ): boolean {
   if (!reasonOf(code).isAcceptable) return false;
   const listing = entries.filter(({ reasons }) => reasons?.includes(code));
-  const gated = gateFindings(violations, listing, today);
+  const gated = gateFindings(violations, entries, today);
+  const isListed = (finding: GatedFinding): boolean =>
+    finding.isAccepted &&
+    listing.some(
+      (entry) =>
+        matches(entry, finding) && coversActions(entry, finding) && isCurrent(entry, today),
+    );
   return signatures.some((signature) => {
-    const causes = gated.filter((each) => each.signature === signature);
-    return causes.length > 0 && causes.every(({ isAccepted }) => isAccepted);
+    const causes = gated.filter((each) => idOf(each) === signature);
+    return causes.length > 0 && causes.every(isListed);
   });
 }
 

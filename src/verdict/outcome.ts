@@ -6,7 +6,7 @@ import type { DoubtCause } from '../run/types.ts';
 import type { Limit } from './limits.ts';
 import { reasonOf } from './reasons.ts';
 
-/** A result that a known entry can accept by its signature. */
+/** A result that a known entry can accept by its id, or by its signatures. */
 export interface Finding {
   /**
    * Unless it is accepted, a violation gives `invalid`. An untested write or an unconfirmed
@@ -14,10 +14,22 @@ export interface Finding {
    */
   readonly kind: 'violation' | 'review' | 'untested' | 'unconfirmed';
   readonly signature: string;
+  /** The diagnosis, such as `stale-read`. Without one, the signature is the id. */
+  readonly id?: string;
+  /** With `id`: all signatures that its checker reported, if there are several. */
+  readonly signatures?: readonly string[];
+  /** Other hypotheses that fit some of its occurrences. */
+  readonly alsoFits?: readonly string[];
+  /** The kinds of fault around each occurrence. */
+  readonly faultKinds?: readonly (readonly string[])[];
   readonly text: string;
   readonly damage?: Damage;
   /** In a sweep without checks, the actions that have this damage. */
   readonly actions?: readonly string[];
+}
+
+export function idOf({ id, signature }: Pick<Finding, 'id' | 'signature'>): string {
+  return id ?? signature;
 }
 
 /** A reason for `unknown`. */
@@ -28,7 +40,7 @@ export interface Gap {
   readonly causes?: readonly DoubtCause[];
   /** Which run of a series had it. */
   readonly run?: string;
-  /** The violations of the same run. Only their known entries can accept it. */
+  /** The ids of the violations of the same run. Only their known entries can accept it. */
   readonly signatures?: readonly string[];
 }
 
@@ -84,7 +96,7 @@ export function mergeRepeated(earlier: Outcome, later: Outcome): Outcome {
     ({ code }) => !['untested', 'undecided'].includes(reasonOf(code).kind),
   );
   // The difference between the runs belongs to the violations of both.
-  const signatures = merge([later, earlier]).violations.map(({ signature }) => signature);
+  const signatures = merge([later, earlier]).violations.map(idOf);
   const laterGaps = later.gaps.map((gap) =>
     gap.code === 'nondeterminism' ? { ...gap, signatures } : gap,
   );
@@ -103,8 +115,24 @@ export function keysOf(outcome: Outcome): readonly string[] {
   return [...findingsOf(outcome).map(findingKey), ...outcome.gaps.map(gapKey)];
 }
 
-function findingKey({ kind, signature, actions = [] }: Finding): string {
-  return [kind, signature, ...actions].join(' ');
+function findingKey(finding: Finding): string {
+  const {
+    kind,
+    id,
+    signature,
+    signatures = [signature],
+    actions = [],
+    faultKinds = [],
+    alsoFits,
+  } = finding;
+  return JSON.stringify([
+    kind,
+    id,
+    signatures.toSorted(),
+    actions,
+    faultKinds.toSorted(),
+    alsoFits,
+  ]);
 }
 
 function gapKey({ code, signatures = [] }: Gap): string {

@@ -136,7 +136,12 @@ export const layers: readonly Layer[] = [
   {
     // Decides what results mean. It uses no clock, file or cluster.
     files: 'src/verdict/',
-    values: ['src/base/errors.ts', 'src/base/json.ts', 'src/base/text.ts'],
+    values: [
+      'checkers/diagnosis/hypotheses.ts',
+      'src/base/errors.ts',
+      'src/base/json.ts',
+      'src/base/text.ts',
+    ],
     types: ['checkers/', 'src/faults/vocabulary/', 'src/run/', 'src/sweep/', ...runtimeTypes],
     packages: [],
     builtins: [],

@@ -1,0 +1,51 @@
+// How a checker offers the diagnosis of an invalid result. The diagnosis runs later, after all
+// verdicts are final, so it never takes time from a check.
+
+import type { Anomaly, CheckBudget, CheckResult } from '../checker.ts';
+import type { Hypothesis } from './hypotheses.ts';
+
+/** One assumption that the history needs to be valid. */
+export interface Occurrence {
+  /** Several if the history cannot distinguish them. */
+  readonly hypotheses: readonly Hypothesis[];
+  /** The assumption and its evidence. It continues "The history is valid if ". */
+  readonly assumption: string;
+  readonly key?: string;
+  /** The `index` of each event of the evidence, in ascending order. A person reads them all. */
+  readonly ops: readonly number[];
+}
+
+export interface Classification {
+  readonly occurrences: readonly Occurrence[];
+  /**
+   * The anomalies that remain under these assumptions. Empty only if a new check of the whole history
+   * found it valid. If the budget ended first, these are the anomalies of the original result.
+   */
+  readonly rest: readonly Pick<Anomaly, 'kind' | 'summary'>[];
+}
+
+export interface DiagnosisBudget extends CheckBudget {
+  readonly deadline: number;
+  /** Accounts for checking this many events again. False once the budget is exhausted. */
+  spend(events: number): boolean;
+}
+
+export type Classifier = (budget: DiagnosisBudget) => Classification | Promise<Classification>;
+
+// The key is the list of anomalies, so a wrapper that adds or removes one loses the classifier, and a
+// wrapper that only converts the history keeps it.
+const classifiers = new WeakMap<readonly Anomaly[], Classifier>();
+
+/** Returns `result`. The classifier keeps its history in memory until it is taken. */
+export function withClassifier(result: CheckResult, classifier: Classifier): CheckResult {
+  if (result.verdict === 'invalid') classifiers.set(result.anomalies, classifier);
+  return result;
+}
+
+/** Removes the classifier from the result. */
+export function takeClassifier(result: CheckResult): Classifier | undefined {
+  if (result.verdict !== 'invalid') return undefined;
+  const classifier = classifiers.get(result.anomalies);
+  classifiers.delete(result.anomalies);
+  return classifier;
+}

@@ -1,0 +1,131 @@
+// Adds diagnoses to invalid results. It changes no verdict and no anomaly.
+
+import type { CheckBudget, CheckResult, Diagnosis } from '../checker.ts';
+import { groupBy } from '../group-by.ts';
+import {
+  type Classifier,
+  type DiagnosisBudget,
+  type Occurrence,
+  takeClassifier,
+} from './classifier.ts';
+import {
+  HYPOTHESES,
+  type Hypothesis,
+  hypothesesOf,
+  idOfHypotheses,
+  titleOf,
+} from './hypotheses.ts';
+
+/**
+ * The budget counts work, so that a history has the same ids on every machine. This is a few seconds
+ * of checking, and a thousand times the events of a default run.
+ */
+const EVENTS_MAX = 5_000_000;
+
+/** Ends a diagnosis whose searches are unusually hard. It is half the default time of a check. */
+const TIME_MS_MAX = 30_000;
+
+/** Returns the kinds of fault that were in effect during an occurrence. */
+export type FaultsOf = (occurrence: Occurrence) => readonly string[];
+
+export interface Diagnosed {
+  readonly diagnoses: readonly Diagnosis[];
+  readonly unclassified: readonly { readonly kind: string; readonly summary: string }[];
+}
+
+export async function diagnoseResults(
+  results: Readonly<Record<string, CheckResult>>,
+  limits: CheckBudget,
+  faultsOf?: FaultsOf,
+): Promise<Record<string, CheckResult>> {
+  const diagnosed = { ...results };
+  for (const [name, result] of Object.entries(results)) {
+    const classifier = takeClassifier(result);
+    if (classifier)
+      diagnosed[name] = { ...result, ...(await diagnose(classifier, limits, faultsOf)) };
+  }
+  return diagnosed;
+}
+
+/** Null if no hypothesis fits any anomaly. */
+export async function diagnose(
+  classifier: Classifier,
+  limits: CheckBudget,
+  faultsOf?: FaultsOf,
+): Promise<Diagnosed | null> {
+  try {
+    const { occurrences, rest } = await classifier(diagnosisBudget(limits));
+    if (occurrences.length === 0) return null;
+    const isOnly = occurrences.length === 1 && rest.length === 0;
+    return {
+      diagnoses: groupById(occurrences).map(([id, group]) =>
+        diagnosisOf(id, group, isOnly, faultsOf),
+      ),
+      unclassified: [...groupBy(rest, ({ kind }) => kind)].map(([kind, [first]]) => ({
+        kind,
+        summary: first?.summary ?? '',
+      })),
+    };
+  } catch {
+    // A custom model may throw on an edited history. The violation then keeps its broad signature.
+    return null;
+  }
+}
+
+export function diagnosisBudget(
+  limits: CheckBudget,
+  eventsMax: number = EVENTS_MAX,
+): DiagnosisBudget {
+  const { now, signal, memoryBytesMax } = limits;
+  const timeMsMax = Math.min(limits.timeMsMax, TIME_MS_MAX);
+  const deadline = Math.min(limits.deadline ?? Infinity, now() + timeMsMax);
+  let spent = 0;
+  const spend = (events: number): boolean => {
+    spent += events;
+    return spent <= eventsMax && now() < deadline && signal?.aborted !== true;
+  };
+  return { now, memoryBytesMax, timeMsMax, deadline, spend, ...(signal && { signal }) };
+}
+
+/**
+ * An occurrence that several hypotheses fit needs no further assumption if the history needs one of
+ * them anyway, so it joins that finding. The first occurrence of a group has exactly its hypotheses.
+ */
+function groupById(occurrences: readonly Occurrence[]): readonly [string, Occurrence[]][] {
+  const groups = new Map<string, Occurrence[]>();
+  const rank = (id: string): number =>
+    Object.keys(HYPOTHESES).findIndex((name) => hypothesesOf(id).includes(name as Hypothesis));
+  for (const each of occurrences.toSorted((a, b) => a.hypotheses.length - b.hypotheses.length)) {
+    const [, group] =
+      [...groups].find(([id]) =>
+        hypothesesOf(id).every((name) => each.hypotheses.includes(name)),
+      ) ?? [];
+    if (group === undefined) groups.set(idOfHypotheses(each.hypotheses), [each]);
+    else group.push(each);
+  }
+  return [...groups].sort(([a], [b]) => rank(a) - rank(b));
+}
+
+function diagnosisOf(
+  id: string,
+  group: readonly Occurrence[],
+  isOnly: boolean,
+  faultsOf: FaultsOf | undefined,
+): Diagnosis {
+  const { assumption, key, ops } = group[0] as Occurrence;
+  const own = hypothesesOf(id);
+  const others = group.flatMap(({ hypotheses }) =>
+    hypotheses.filter((name) => !own.includes(name)),
+  );
+  const faults = faultsOf && new Map(group.map(faultsOf).map((kinds) => [kinds.join(), kinds]));
+  return {
+    id,
+    title: titleOf(own),
+    summary: `${isOnly ? 'The history is valid' : 'One anomaly disappears'} if ${assumption}`,
+    ...(key !== undefined && { key }),
+    ops,
+    count: group.length,
+    ...(others.length > 0 && { alsoFits: [...new Set(others)].sort() }),
+    ...(faults && { faultKinds: [...faults.values()] }),
+  };
+}

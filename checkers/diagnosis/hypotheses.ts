@@ -1,0 +1,32 @@
+// The assumptions that can make an invalid history valid. Their names are the ids of findings, which
+// users list in known entries, so a name never changes. A name has no slash, unlike a signature.
+
+/** With the title of each. Reports list findings in this order, the most harmful first. */
+export const HYPOTHESES = {
+  'diverged-nodes': 'Nodes serve diverging states',
+  'lost-write': 'Acknowledged writes are lost',
+  'write-applied-twice': 'A write takes effect twice',
+  'refused-write-applied': 'A refused write takes effect',
+  'stale-read': 'Reads are stale',
+} as const;
+
+export type Hypothesis = keyof typeof HYPOTHESES;
+
+const OR = '-or-';
+
+/** For example `stale-read`, or `lost-write-or-stale-read` if both fit. */
+export function idOfHypotheses(hypotheses: readonly Hypothesis[]): string {
+  return [...new Set(hypotheses)].sort().join(OR);
+}
+
+/** Empty if the id does not consist of hypotheses. */
+export function hypothesesOf(id: string): readonly Hypothesis[] {
+  const parts = id.split(OR);
+  return parts.every((part): part is Hypothesis => Object.hasOwn(HYPOTHESES, part)) ? parts : [];
+}
+
+export function titleOf(hypotheses: readonly Hypothesis[]): string {
+  return hypotheses
+    .map((name, index) => (index === 0 ? HYPOTHESES[name] : HYPOTHESES[name].toLowerCase()))
+    .join(', or ');
+}

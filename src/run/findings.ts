@@ -1,0 +1,88 @@
+// The findings of a run: one for each diagnosis, and one for each kind of anomaly without a diagnosis.
+
+import type { Anomaly, CheckResult } from '../../checkers/checker.ts';
+import { hypothesesOf } from '../../checkers/diagnosis/hypotheses.ts';
+import { type Finding, idOf } from '../verdict/outcome.ts';
+import { faultsOfAnomalies } from './finding-faults.ts';
+import { violationsOf } from './signature.ts';
+import type { RunResults } from './types.ts';
+
+type Checked = Pick<RunResults, 'checkers'> & Partial<Pick<RunResults, 'faults'>>;
+
+/** In the order of the checkers. Several checkers can have a finding with the same id. */
+export function findingsOfRun({ checkers, faults = [] }: Checked): readonly Finding[] {
+  return Object.entries(checkers).flatMap(([name, result]) =>
+    result.verdict === 'invalid' ? findingsOfResult(name, result, faults) : [],
+  );
+}
+
+/** Each id once, the main finding first. */
+export function idsOfRun(results: Checked): readonly string[] {
+  return [...new Set(findingsOfRun(results).map(idOf))];
+}
+
+/** `maybe`: the run has an anomaly that is unclassified, or that fits this finding and another. */
+export function showsFinding(
+  results: Checked,
+  wanted: Pick<Finding, 'signature' | 'id'>,
+): 'yes' | 'maybe' | 'no' {
+  const findings = findingsOfRun(results);
+  const id = idOf(wanted);
+  const hypotheses: readonly string[] = hypothesesOf(id);
+  const isSame = (finding: Finding): boolean =>
+    [idOf(finding), finding.signature, ...(finding.signatures ?? [])].includes(id) ||
+    hypotheses.includes(idOf(finding));
+  const mayBeSame = (finding: Finding): boolean =>
+    finding.id === undefined
+      ? wanted.id !== undefined && checkerOf(finding.signature) === checkerOf(wanted.signature)
+      : [...hypothesesOf(finding.id), ...(finding.alsoFits ?? [])].some((name) =>
+          hypotheses.includes(name),
+        );
+  if (findings.some(isSame)) return 'yes';
+  return findings.some(mayBeSame) ? 'maybe' : 'no';
+}
+
+function checkerOf(signature: string): string {
+  return signature.split('/', 1)[0] as string;
+}
+
+function findingsOfResult(
+  name: string,
+  result: CheckResult & { readonly verdict: 'invalid' },
+  records: RunResults['faults'],
+): readonly Finding[] {
+  const { anomalies, diagnoses = [], unclassified = anomalies } = result;
+  const violations = violationsOf({ checkers: { [name]: result } });
+  const signatures = violations.map(({ signature }) => signature);
+  const broad = {
+    signature: signatures[0] as string,
+    ...(signatures.length > 1 && { signatures }),
+  };
+  const faultsOf = (some: readonly Anomaly[]): Pick<Finding, 'faultKinds'> =>
+    records.length === 0 ? {} : { faultKinds: faultsOfAnomalies(some, records) };
+  const rest =
+    diagnoses.length === 0
+      ? violations
+      : unclassified.map(({ kind, summary }) => ({ signature: `${name}/${kind}`, summary }));
+  return [
+    ...diagnoses.map(
+      ({ id, title, summary, alsoFits, faultKinds }): Finding => ({
+        kind: 'violation',
+        ...broad,
+        id,
+        text: `${title}. ${summary}`,
+        ...(alsoFits && { alsoFits }),
+        ...(faultKinds ? { faultKinds } : faultsOf(anomalies)),
+      }),
+    ),
+    ...rest.map(
+      ({ signature, summary }): Finding => ({
+        kind: 'violation',
+        // The diagnosed anomalies can mask another kind, which only the new check reports.
+        ...(signatures.includes(signature) ? { signature } : { ...broad, id: signature }),
+        text: summary,
+        ...faultsOf(anomalies.filter(({ kind }) => `${name}/${kind}` === signature)),
+      }),
+    ),
+  ];
+}
