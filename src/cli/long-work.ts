@@ -1,10 +1,11 @@
-// How far long work has come, told in one way by all that takes long: searches, campaigns, checks.
-// On a terminal one line is drawn over and over; elsewhere there is a line now and then:
+// The progress of searches, sweeps, campaigns and checks. A terminal redraws one line. A log gets a
+// line when more than its counters change, or every 30 s:
 //
 //   seeds  ━━━━━━━━──────────── 400 of 1,000, about 12s left: 3 not valid
 
 import { type ClockTimer, createRealClock } from '../base/clock.ts';
 import { type Line, span } from '../report/line.ts';
+import { logThrottle } from './log-throttle.ts';
 import type { Output } from './output.ts';
 
 /** Where work stands. */
@@ -22,8 +23,8 @@ export interface Standing {
 }
 
 const REDRAW_MS = 250;
-/** Where nobody watches: first after so long, then whenever a tenth of all the time has passed. */
-const TELL_MS = 5_000;
+/** How often a log can get a line. Shorter work prints none. */
+const LOG_POLL_MS = 5_000;
 /** What is left is not reckoned from less. */
 const RECKONED_FROM_MS = 1_000;
 const BAR_COLUMNS = 20;
@@ -38,13 +39,14 @@ export function showWork(
   const { live, progress } = output;
   const began = clock.now();
   const elapsedMs = (): number => (clock.now() - began) / 1e6;
+  const isNews = logThrottle(elapsedMs);
   const later = (): ClockTimer => {
-    const pauseMs = live === null ? Math.max(TELL_MS, elapsedMs() / 10) : REDRAW_MS;
-    return clock.setTimer(pauseMs, () => {
+    return clock.setTimer(live === null ? LOG_POLL_MS : REDRAW_MS, () => {
       const at = standing();
-      if (live === null) progress(lineOf(word, at, [], elapsedMs()));
-      else
+      if (live !== null)
         live.draw([lineOf(word, at, [...barOf(at.share), ' '], elapsedMs()), ...(at.below ?? [])]);
+      else if (isNews(`${at.done}: ${at.detail ?? ''}`))
+        progress(lineOf(word, at, [], elapsedMs()));
       timer = later();
     });
   };

@@ -165,12 +165,18 @@ it('stays short with thousands of faults, all active and without evidence', () =
   expect(page).not.toContain('f1000');
 
   const logged = [];
-  const progress = plainProgress((line) => logged.push(line));
+  let nowMs = 0;
+  const progress = plainProgress(
+    (line) => logged.push(line),
+    () => nowMs,
+  );
   for (const fault of faults) {
+    nowMs += 100;
     progress.faultInjected(fault, fault.resolved);
     progress.faultHealed(fault);
   }
-  expect(logged).toHaveLength(220);
+  // The first 100 faults, a note, and a count every 30 s.
+  expect(logged).toHaveLength(208);
   expect(logged.at(-1)[1]).toBe(' 2,000 faults so far');
 });
 

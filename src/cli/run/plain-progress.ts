@@ -1,14 +1,20 @@
-// What is written while a run goes on, where nobody watches: one line per phase and per fault.
+// The progress of a run in a log that is not a terminal: one line per phase and per fault.
 
+import { hostMonotonicMs } from '../../base/clock.ts';
 import { count } from '../../base/text.ts';
 import { evidenceText, faultText } from '../../report/faults.ts';
 import { type Line, span } from '../../report/line.ts';
 import type { RunObserver } from '../../run/types.ts';
+import { logThrottle } from '../log-throttle.ts';
 
 /** Later faults are only counted, in groups of this size. */
 const FAULTS_LISTED_MAX = 100;
 
-export function plainProgress(write: (line: Line) => void): RunObserver {
+export function plainProgress(
+  write: (line: Line) => void,
+  nowMs: () => number = hostMonotonicMs,
+): RunObserver {
+  const isNews = logThrottle(nowMs);
   let injected = 0;
   const unlisted = new Set<string>();
   let isStarting = false;
@@ -29,7 +35,8 @@ export function plainProgress(write: (line: Line) => void): RunObserver {
       if (injected === FAULTS_LISTED_MAX + 1) {
         line('note', 'further faults are only counted here; faults.jsonl lists all of them');
       } else if (injected % FAULTS_LISTED_MAX === 0) {
-        line('fault', `${count(injected, 'fault')} so far`);
+        const text = `${count(injected, 'fault')} so far`;
+        if (isNews(text)) line('fault', text);
       }
     },
     faultHealed(record) {

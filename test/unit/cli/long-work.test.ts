@@ -5,7 +5,11 @@ import { type Line, plainText } from '../../../src/report/line.ts';
 import { createVirtualClock } from '../../support/virtual-clock.ts';
 
 /** What is shown of work that takes so long, and is half done after half of that. */
-async function shown(wholeMs: number, isLive: boolean): Promise<readonly string[]> {
+async function shown(
+  wholeMs: number,
+  isLive: boolean,
+  detailAt = (_ms: number) => 'all valid',
+): Promise<readonly string[]> {
   const clock = createVirtualClock();
   const seen: string[] = [];
   const live = {
@@ -21,7 +25,7 @@ async function shown(wholeMs: number, isLive: boolean): Promise<readonly string[
   const standing = (): Standing => {
     const share = clock.now() / 1e6 / wholeMs;
     const done = `${Math.round(share * 100)} of 100`;
-    return { done, share, detail: 'all valid', below: [['  seed 7']] };
+    return { done, share, detail: detailAt(clock.now() / 1e6), below: [['  seed 7']] };
   };
   const work = showWork(output, 'seeds', standing, clock);
   await clock.runUntilSettled(sleep(clock, wholeMs - 1));
@@ -36,9 +40,22 @@ it('long work is a line on a terminal, with what is done and what is left', asyn
   expect(lines.slice(15)).toEqual(['cleared']);
 });
 
-it('is told now and then where nobody watches, and more seldom the longer it takes', async () => {
-  expect(await shown(9_000, false)).toEqual(['seeds  56 of 100, about 4s left: all valid']);
-  const hours = await shown(3 * 3_600_000, false);
-  expect(hours[0]).toBe('seeds  0 of 100, about 3h left: all valid');
-  expect(hours.length).toBeLessThan(80);
+it('a log gets a line every 30 s while only the counters and the estimate change', async () => {
+  expect(await shown(4_000, false)).toEqual([]);
+  expect(await shown(125_000, false)).toEqual([
+    'seeds  4 of 100, about 2m left: all valid',
+    'seeds  28 of 100, about 90s left: all valid',
+    'seeds  52 of 100, about 60s left: all valid',
+    'seeds  76 of 100, about 30s left: all valid',
+  ]);
+});
+
+it.each([
+  ['0 not valid', '1 not valid', 2],
+  ['999 not valid', '1,000 not valid', 1],
+  ['kill n1', 'kill n2', 2],
+  ['kill app-1', 'kill app-2', 2],
+  ['3 valid', '3 valid, 1 invalid', 2],
+])('a log of "%s" and then "%s" has %i lines', async (before, after, lines) => {
+  expect(await shown(30_000, false, (ms) => (ms < 12_000 ? before : after))).toHaveLength(lines);
 });
