@@ -1,6 +1,5 @@
 // Fills in a sweep's settings, refuses what is impossible, and creates or reopens its directory.
 
-import { freemem } from 'node:os';
 import { resolve } from 'node:path';
 import { usesFootprints } from '../../checkers/footprints/reading.ts';
 import { randomSeed } from '../base/random.ts';
@@ -14,6 +13,7 @@ import type { Chosen } from '../spec/choose-parts.ts';
 import { makeSpec, type PlannedRun, settingNotes } from '../spec/make-spec.ts';
 import { requireVariables } from '../system/variables.ts';
 import { chooseKinds, type SweptKinds, withStepLevels } from './choose-kinds.ts';
+import { affordableJobs } from './jobs.ts';
 import type { SweepRequest } from './request.ts';
 import { requiredLevels } from './required-levels.ts';
 import { openSweep, requireSameSettings } from './resume.ts';
@@ -42,8 +42,6 @@ export interface PlannedSweep
 }
 
 export const TIME_LIMIT_MS = 600_000;
-/** Runs mostly wait, so memory limits their number before the processors do. */
-const JOBS = { maximum: 4, withEvents: 8, bytesEach: 2 ** 31 };
 
 export async function planSweep(
   request: SweepRequest,
@@ -80,10 +78,6 @@ export async function planSweep(
   for (const text of opened.notes) observer.warning?.(text);
   if ('successor' in opened)
     return planSweep({ ...request, settings: { ...settings, resume: opened.successor } }, observer);
-  const affordable = Math.max(
-    1,
-    Math.min(events ? JOBS.withEvents : JOBS.maximum, Math.floor(freemem() / JOBS.bytesEach)),
-  );
   return {
     chosen: { ...chosen, request: { ...chosen.request, metrics: chosen.request.metrics ?? false } },
     ...{ runtime, signal, planned, kinds, events, isApplication },
@@ -103,7 +97,7 @@ export async function planSweep(
     },
     notes: [...planned.notes, ...notes, ...opened.notes],
     timeLimitMs: settings.timeLimitMs ?? TIME_LIMIT_MS,
-    jobs: runtime.name === 'sim' ? 1 : (settings.jobs ?? affordable),
+    jobs: runtime.name === 'sim' ? 1 : (settings.jobs ?? affordableJobs(Boolean(events))),
     bail: settings.bail === true,
   };
 }

@@ -663,6 +663,21 @@ export const layers: readonly Layer[] = [
     builtins: 'all',
   },
   {
+    // Repeats stored findings. The function that performs a run is passed in.
+    files: 'src/search/trials/',
+    values: [
+      ...base,
+      ...registries,
+      'src/check/rejudge.ts',
+      'src/run/',
+      'src/spec/plan-file.ts',
+      'src/sweep/',
+    ],
+    types: [],
+    packages: ['p-limit'],
+    builtins: 'all',
+  },
+  {
     // The main module of the simulated process that runs a system's client and hooks.
     files: 'src/search/hosted/client-main.ts',
     values: [...base, 'src/config/reopen-system.ts', 'src/search/hosted/'],
