@@ -14,6 +14,13 @@ import {
   type OnlineCheck,
   type OnlineViolation,
 } from './checker.ts';
+import {
+  type Classification,
+  type Classifier,
+  classifierOfPart,
+  type DiagnosisBudget,
+  withClassifier,
+} from './diagnosis/classifier.ts';
 import { eventLoopTurn } from './linearizable/check.ts';
 import { isPastDeadline, OUT_OF_TIME } from './time-left.ts';
 import { keyWindows } from './windows/key-windows.ts';
@@ -22,7 +29,7 @@ import { NeedsWholeHistory, type WindowBudget, withWindows } from './windows/win
 
 type KeyFilter = (history: History) => boolean;
 
-/** Of a long history, only this many anomalies are described. */
+/** Of a long history, only this many anomalies are described, and then the first of each new kind. */
 const LONG_ANOMALIES_MAX = 1_000;
 
 /** Checks each key separately, if the operations have keys. Skips keys that `isRelevant` rejects. */
@@ -103,6 +110,9 @@ class KeyResults {
   /** Statistics such as `stale-count`, summed over all keys. */
   readonly #totals: Record<string, number> = {};
   readonly #anomalies: Anomaly[] = [];
+  readonly #kinds = new Set<string>();
+  /** Empty for a long history, because a classifier keeps its events in memory. */
+  readonly #classifiers = new Map<string, Classifier>();
   #worst: { readonly key: string; readonly result: CheckResult } | null = null;
   /** An operation that no checker can read is a mistake in the file, whatever the rest shows. */
   #malformed: CheckResult | null = null;
@@ -138,7 +148,10 @@ class KeyResults {
       case 'valid':
         return { verdict: 'valid', statistics };
       case 'invalid':
-        return { verdict: 'invalid', anomalies: this.#anomalies, statistics };
+        return withClassifier(
+          { verdict: 'invalid', anomalies: this.#anomalies, statistics },
+          (budget) => classifyKeys(this.#classifiers, budget),
+        );
       case 'unknown': {
         const reason = `the history of key ${JSON.stringify(key)}: ${result.reason}`;
         return { verdict: 'unknown', reason, statistics };
@@ -160,11 +173,37 @@ class KeyResults {
     if (result.verdict === 'unknown') this.#counts['undecided-keys']++;
     if (result.verdict !== 'invalid') return;
     this.#counts['invalid-keys']++;
-    for (const anomaly of result.anomalies.slice(0, this.#anomaliesMax - this.#anomalies.length)) {
-      const summary = `in the history of key ${JSON.stringify(key)}: ${anomaly.summary}`;
-      this.#anomalies.push({ ...anomaly, summary, key: anomaly.key ?? key });
+    if (this.#anomaliesMax === Infinity) this.#classifiers.set(key, classifierOfPart(result));
+    for (const anomaly of result.anomalies) {
+      if (this.#anomalies.length >= this.#anomaliesMax && this.#kinds.has(anomaly.kind)) continue;
+      this.#kinds.add(anomaly.kind);
+      this.#anomalies.push({
+        ...anomaly,
+        summary: ofKey(key, anomaly.summary),
+        key: anomaly.key ?? key,
+      });
     }
   }
+}
+
+function ofKey(key: string, summary: string): string {
+  return `in the history of key ${JSON.stringify(key)}: ${summary}`;
+}
+
+async function classifyKeys(
+  classifiers: ReadonlyMap<string, Classifier>,
+  budget: DiagnosisBudget,
+): Promise<Classification> {
+  const parts: (Classification & { readonly key: string })[] = [];
+  for (const [key, classify] of classifiers) parts.push({ key, ...(await classify(budget)) });
+  return {
+    occurrences: parts.flatMap(({ key, occurrences }) =>
+      occurrences.map((each) => ({ key, ...each })),
+    ),
+    rest: parts.flatMap(({ key, rest }) =>
+      rest.map(({ kind, summary }) => ({ kind, summary: ofKey(key, summary) })),
+    ),
+  };
 }
 
 function isMalformed({ statistics }: CheckResult): boolean {

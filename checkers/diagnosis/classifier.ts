@@ -38,7 +38,15 @@ const classifiers = new WeakMap<readonly Anomaly[], Classifier>();
 
 /** Returns `result`. The classifier keeps its history in memory until it is taken. */
 export function withClassifier(result: CheckResult, classifier: Classifier): CheckResult {
-  if (result.verdict === 'invalid') classifiers.set(result.anomalies, classifier);
+  if (result.verdict !== 'invalid') return result;
+  const { anomalies } = result;
+  const original = [...anomalies];
+  // A user's wrapper may edit the list in place.
+  const isUnchanged = (): boolean =>
+    anomalies.length === original.length && anomalies.every((each, at) => each === original[at]);
+  classifiers.set(anomalies, (budget) =>
+    isUnchanged() ? classifier(budget) : { occurrences: [], rest: anomalies },
+  );
   return result;
 }
 
@@ -48,4 +56,15 @@ export function takeClassifier(result: CheckResult): Classifier | undefined {
   const classifier = classifiers.get(result.anomalies);
   classifiers.delete(result.anomalies);
   return classifier;
+}
+
+/** For a result that is part of another. Without its own classifier, all of its anomalies remain. */
+export function classifierOfPart(
+  result: CheckResult & { readonly verdict: 'invalid' },
+): Classifier {
+  const classifier = takeClassifier(result);
+  return (budget) =>
+    classifier && budget.spend(0)
+      ? classifier(budget)
+      : { occurrences: [], rest: result.anomalies };
 }

@@ -2,7 +2,6 @@
 
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { epochMsOf, timestampOf } from '../base/clock.ts';
 import { writeWholeFile } from '../run/stored-run.ts';
 import { outcomeOfSweep } from '../sweep/outcome.ts';
 import type { SweepResults } from '../sweep/types.ts';
@@ -11,7 +10,7 @@ import type { Outcome } from '../verdict/outcome.ts';
 import { outcomeOfCell } from './cell-gate.ts';
 import { appliedKnownSchema } from './file-schema.ts';
 import type { FileKnown } from './file-types.ts';
-import { knownFailureOf } from './known-entries.ts';
+import { knownFailureOf, suggestedExpiryOf } from './known-entries.ts';
 import { readChecked } from './read-file.ts';
 import type { AppliedGate, CellResult, PlannedCell } from './types.ts';
 
@@ -24,7 +23,6 @@ export interface AppliedKnown {
 }
 
 const APPLIED_FILE = 'known.json';
-const SUGGESTED_EXPIRY_MS = 90 * 86_400_000;
 
 export function policyOf({ known, today }: AppliedKnown): Policy {
   return { expect: 'valid', known: known.map(knownFailureOf), today };
@@ -32,8 +30,7 @@ export function policyOf({ known, today }: AppliedKnown): Policy {
 
 export function applyKnown(outcome: Outcome, applied: AppliedKnown): AppliedGate {
   const { file, known, today } = applied;
-  const expiryMs = epochMsOf(`${today}T00:00:00.000Z`) + SUGGESTED_EXPIRY_MS;
-  const suggestedExpiry = timestampOf(expiryMs).slice(0, 10);
+  const suggestedExpiry = suggestedExpiryOf(today);
   return { ...gate(outcome, policyOf(applied)), file, entries: known.length, suggestedExpiry };
 }
 

@@ -6,7 +6,7 @@ import { UNFINISHED_SEARCH } from '../search/outcome.ts';
 import { type Gated, gate, type Policy, strictIfGone } from '../verdict/gate.ts';
 import { endingOfCodes } from '../verdict/journal-codes.ts';
 import type { KnownFailure } from '../verdict/known.ts';
-import { merge, type Outcome, PASSED } from '../verdict/outcome.ts';
+import { idOf, merge, type Outcome, PASSED } from '../verdict/outcome.ts';
 import { gateOf, type Status, worstFirst } from '../verdict/status.ts';
 import { outcomeOfEnd } from './run-end.ts';
 import type { Attempt, CellResult, NotRunReason, PlannedCell } from './types.ts';
@@ -93,8 +93,16 @@ function judgeHunt(cell: PlannedCell, attempts: readonly Attempt[], policy: Poli
   const ending = attempts.some(isEndOfHunt) ? PASSED : UNFINISHED_SEARCH;
   const known = strictIfGone(policy.known, [gate(outcomeOfCell(cell, attempts), policy)]);
   const found = attempts.filter(({ end }) => end.kind !== 'judged' || end.hunt === undefined);
+  // A found run stands for all runs with its findings, which may have had other faults.
+  const ofAllRuns = attempts.flatMap(
+    ({ end }) => (end.kind === 'judged' && end.hunt && end.violations) || [],
+  );
+  const rest = ({ violations }: Outcome): Outcome => ({
+    ...ending,
+    violations: ofAllRuns.filter((each) => violations.some((own) => idOf(own) === idOf(each))),
+  });
   return (found.length > 0 ? found : attempts).map((attempt) =>
-    judge(cell, attempt, (outcome) => gate(merge([outcome, ending]), { ...policy, known })),
+    judge(cell, attempt, (outcome) => gate(merge([outcome, rest(outcome)]), { ...policy, known })),
   );
 }
 
@@ -109,7 +117,10 @@ const notRunTexts: Readonly<Record<NotRunReason, string>> = {
   'no-blob': 'did not run: no blob contains this cell',
 };
 
-export type Judged = Pick<GatedCell, 'status' | 'telling' | 'signature' | 'text' | 'known'>;
+export type Judged = Pick<GatedCell, 'status' | 'telling' | 'signature' | 'text' | 'known'> & {
+  /** Absent unless the attempt has results. */
+  readonly gated?: Gated;
+};
 
 function judge(cell: PlannedCell, attempt: Attempt, decide: (outcome: Outcome) => Gated): Judged {
   const { end } = attempt;
@@ -133,7 +144,8 @@ function judge(cell: PlannedCell, attempt: Attempt, decide: (outcome: Outcome) =
       // A sweep is grouped by its own code, whatever the codes of its runs.
       const isSweepGap = cell.sweep !== undefined && status === 'unknown' && gated.gaps.length > 0;
       const cause = (isSweepGap ? end.doubts[0] : null) ?? gated.cause;
-      return { ...base, status, signature: groupNameOf({ status, cause }, system), text, known };
+      const signature = groupNameOf({ status, cause }, system);
+      return { ...base, status, signature, text, known, gated };
     }
     default:
       return unreachable(end);

@@ -3,8 +3,10 @@
 import { packageVersion } from '../base/package-root.ts';
 import type { Gated } from '../verdict/gate.ts';
 import type { GatedFinding } from '../verdict/known.ts';
+import { idOf } from '../verdict/outcome.ts';
 import { gateOf, worstFirst } from '../verdict/status.ts';
 import { groupNameOf } from './cell-gate.ts';
+import { titleOfGroup } from './group-title.ts';
 import {
   type CampaignSummary,
   countStatuses,
@@ -19,7 +21,7 @@ export interface CommandResult {
   readonly gated: Gated;
   readonly durationMs: number;
   readonly operations?: number;
-  /** For a signature or reason code, or with null for the whole command. */
+  /** For a finding's id or a reason code, or with null for the whole command. */
   readonly evidenceOf: (cause: string | null) => Evidence;
 }
 
@@ -31,6 +33,7 @@ export function summarizeCommand(
   const { command, gated, durationMs, operations = 0, evidenceOf } = result;
   const { system, workload, nemesis, runtime, seed, bugs } = result.test;
   const { findings, gaps, limits } = gated;
+  const warnings = [...limits, ...(gated.warnings ?? [])];
   // CI servers track a case by its name, so the id has no seed.
   const id = `${command} ${system}`;
   const describe = (part: Part) => ({
@@ -39,7 +42,7 @@ export function summarizeCommand(
     signature: groupNameOf(part, system),
     text: part.text,
     issue: part.known?.issue ?? null,
-    ...evidenceOf(part.cause),
+    ...evidenceOf(part.id ?? part.cause),
   });
   const reasons = gaps.filter(
     ({ code }, index) => gaps.findIndex((gap) => gap.code === code) === index,
@@ -50,8 +53,8 @@ export function summarizeCommand(
     otherReasons: reasons.flatMap(({ code, text }) =>
       code === gated.cause ? [] : `${code}: ${text}`,
     ),
-    findings: findings.map((each) => ({ ...each, ...evidenceOf(each.signature) })),
-    ...(limits.length > 0 && { warnings: limits }),
+    findings: findings.map((each) => ({ ...each, ...evidenceOf(idOf(each)) })),
+    ...(warnings.length > 0 && { warnings }),
     failed: gateOf(gated.status) === 'valid' ? 0 : 1,
     attempts: 1,
     latencyMs: null,
@@ -65,9 +68,12 @@ export function summarizeCommand(
     ),
   ];
   const groups = new Map<string, SummaryGroup>();
-  for (const { signature, ...group } of worstFirst(parts, ({ status }) => status).map(describe))
-    if (signature !== null && !groups.has(signature))
-      groups.set(signature, { ...group, signature, cells: [id] });
+  for (const part of worstFirst(parts, ({ status }) => status)) {
+    const { signature, ...described } = describe(part);
+    if (signature === null) continue;
+    const group = { ...described, signature, ...(part.id && { id: part.id }), cells: [id] };
+    if (!groups.has(titleOfGroup(group))) groups.set(titleOfGroup(group), group);
+  }
   return {
     ...{ command, name: system, version: packageVersion(), planHash: '', shard: null, exitCode },
     ...{ counts: countStatuses([cell]), groups: [...groups.values()], cells: [cell], limits },
@@ -75,9 +81,9 @@ export function summarizeCommand(
   };
 }
 
-type Part = Pick<Gated, 'status' | 'cause' | 'text' | 'known'>;
+type Part = Pick<Gated, 'status' | 'cause' | 'id' | 'text' | 'known'>;
 
-function partOf({ kind, signature, text, known, isAccepted }: GatedFinding): Part {
+function partOf({ kind, signature, id, text, known, isAccepted }: GatedFinding): Part {
   const open = kind === 'violation' ? 'invalid' : 'unknown';
-  return { status: isAccepted ? 'known' : open, cause: signature, text, known };
+  return { status: isAccepted ? 'known' : open, cause: signature, ...(id && { id }), text, known };
 }

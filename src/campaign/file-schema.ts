@@ -150,7 +150,7 @@ const match: JsonObject = {
 };
 
 const knownFields = {
-  signature: text('match only this failure signature, written as checker/anomaly'),
+  signature: text('match only the finding with this id, or those with this checker/anomaly'),
   issue: {
     type: 'string',
     pattern: '^https?://\\S+$',
@@ -166,6 +166,12 @@ const knownFields = {
     minItems: 1,
     items: text('the name of an action'),
     description: 'in a sweep without checks, accept the finding only in these actions',
+  },
+  faults: {
+    type: 'array',
+    minItems: 1,
+    items: text('a kind of fault, such as partition'),
+    description: 'accept the finding only during or after a fault of one of these kinds',
   },
   reasons: {
     type: 'array',

@@ -70,6 +70,7 @@ export interface CampaignFile {
 export interface FileKnown {
   readonly signature?: string;
   readonly actions?: readonly string[];
+  readonly faults?: readonly string[];
   readonly reasons?: readonly string[];
   readonly issue?: string;
   readonly reason?: string;

@@ -10,8 +10,8 @@ import { outcomeOfSearch, outcomeOfSeed } from '../search/outcome.ts';
 import { failureNameOf, type SeedResult } from '../search/seed-job.ts';
 import { HUNT_SEEDS_MAX, searchSeeds } from '../search/seeds.ts';
 import type { Limit } from '../verdict/limits.ts';
-import { keysOf } from '../verdict/outcome.ts';
-import { endOfError } from './run-end.ts';
+import { keysOf, type Outcome } from '../verdict/outcome.ts';
+import { endOfError, storedViolations } from './run-end.ts';
 import type { Hunt, Hunted, RunEnd } from './types.ts';
 
 export interface HuntContext extends CorpusContext {
@@ -61,10 +61,8 @@ export async function hunt(
     if (signal.aborted) throw new InterruptedError({ message: 'the hunt was interrupted' });
     const { runs } = coverage;
     const hunted = { runs, failed, coverage: coverage.toJSON(), corpus: folder?.counts ?? null };
-    return endOfHunt(hunted, [
-      ...(folder?.limits ?? []),
-      ...outcomeOfSearch(results, 'complete').limits,
-    ]);
+    const outcome = outcomeOfSearch(results, 'complete');
+    return endOfHunt(hunted, outcome, [...(folder?.limits ?? []), ...outcome.limits]);
   } catch (error) {
     if (error instanceof InterruptedError) throw error;
     return endOfError(error);
@@ -72,13 +70,14 @@ export async function hunt(
 }
 
 /** The runs that it has found are separate attempts, so the hunt itself is `valid`. */
-function endOfHunt(hunt: Hunted, warnings: readonly Limit[]): RunEnd {
+function endOfHunt(hunt: Hunted, outcome: Outcome, warnings: readonly Limit[]): RunEnd {
   const nothing = { signature: null, text: '', doubts: [], operations: 0, latencyMs: null };
   return {
     kind: 'judged',
     verdict: 'valid',
     ...nothing,
     hunt,
+    ...storedViolations(outcome),
     ...(warnings.length > 0 && { warnings }),
   };
 }

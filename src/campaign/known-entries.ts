@@ -1,5 +1,6 @@
 // Reads the entries of campaign files and known files.
 
+import { epochMsOf, timestampOf } from '../base/clock.ts';
 import type { KnownFailure } from '../verdict/known.ts';
 import type { LocatedFile } from '../yaml/located-file.ts';
 import type { FileKnown } from './file-types.ts';
@@ -21,12 +22,29 @@ function isDate(text: string): boolean {
 }
 
 export function knownFailureOf(entry: FileKnown): KnownFailure {
-  const { issue, reason, reasons, actions, expires, signature = null, strict = false } = entry;
+  const {
+    issue,
+    reason,
+    reasons,
+    actions,
+    faults,
+    expires,
+    signature = null,
+    strict = false,
+  } = entry;
   return {
     ...(issue !== undefined && { issue }),
     ...(reason !== undefined && { reason: reason.trim().replaceAll(/\s+/g, ' ') }),
     ...(reasons !== undefined && { reasons }),
     ...(actions !== undefined && { actions }),
+    ...(faults !== undefined && { faults }),
     ...{ expires, signature, strict },
   };
+}
+
+/** A quarter: long enough to fix a bug, and short enough that the entry is reviewed. */
+const SUGGESTED_EXPIRY_MS = 90 * 86_400_000;
+
+export function suggestedExpiryOf(today: string): string {
+  return timestampOf(epochMsOf(`${today}T00:00:00.000Z`) + SUGGESTED_EXPIRY_MS).slice(0, 10);
 }

@@ -84,7 +84,7 @@ function gist(end: RunEnd): string {
   const outcome = outcomeOfEnd(end);
   const findings = findingsOf(outcome)
     .filter(({ kind }) => kind !== 'review')
-    .map(({ signature, actions = [] }) => [signature, ...actions].join(' '));
+    .map(({ signature, id = signature, actions = [] }) => [id, ...actions].join(' '));
   if (findings.length === 0) return end.verdict;
   const names = new Set([...findings, ...outcome.gaps.map(({ code }) => code)]);
   return `${end.verdict} (${[...names].join(', ')})`;

@@ -14,8 +14,10 @@ import { isResumable } from '../sweep/resumable.ts';
 import type { SweepResults } from '../sweep/types.ts';
 import { endingOfCodes, isGapCode, sweepCodes } from '../verdict/journal-codes.ts';
 import {
+  type Finding,
   findingsOf,
   type Gap,
+  idOf,
   keysOf,
   merge,
   mergeRepeated,
@@ -43,12 +45,14 @@ export function endOfResults(results: RunResults): RunEnd {
   const outcome = outcomeOfRun(results);
   const [warnings, findings] = [outcome.limits.map(clipped), outcome.otherFindings.map(clipped)];
   const nondeterminism = nondeterminismOf(results);
+  const note = first === null || nondeterminism === undefined ? '' : ` (${nondeterminism})`;
   return {
     kind: 'judged',
     verdict: results.verdict,
     signature: first?.signature ?? null,
     ...(others.length === 0 ? {} : { others }),
-    text: first === null || nondeterminism === undefined ? text : `${text} (${nondeterminism})`,
+    ...storedViolations(outcome, note),
+    text: text + note,
     doubts: [...new Set(results.doubts.map(({ code }) => code))],
     ...(findings.length === 0 ? {} : { findings }),
     ...storedGaps(outcome),
@@ -63,6 +67,17 @@ export function endOfResults(results: RunResults): RunEnd {
 
 function clipped<T extends { readonly text: string }>(item: T): T {
   return { ...item, text: clip(item.text, TEXT_MAX) };
+}
+
+/** Empty if `signature` and `others` have all that the gate needs. `note` follows each text. */
+export function storedViolations(
+  outcome: Outcome,
+  note = '',
+): { readonly violations?: readonly Finding[] } {
+  const violations = merge([outcome])
+    .violations.map(clipped)
+    .map((each) => ({ ...each, text: each.text + note }));
+  return violations.some(({ id, faultKinds }) => id ?? faultKinds) ? { violations } : {};
 }
 
 /** Without a violation, no entry can accept a gap, so its code is enough. */
@@ -87,12 +102,7 @@ export function endOfSweep(results: SweepResults): RunEnd & { readonly kind: 'ju
     summary: clip(text, TEXT_MAX),
   }));
   const outcome = outcomeOfSweep(results);
-  const findings = findingsOf(outcome).map(({ kind, signature, text, actions }) => ({
-    kind,
-    signature,
-    ...(actions && { actions }),
-    text: clip(text, TEXT_MAX),
-  }));
+  const findings = findingsOf(outcome).map(({ damage, ...finding }) => clipped(finding));
   const {
     gaps: [gap],
     limits,
@@ -118,10 +128,11 @@ export function outcomeOfEnd(end: RunEnd & { readonly kind: 'judged' }): Outcome
   const { verdict, signature, text, others = [], findings = [], doubts, warnings = [] } = end;
   const first = { signature: signature ?? 'unnamed', summary: text };
   const listed = findings.filter(({ kind }) => kind === 'violation');
-  const summarized = verdict === 'invalid' ? [first, ...others].map(findingOf) : [];
+  const summarized =
+    verdict === 'invalid' ? (end.violations ?? [first, ...others].map(findingOf)) : [];
   // Only the findings of a sweep name their actions.
   const violations = listed.length > 0 ? listed : summarized;
-  const signatures = violations.map((each) => each.signature);
+  const signatures = violations.map(idOf);
   const gaps =
     end.gaps ??
     doubts
@@ -153,6 +164,7 @@ export function withHunted(end: RunEnd, hunted: Outcome | undefined): RunEnd {
     others: others.map(({ signature, text }) => ({ signature, summary: text })),
     text: end.text || clip((first ?? both.gaps[0])?.text ?? '', TEXT_MAX),
     doubts: [...new Set(both.gaps.map(({ code }) => code))],
+    ...storedViolations(both),
     findings: both.otherFindings.map(clipped),
     ...storedGaps(both),
   };

@@ -40,9 +40,9 @@ export function failingRuns(
   for (const result of results) {
     const cell = cellsById.get(result.id);
     if (cell === undefined) continue;
-    for (const { status, signature, telling } of gateCell(cell, result, today).ways) {
+    for (const { status, signature, gated, telling } of gateCell(cell, result, today).ways) {
       if (gateOf(status) === 'valid' || !telling?.directory) continue;
-      const failure = `${cell.spec.runtime} ${signature}`;
+      const failure = `${cell.spec.runtime} ${signature} ${gated?.id}`;
       const rank = (seen.has(failure) ? 2 : 0) + (cell.spec.runtime === 'sim' ? 1 : 0);
       runs.push({ directory: telling.directory, rank });
       seen.add(failure);

@@ -10,6 +10,7 @@ import { merge, PASSED } from '../verdict/outcome.ts';
 import { gateOf, type Status, statuses } from '../verdict/status.ts';
 import { gateCell, isEndOfHunt, type Judged } from './cell-gate.ts';
 import { DRAWN, SWEEP } from './drafts.ts';
+import { titleOfGroup } from './group-title.ts';
 import type { Attempt, CampaignPlan, CellResult, PlannedCell, RunEnd } from './types.ts';
 
 export interface SummaryCell {
@@ -61,6 +62,8 @@ export interface SummaryGroup extends Failure {
 interface Failure
   extends Pick<SummaryCell, 'status' | 'gate' | 'text' | 'issue' | 'directory' | 'repeat'> {
   readonly signature: string;
+  /** The id of its diagnosis. A group with an id may include other signatures. */
+  readonly id?: string;
 }
 
 /** What all hunts together have done. */
@@ -236,7 +239,7 @@ function summaryCell(cell: PlannedCell, result: CellResult, parts: SummaryParts)
     ...(end?.kind === 'judged' && end.otherReasons && { otherReasons: end.otherReasons }),
     ...(end?.kind === 'judged' &&
       end.findings && { findings: gateFindings(end.findings, cell.known, parts.today) }),
-    ...warningsOf(describing(cell, attempts)),
+    ...warningsOf(describing(cell, attempts), gated.ways),
     failed: gated.failed,
     attempts: gated.attempts,
     durationMs: attempts.reduce((sum, { durationMs }) => sum + durationMs, 0),
@@ -244,9 +247,17 @@ function summaryCell(cell: PlannedCell, result: CellResult, parts: SummaryParts)
     latencyMs: end?.kind === 'judged' ? end.latencyMs : null,
     keptFrom: attempts.find(({ version }) => version !== undefined)?.version ?? null,
   };
-  const failures = gated.ways.flatMap((way) =>
-    way.signature === null ? [] : { ...told(way), signature: way.signature },
-  );
+  const failures = gated.ways.flatMap((way): readonly Failure[] => {
+    if (way.signature === null) return [];
+    const { id, findings = [] } = way.gated ?? {};
+    const first = { ...told(way), signature: way.signature };
+    const others = findings.flatMap(({ kind, id, signature, text, isAccepted }) =>
+      kind === 'violation' && id && !isAccepted
+        ? { ...first, id, signature: `${spec.system} ${signature}`, text, issue: null }
+        : [],
+    );
+    return [{ ...first, ...(id && { id }) }, ...others];
+  });
   return { cell: summary, failures };
 }
 
@@ -259,8 +270,14 @@ function describing(
   return hunt !== undefined && attempts.some(isEndOfHunt) ? attempts.filter(isEndOfHunt) : attempts;
 }
 
-function warningsOf(attempts: readonly Attempt[]): Pick<SummaryCell, 'warnings'> {
-  const all = attempts.flatMap(({ end }) => (end.kind === 'judged' ? (end.warnings ?? []) : []));
+function warningsOf(
+  attempts: readonly Attempt[],
+  ways: readonly Judged[],
+): Pick<SummaryCell, 'warnings'> {
+  const all = [
+    ...attempts.flatMap(({ end }) => (end.kind === 'judged' ? (end.warnings ?? []) : [])),
+    ...ways.flatMap(({ gated }) => gated?.warnings ?? []),
+  ];
   const distinct = new Map(all.map((warning) => [`${warning.code} ${warning.text}`, warning]));
   return distinct.size === 0 ? {} : { warnings: [...distinct.values()] };
 }
@@ -271,7 +288,7 @@ function groupCells(cells: readonly GatedSummary[]): readonly SummaryGroup[] {
   for (const { cell, failures } of cells) {
     for (const failure of failures) {
       if (failure.status === 'found') continue;
-      const key = `${failure.status} ${failure.signature}`;
+      const key = `${failure.status} ${titleOfGroup(failure)}`;
       const group = groups.get(key) ?? { ...failure, cells: new Set<string>() };
       groups.set(key, group);
       group.cells.add(cell.id);

@@ -115,6 +115,8 @@ export type RunEnd =
       readonly signature: string | null;
       /** Violations of other signatures in the same run; absent where there are none. */
       readonly others?: readonly Violation[];
+      /** The violations of a run with their ids and faults, or those of all runs of a hunt. */
+      readonly violations?: readonly Finding[];
       /** All findings of a sweep, or the unconfirmed ones of a run. Absent if there are none. */
       readonly findings?: readonly Finding[];
       /** The first anomaly's sentence, or the first reason for doubt. */

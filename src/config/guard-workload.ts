@@ -1,6 +1,7 @@
 // Puts a guard around each function of a user-defined workload, its generators and its checkers.
 
 import type { Checker } from '../../checkers/checker.ts';
+import { takeClassifier, withClassifier } from '../../checkers/diagnosis/classifier.ts';
 import type { Workload } from '../../workloads/workload.ts';
 import type { Generator, GeneratorContext } from '../generator/generator.ts';
 import type { Guard } from './guard.ts';
@@ -63,7 +64,9 @@ function guardChecker(checker: Checker, guard: Guard): Checker {
     promise,
     async check(history, budget) {
       try {
-        return checking.json(checking.check(await checker.check(history, budget), 'check'));
+        const result = checking.check(await checker.check(history, budget), 'check');
+        const [copy, classifier] = [checking.json(result), takeClassifier(result)];
+        return classifier ? withClassifier(copy, classifier) : copy;
       } catch (error) {
         throw checking.thrown(error);
       }

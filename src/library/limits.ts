@@ -1,6 +1,7 @@
 // What a check may cost, and checks within that.
 
 import type { CheckBudget, Checker, CheckResult } from '../../checkers/checker.ts';
+import { diagnoseResults } from '../../checkers/diagnosis/diagnose.ts';
 import { hostMonotonicMs } from '../base/clock.ts';
 import type { History } from '../history/types.ts';
 import {
@@ -33,10 +34,11 @@ export function checkBudget(limits: CheckLimits = {}): CheckBudget {
  * Runs each checker within `limits`, and returns the results by checker name, in the given order. A
  * checker that throws gives `unknown` with the reason, and does not affect the others.
  */
-export function judge(
+export async function judge(
   history: History,
   checkers: readonly Checker[],
   limits: CheckLimits = {},
 ): Promise<Readonly<Record<string, CheckResult>>> {
-  return runCheckers(checkers, history, checkBudget(limits));
+  const budget = checkBudget(limits);
+  return diagnoseResults(await runCheckers(checkers, history, budget), budget);
 }

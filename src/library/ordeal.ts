@@ -5,6 +5,7 @@ export type {
   CheckBudget,
   Checker,
   CheckResult,
+  Diagnosis,
   OnlineCheck,
   OnlineViolation,
   UndecidedCause,

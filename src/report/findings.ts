@@ -1,6 +1,7 @@
 // The wording and JUnit cases of findings, which sweeps and campaigns share.
 
 import type { GatedFinding } from '../verdict/known.ts';
+import { idOf } from '../verdict/outcome.ts';
 import type { JunitCase, JunitOutcome } from './junit.ts';
 
 /** Null if no known entry matches the finding. */
@@ -10,14 +11,14 @@ export function acceptanceText({ known, isAccepted }: GatedFinding): string | nu
   return `${state} ${known.expires}: ${[known.reason, known.issue].filter(Boolean).join(', ')}`;
 }
 
-/** Violations may share a signature, and CI servers drop cases with the same name. */
+/** Violations may share an id, and CI servers drop cases with the same name. */
 export function findingCases(
   findings: readonly GatedFinding[],
   detailsOf: (index: number) => readonly string[],
 ): readonly JunitCase[] {
   const seen = new Map<string, number>();
   return findings.map((finding, index) => {
-    const { signature } = finding;
+    const signature = idOf(finding);
     const number = (seen.get(signature) ?? 0) + 1;
     seen.set(signature, number);
     const details = detailsOf(index);

@@ -4,7 +4,7 @@ import type { Verdict } from '../../checkers/checker.ts';
 import type { AppliedGate } from '../campaign/types.ts';
 import { reasonsHint, reasonsToList } from '../verdict/known.ts';
 import { type Limit, limitsClause } from '../verdict/limits.ts';
-import { merge, PASSED } from '../verdict/outcome.ts';
+import { type Finding, idOf, merge, PASSED, signaturesOf } from '../verdict/outcome.ts';
 import { gateOf, type Status } from '../verdict/status.ts';
 import { acceptanceText } from './findings.ts';
 import { type Line, span } from './line.ts';
@@ -37,7 +37,7 @@ export function withKnownLines(
   system: string,
   verdict: Verdict,
 ): readonly Line[] {
-  if (gate.file === null) return report;
+  if (gate.file === null) return separated([report, suggestionLines(gate)]);
   const { status, limits, findings, gaps } = gate;
   const { word, style, text } = knownHeadline(status, system) ?? {
     word: status,
@@ -53,27 +53,31 @@ export function withKnownLines(
     status === 'unknown' && verdict === 'invalid' ? merge([{ ...PASSED, gaps }]).gaps : [];
   const details = [
     ...findings.map(
-      (each) => `${each.signature}: ${acceptanceText(each) ?? `not listed: ${each.text}`}`,
+      (each) => `${idOf(each)}: ${acceptanceText(each) ?? `not listed: ${each.text}`}`,
     ),
     ...open.map(({ code, text, run }) => `${code}: not accepted: ${text}${run ? ` (${run})` : ''}`),
     ...reasonHints(gate),
     ...unmatchedTexts(gate),
   ].map((detail) => [`  ${detail}`]);
-  const blocks: readonly (readonly Line[])[] = [
+  return separated([
     status === verdict ? [] : [headline],
     report,
     details.length === 0 ? [] : [[span('heading', `Known failures (${gate.file})`)], ...details],
     suggestionLines(gate),
-  ];
+  ]);
+}
+
+function separated(blocks: readonly (readonly Line[])[]): readonly Line[] {
   return blocks.flatMap((lines) => (lines.length === 0 ? [] : [[], ...lines])).slice(1);
 }
 
-/** For each accepted violation whose runs have gaps that its entry does not list. */
+/** The warnings about entries, and a hint for each entry that does not list the gaps of its runs. */
 export function reasonHints(gate: AppliedGate | undefined): readonly string[] {
   const hints = gate?.findings.flatMap(
-    ({ signature, isAccepted }) => (isAccepted && reasonsHint(signature, gate.gaps)) || [],
+    (each) => (each.isAccepted && reasonsHint(idOf(each), gate.gaps)) || [],
   );
-  return [...new Set(hints)];
+  const warnings = gate?.warnings?.map(({ text }) => `warning: ${text}`) ?? [];
+  return [...new Set([...warnings, ...(hints ?? [])])];
 }
 
 export function unmatchedTexts({ unmatched, file }: AppliedGate): readonly string[] {
@@ -88,15 +92,18 @@ export function suggestedEntries(
   gate: AppliedGate | undefined,
 ): { readonly title: string; readonly lines: readonly string[] } | null {
   const open = gate?.findings.filter(({ known }) => known === null) ?? [];
-  if (!gate?.file || open.length === 0) return null;
+  if (gate === undefined || open.length === 0) return null;
   const failing = open.filter(({ kind }) => kind !== 'review');
   const shown = failing.length > 0 ? failing : open.slice(0, 1);
-  const entries = [...new Set(shown.map(({ signature }) => signature))].flatMap((id) => {
+  const entries = [...new Set(shown.map(idOf))].flatMap((id) => {
     const reasons = reasonsToList(id, gate.gaps);
-    const { actions = [] } = shown.find(({ signature }) => signature === id) ?? {};
+    const { actions = [] } = shown.find((each) => idOf(each) === id) ?? {};
     const isBroad = actions.some((action) => !id.endsWith(`:${action}`));
     return [
-      `  - signature: ${/^\w[\w./:-]*\w$/.test(id) ? id : JSON.stringify(id)}`,
+      ...(acceptsOtherBugs(id, gate.findings)
+        ? ['  # Not diagnosed: this entry also accepts other bugs.']
+        : []),
+      `  - signature: ${yamlText(id)}`,
       ...(isBroad ? [`    actions: ${JSON.stringify(actions)}`] : []),
       '    reason: Not investigated yet',
       `    expires: ${gate.suggestedExpiry}`,
@@ -105,9 +112,18 @@ export function suggestedEntries(
     ];
   });
   return {
-    title: `To accept a finding, add its entry to ${gate.file}, with your reason`,
+    title: `To accept a finding, add its entry to ${gate.file ?? 'a --known file'}, with your reason`,
     lines: gate.entries === 0 ? ['known:', ...entries] : entries,
   };
+}
+
+function acceptsOtherBugs(id: string, findings: readonly Finding[]): boolean {
+  const isShared = (each: Finding): boolean => idOf(each) !== id && signaturesOf(each).includes(id);
+  return id.endsWith('/nonlinearizable') || findings.some(isShared);
+}
+
+export function yamlText(text: string): string {
+  return /^\w[\w./:-]*\w$/.test(text) ? text : JSON.stringify(text);
 }
 
 /** The style of a command keeps the YAML from being wrapped. */

@@ -5,8 +5,8 @@ import { worstFirst } from '../verdict/status.ts';
 import { gateSeed } from './outcome.ts';
 import { failureNameOf, type SeedResult } from './seed-job.ts';
 
-/** Seeds that failed in the same way. `cause` and `text` are those of the first. */
-export interface Group extends Pick<Gated, 'status' | 'cause' | 'text'> {
+/** Seeds that failed in the same way. `name`, `cause` and `text` are those of the first. */
+export interface Group extends Pick<Gated, 'status' | 'cause' | 'id' | 'text'> {
   readonly name: string;
   readonly verdict: SeedResult['verdict'];
   readonly results: readonly SeedResult[];
@@ -21,13 +21,22 @@ export function groupResults(results: readonly SeedResult[], policy: Policy): re
   for (const result of results) {
     const { verdict } = result;
     if (verdict === 'valid') continue;
-    const { status, cause, text } = gateSeed(result, policy);
+    const { status, cause, id, text } = gateSeed(result, policy);
     const name =
       verdict === 'unknown'
         ? failureNameOf(result)
         : `${status === 'unknown' ? 'unknown: ' : ''}${cause}`;
-    const group = groups.get(name) ?? { name, verdict, status, cause, text, results: [] };
-    groups.set(name, group);
+    const key = `${status} ${id ?? name}`;
+    const group = groups.get(key) ?? {
+      name,
+      verdict,
+      status,
+      cause,
+      ...(id && { id }),
+      text,
+      results: [],
+    };
+    groups.set(key, group);
     group.results.push(result);
   }
   const bySize = [...groups.values()].sort((a, b) => b.results.length - a.results.length);

@@ -1,5 +1,6 @@
 // Turns an outcome into a status, for every command. docs/exit-codes.md describes the same steps.
 
+import { entryWarnings } from './entry-warnings.ts';
 import {
   type GatedFinding,
   gateFindings,
@@ -9,6 +10,7 @@ import {
   matches,
   reasonsHint,
 } from './known.ts';
+import type { Limit } from './limits.ts';
 import { findingsOf, type Gap, idOf, type Outcome } from './outcome.ts';
 import type { Status } from './status.ts';
 
@@ -26,6 +28,8 @@ interface Decided {
   readonly status: Exclude<Status, 'harness' | 'not-run'>;
   /** The signature or reason code that decided the status, if one did. */
   readonly cause: string | null;
+  /** The id of the finding that decided the status, if it has a diagnosis. */
+  readonly id?: string;
   /** One sentence; empty for a plain pass. */
   readonly text: string;
   /** The entry that the status depends on, even if it has expired. */
@@ -41,7 +45,10 @@ interface Matched {
   readonly unmatched: readonly KnownFailure[];
 }
 
-export interface Gated extends Decided, Matched, Pick<Outcome, 'limits' | 'ending'> {}
+export interface Gated extends Decided, Matched, Pick<Outcome, 'limits' | 'ending'> {
+  /** About the known entries. Absent if there are none. */
+  readonly warnings?: readonly Limit[];
+}
 
 export function gate(outcome: Outcome, { expect, known, today }: Policy = NOTHING_KNOWN): Gated {
   const { isWhole, limits, ending } = outcome;
@@ -59,7 +66,8 @@ export function gate(outcome: Outcome, { expect, known, today }: Policy = NOTHIN
     inconclusive(matched) ??
     missingViolation(matched, expect) ??
     passed(matched);
-  return { ...decided, ...matched, limits, ending };
+  const warnings = entryWarnings(findings, entries);
+  return { ...decided, ...matched, limits, ending, ...(warnings.length > 0 && { warnings }) };
 }
 
 /** The entries for each part of a test. One stays strict only if all results show that it is gone. */
@@ -77,11 +85,17 @@ export function strictIfGone(
 function newViolation({ findings }: Matched, expect: Policy['expect']): Decided | null {
   const violation = findings.find(({ kind, isAccepted }) => kind === 'violation' && !isAccepted);
   if (violation === undefined) return null;
-  const { signature, text, known } = violation;
+  const { signature, id, text, known } = violation;
   const earlier = firstAccepted(findings.slice(0, findings.indexOf(violation)))?.known;
   const besides = earlier ? ` (in addition to known failure ${labelOf(earlier)})` : '';
   const status = expect === 'invalid' ? 'found' : 'invalid';
-  return { status, cause: signature, text: text + besides + expiryNote(known), known };
+  return {
+    status,
+    cause: signature,
+    ...(id && { id }),
+    text: text + besides + expiryNote(known),
+    known,
+  };
 }
 
 function inconclusive({ findings, gaps }: Matched): Decided | null {
@@ -112,9 +126,9 @@ function passed({ findings, unmatched: [gone] }: Matched): Decided {
   const accepted = firstAccepted(findings);
   if (accepted === undefined)
     return { status: 'valid', cause: null, text: gone ? goneText(gone) : '', known: gone ?? null };
-  const { signature, text, known } = accepted;
+  const { signature, id, text, known } = accepted;
   const why = known?.reason === undefined ? '' : ` (accepted: ${known.reason})`;
-  return { status: 'known', cause: signature, text: text + why, known };
+  return { status: 'known', cause: signature, ...(id && { id }), text: text + why, known };
 }
 
 function firstAccepted(findings: readonly GatedFinding[]): GatedFinding | undefined {

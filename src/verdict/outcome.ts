@@ -81,13 +81,42 @@ export function merge(outcomes: readonly Outcome[]): Outcome {
     return [...firsts.values()];
   };
   return {
-    violations: distinct(({ violations }) => violations, findingKey),
-    otherFindings: distinct(({ otherFindings }) => otherFindings, findingKey),
+    violations: mergeFindings(outcomes.flatMap(({ violations }) => violations)),
+    otherFindings: mergeFindings(outcomes.flatMap(({ otherFindings }) => otherFindings)),
     gaps: distinct(({ gaps }) => gaps, gapKey),
     limits: distinct(({ limits }) => limits, limitKey),
     isWhole: outcomes.every(({ isWhole }) => isWhole),
     ending: endings.find((each) => outcomes.some(({ ending }) => ending === each)) ?? 'complete',
   };
+}
+
+/** One finding for each id, with the text of the first, and the signatures and faults of all. */
+export function mergeFindings(findings: readonly Finding[]): readonly Finding[] {
+  const merged = new Map<string, Finding>();
+  for (const finding of findings) {
+    const first = merged.get(findingKey(finding));
+    merged.set(findingKey(finding), first ? joined(first, finding) : finding);
+  }
+  return [...merged.values()];
+}
+
+function joined(first: Finding, second: Finding): Finding {
+  const union = <T>(itemsOf: (finding: Finding) => readonly T[]): readonly T[] => [
+    ...new Map([first, second].flatMap(itemsOf).map((item) => [String(item), item])).values(),
+  ];
+  const signatures = union(signaturesOf);
+  return {
+    ...first,
+    ...(signatures.length > 1 && { signatures }),
+    ...(second.alsoFits && { alsoFits: union(({ alsoFits = [] }) => alsoFits) }),
+    ...((first.faultKinds ?? second.faultKinds) && {
+      faultKinds: union(({ faultKinds = [[]] }) => faultKinds),
+    }),
+  };
+}
+
+export function signaturesOf({ signature, signatures = [signature] }: Finding): readonly string[] {
+  return signatures;
 }
 
 /** Two runs of one seed. The later one replaces only `untested` and `undecided` gaps. */
@@ -110,29 +139,16 @@ export function findingsOf({ violations, otherFindings }: Outcome): readonly Fin
   return [...violations, ...otherFindings];
 }
 
-/** Outcomes with the same keys get the same status from any known entries. */
+/** Outcomes with the same keys get the same status from any known entries without `faults`. */
 export function keysOf(outcome: Outcome): readonly string[] {
-  return [...findingsOf(outcome).map(findingKey), ...outcome.gaps.map(gapKey)];
+  const findings = findingsOf(outcome).flatMap((finding) =>
+    signaturesOf(finding).map((signature) => `${findingKey(finding)} ${signature}`),
+  );
+  return [...findings, ...outcome.gaps.map(gapKey)];
 }
 
-function findingKey(finding: Finding): string {
-  const {
-    kind,
-    id,
-    signature,
-    signatures = [signature],
-    actions = [],
-    faultKinds = [],
-    alsoFits,
-  } = finding;
-  return JSON.stringify([
-    kind,
-    id,
-    signatures.toSorted(),
-    actions,
-    faultKinds.toSorted(),
-    alsoFits,
-  ]);
+function findingKey({ kind, id, signature, actions = [] }: Finding): string {
+  return JSON.stringify([kind, id ?? [signature], ...actions]);
 }
 
 function gapKey({ code, signatures = [] }: Gap): string {

@@ -15,7 +15,7 @@ import type { CorpusFolder } from '../../search/corpus-folder.ts';
 import type { Group } from '../../search/groups.ts';
 import type { SeedJob, SeedResult } from '../../search/seed-job.ts';
 import type { Chosen } from '../../spec/choose-parts.ts';
-import { findingsOf, PASSED } from '../../verdict/outcome.ts';
+import { findingsOf, idOf, PASSED } from '../../verdict/outcome.ts';
 import { gateOf } from '../../verdict/status.ts';
 import { shownPath } from '../shown-path.ts';
 import { drawnText } from './drawn-text.ts';
@@ -88,7 +88,10 @@ function groupLines(group: Group, stored: readonly StoredSeed[], about: Searched
   return [
     [],
     [
-      span(gateOf(group.status), `${group.status === 'known' ? '(accepted) ' : ''}${group.name}`),
+      span(
+        gateOf(group.status),
+        `${group.status === 'known' ? '(accepted) ' : ''}${group.id ?? group.name}`,
+      ),
       `  ${count(group.results.length, 'seed')}: ${shown.map(({ seed }) => seed).join(', ')}${more}`,
     ],
     [`  ${group.text}`],
@@ -120,7 +123,7 @@ function outsideLines({ results }: Group, system: string): Line[] {
   ]);
 }
 
-/** The run that shows a signature or reason code. Null if no command repeats one. */
+/** The run that shows a finding or reason code. Null if no command repeats one. */
 export function evidenceOf(
   cause: string | null,
   groups: readonly Group[],
@@ -128,10 +131,10 @@ export function evidenceOf(
   about: Searched,
 ): Evidence | null {
   const shows = ({ outcome = PASSED }: SeedResult): boolean =>
-    findingsOf(outcome).some(({ signature }) => signature === cause) ||
+    findingsOf(outcome).some((each) => idOf(each) === cause) ||
     outcome.gaps.some(({ code }) => code === cause);
   const result =
-    groups.find((group) => group.cause === cause)?.results[0] ??
+    groups.find((group) => (group.id ?? group.cause) === cause)?.results[0] ??
     groups.flatMap(({ results }) => results).find(shows);
   if (result === undefined) return null;
   const kept = stored.find(({ seed }) => seed === result.seed);

@@ -2,9 +2,10 @@
 
 import { formatDuration } from '../../base/duration.ts';
 import { count, formatNumber } from '../../base/text.ts';
+import { suggestedExpiryOf } from '../../campaign/known-entries.ts';
 import type { CampaignSummary, SummaryCell } from '../../campaign/summary.ts';
 import { corpusText } from '../corpus.ts';
-import { limitsSuffix } from '../gate.ts';
+import { limitsSuffix, yamlText } from '../gate.ts';
 import { type Line, type Style, span } from '../line.ts';
 import { type ShownGroup, shownGroups } from './warnings.ts';
 import { countTexts, verdictOf } from './words.ts';
@@ -28,7 +29,26 @@ export function terminalCampaign(summary: CampaignSummary, shown: string): Line[
     ...huntLines(summary),
     ...retryLines(cells),
     ...shownGroups(summary).flatMap((group) => groupLines(group, shown)),
+    ...entryLines(summary),
   ];
+}
+
+/** The entries that accept the diagnosed findings. */
+function entryLines({ groups, cells, startedAt }: CampaignSummary): Line[] {
+  const entries = groups.flatMap(({ status, id, cells: [first] }) => {
+    const system = cells.find((cell) => cell.id === first)?.system;
+    if (status !== 'invalid' || id === undefined || system === undefined) return [];
+    return [
+      `  - signature: ${yamlText(id)}`,
+      `    match: { system: ${yamlText(system)} }`,
+      '    reason: Not investigated yet',
+      `    expires: ${suggestedExpiryOf(startedAt.slice(0, 10))}`,
+    ];
+  });
+  if (entries.length === 0) return [];
+  const title =
+    'To accept a finding, add its entry to `known` in the campaign file, with your reason';
+  return [[], [span('heading', title)], ...entries.map((text) => [span('command', text)])];
 }
 
 function huntLines({ hunted }: CampaignSummary): Line[] {

@@ -1,6 +1,8 @@
 // Groups the warnings of a campaign's cells, in the form in which reporters show failures.
 
+import { titleOfGroup } from '../../campaign/group-title.ts';
 import type { CampaignSummary, SummaryGroup } from '../../campaign/summary.ts';
+import { BROAD_ENTRY } from '../../verdict/entry-warnings.ts';
 
 /** Cells with the same failure or warning. Reporters use `gate` only to choose a colour. */
 export interface ShownGroup extends Omit<SummaryGroup, 'status'> {
@@ -18,8 +20,16 @@ export function shownGroups({ groups, cells }: CampaignSummary): readonly ShownG
       if (group === undefined) {
         const first = { signature, text, directory, repeat, cells: [id] };
         warned.set(signature, { ...first, status: 'warning', gate: 'unknown', issue: null });
-      } else group.cells.push(id);
+      } else {
+        group.cells.push(id);
+        // Each cell can have other findings that a broad entry hid.
+        if (code === BROAD_ENTRY && !group.text.includes(text))
+          warned.set(signature, { ...group, text: `${group.text}; ${text}` });
+      }
     }
   }
-  return [...groups, ...warned.values()];
+  return [
+    ...groups.map((group) => ({ ...group, signature: titleOfGroup(group) })),
+    ...warned.values(),
+  ];
 }

@@ -3,6 +3,12 @@
 
 import { checkEvents, needsArray } from '../../../checkers/accepts-events.ts';
 import type { CheckBudget, Checker, CheckResult } from '../../../checkers/checker.ts';
+import {
+  type Classification,
+  classifierOfPart,
+  type DiagnosisBudget,
+  withClassifier,
+} from '../../../checkers/diagnosis/classifier.ts';
 import { timeLeft } from '../../../checkers/time-left.ts';
 import { NeedsWholeHistory, windowedCheckOf } from '../../../checkers/windows/windowed-check.ts';
 import { count } from '../../base/text.ts';
@@ -47,12 +53,24 @@ export function checkRecorded(
     if (loaded === undefined) loaded = load(history, available);
     return loaded;
   };
+  // Windows stop at the first violations, so only the whole history shows that no other remains.
+  const classifyWhole = async (
+    checker: Checker,
+    budget: DiagnosisBudget,
+  ): Promise<Classification> => {
+    const fits = history.length <= eventsMax * HISTORY_SHARE && budget.spend(history.length);
+    const events = fits ? whole(checker) : null;
+    const result = events && (await checkEvents(checker, events, budget));
+    return result?.verdict === 'invalid'
+      ? classifierOfPart(result)(budget)
+      : { occurrences: [], rest: [] };
+  };
   const checkLong = async (checker: Checker, budget: CheckBudget): Promise<CheckResult> => {
     const windowed = windowedCheckOf(checker);
     let why = '';
     if (windowed !== undefined && (windowed.isComplete || whole(checker) === null)) {
       try {
-        return await windowed.check(history, {
+        const result = await windowed.check(history, {
           ...budget,
           windowEvents,
           eventsMax,
@@ -61,6 +79,7 @@ export function checkRecorded(
             return timeLeft(budget);
           },
         });
+        return withClassifier(result, (limits) => classifyWhole(checker, limits));
       } catch (error) {
         if (!(error instanceof NeedsWholeHistory)) throw error;
         why = ` (${error.message})`;

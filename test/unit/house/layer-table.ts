@@ -390,6 +390,7 @@ export const layers: readonly Layer[] = [
     files: 'src/config/',
     values: [
       ...base,
+      'checkers/diagnosis/classifier.ts',
       'checkers/footprints/reading.ts',
       'src/faults/plan/changes.ts',
       'src/faults/plan/rules.ts',
@@ -736,6 +737,8 @@ export const layers: readonly Layer[] = [
       'checkers/restart.ts',
       'checkers/result-names.ts',
       'nemeses/index.ts',
+      'src/campaign/group-title.ts',
+      'src/campaign/known-entries.ts',
       'src/coverage/',
       'src/faults/punctuality.ts',
       'src/run/attempt-results.ts',

@@ -1,0 +1,48 @@
+// Warnings about known entries that accept more, or less, than their author may expect.
+
+import { type GatedFinding, isBroad, type KnownFailure, labelOf, matches } from './known.ts';
+import type { Limit } from './limits.ts';
+import { idOf } from './outcome.ts';
+
+export const BROAD_ENTRY = 'broad-entry';
+
+export function entryWarnings(
+  findings: readonly GatedFinding[],
+  entries: readonly KnownFailure[],
+): readonly Limit[] {
+  const accepted = findings.filter(({ isAccepted }) => isAccepted);
+  return [
+    ...entries.flatMap((entry) => broadEntry(entry, accepted)),
+    ...accepted.flatMap((finding) => ambiguous(finding, entries)),
+    ...findings.flatMap((finding) => otherFaults(finding, entries)),
+  ];
+}
+
+function broadEntry(entry: KnownFailure, accepted: readonly GatedFinding[]): readonly Limit[] {
+  const hidden = accepted.filter((finding) => finding.known === entry && isBroad(entry, finding));
+  if (hidden.length === 0) return [];
+  const subject = entry.signature ?? labelOf(entry);
+  const ids = [...new Set(hidden.map(idOf))].join(', ');
+  const text = `the entry ${subject} is broad, and accepted ${ids}; list each known id as a signature instead, so that a new bug fails`;
+  return [{ code: BROAD_ENTRY, subject, text }];
+}
+
+function ambiguous(finding: GatedFinding, entries: readonly KnownFailure[]): readonly Limit[] {
+  const { known, alsoFits = [] } = finding;
+  const unlisted = alsoFits.filter((id) => entries.every(({ signature }) => signature !== id));
+  if (known === null || isBroad(known, finding) || unlisted.length === 0) return [];
+  const subject = idOf(finding);
+  const text = `some anomalies that were accepted as ${subject} also fit ${unlisted.join(' or ')}`;
+  return [{ code: 'ambiguous-anomaly', subject, text }];
+}
+
+function otherFaults(finding: GatedFinding, entries: readonly KnownFailure[]): readonly Limit[] {
+  const listed = entries.flatMap((entry) => (matches(entry, finding) && entry.faults) || []);
+  const { known, faultKinds = [[]] } = finding;
+  const other = faultKinds.find((kinds) => !kinds.some((kind) => listed.includes(kind)));
+  if (known !== null || listed.length === 0 || other === undefined) return [];
+  const subject = idOf(finding);
+  const when = other.length === 0 ? 'without a known fault' : `with ${other.join(' and ')}`;
+  const text = `${subject} is accepted only with ${listed.join(' or ')}, but occurred ${when}`;
+  return [{ code: 'other-faults', subject, text }];
+}
