@@ -3,8 +3,9 @@
 // of all happens to show it; here everybody's last read counts.
 
 import { canonicalJson, type Json } from '../src/base/json.ts';
-import type { Op } from '../src/history/types.ts';
+import type { History, Op } from '../src/history/types.ts';
 import { type Anomaly, type Checker, type CheckResult, MALFORMED_OPERATION } from './checker.ts';
+import { diagnosable } from './diagnosis/recheck.ts';
 import { doubtOf, type FinalReading, finalReadings } from './final-readings.ts';
 import { opNames } from './op-names.ts';
 
@@ -21,32 +22,37 @@ const NAMED_MAX = 5;
 export const convergenceChecker: Checker = {
   name: 'convergence',
   promise: 'every client eventually sees every element that was added or once read',
-  check(history): CheckResult {
-    const known = new Map<string, Op>();
-    for (const op of history) {
-      if (op.process === 'nemesis' || op.type !== 'ok') continue;
-      const { value = null } = op;
-      if (op.f === 'read' && !Array.isArray(value)) {
-        const statistics = { [MALFORMED_OPERATION]: op.index };
-        const reason = `operation ${op.index}: a read of a set must return a list`;
-        return { verdict: 'unknown', reason, statistics };
-      }
-      for (const element of op.f === 'read' ? (value as readonly Json[]) : [value]) {
-        const text = canonicalJson(element);
-        if (!known.has(text)) known.set(text, op);
-      }
-    }
-    const final = finalReadings(history);
-    const nameOf = opNames(history);
-    const anomalies = final.readings.flatMap((reading) => lackOf(reading, known, nameOf) ?? []);
-    const statistics = { elements: known.size, clients: final.readings.length };
-    if (anomalies.length > 0) return { verdict: 'invalid', anomalies, statistics };
-    const reason = known.size === 0 ? 'no element was ever added' : doubtOf(final);
-    return reason === null
-      ? { verdict: 'valid', statistics }
-      : { verdict: 'unknown', reason, statistics };
-  },
+  check: diagnosable(checkConvergence, async (history, budget) => {
+    const { proposeForSet } = await import('./diagnosis/sets/propose.ts');
+    return proposeForSet(history, 'convergence', budget);
+  }),
 };
+
+function checkConvergence(history: History): CheckResult {
+  const known = new Map<string, Op>();
+  for (const op of history) {
+    if (op.process === 'nemesis' || op.type !== 'ok') continue;
+    const { value = null } = op;
+    if (op.f === 'read' && !Array.isArray(value)) {
+      const statistics = { [MALFORMED_OPERATION]: op.index };
+      const reason = `operation ${op.index}: a read of a set must return a list`;
+      return { verdict: 'unknown', reason, statistics };
+    }
+    for (const element of op.f === 'read' ? (value as readonly Json[]) : [value]) {
+      const text = canonicalJson(element);
+      if (!known.has(text)) known.set(text, op);
+    }
+  }
+  const final = finalReadings(history);
+  const nameOf = opNames(history);
+  const anomalies = final.readings.flatMap((reading) => lackOf(reading, known, nameOf) ?? []);
+  const statistics = { elements: known.size, clients: final.readings.length };
+  if (anomalies.length > 0) return { verdict: 'invalid', anomalies, statistics };
+  const reason = known.size === 0 ? 'no element was ever added' : doubtOf(final);
+  return reason === null
+    ? { verdict: 'valid', statistics }
+    : { verdict: 'unknown', reason, statistics };
+}
 
 function lackOf(
   { process, invoked, completed }: FinalReading,

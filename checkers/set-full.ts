@@ -11,6 +11,7 @@
 import { canonicalJson, type Json } from '../src/base/json.ts';
 import type { History, Op } from '../src/history/types.ts';
 import { type Anomaly, type Checker, type CheckResult, MALFORMED_OPERATION } from './checker.ts';
+import { diagnosable } from './diagnosis/recheck.ts';
 import { type FailedCalls, failedCalls } from './failed-calls.ts';
 import { type OpNames, opNames } from './op-names.ts';
 
@@ -48,7 +49,17 @@ export function setFullChecker(options: SetFullOptions): Checker {
   return {
     name: 'set-full',
     promise: 'once an element is acknowledged or read, later reads include it',
-    check: (history) => checkSetFull(history, options),
+    check: diagnosable(
+      (history) => checkSetFull(history, options),
+      async (history, budget) => {
+        const { proposeForSet } = await import('./diagnosis/sets/propose.ts');
+        return proposeForSet(
+          history,
+          options.linearizable ? 'linearizable-set-full' : 'set-full',
+          budget,
+        );
+      },
+    ),
   };
 }
 

@@ -6,6 +6,7 @@
 import { canonicalJson, type Json } from '../src/base/json.ts';
 import type { History, Op } from '../src/history/types.ts';
 import { type Anomaly, type Checker, type CheckResult, MALFORMED_OPERATION } from './checker.ts';
+import { diagnosable } from './diagnosis/recheck.ts';
 import { failedCalls } from './failed-calls.ts';
 import { opNames } from './op-names.ts';
 
@@ -18,7 +19,10 @@ import { opNames } from './op-names.ts';
 export const setChecker: Checker = {
   name: 'set',
   promise: 'the final read contains every acknowledged element, and none that was never added',
-  check: checkSet,
+  check: diagnosable(checkSet, async (history, budget) => {
+    const { proposeForSet } = await import('./diagnosis/sets/propose.ts');
+    return proposeForSet(history, 'set', budget);
+  }),
 };
 
 function checkSet(history: History): CheckResult {
