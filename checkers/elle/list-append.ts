@@ -5,6 +5,7 @@
 import type { Events } from '../../src/history/events.ts';
 import { acceptsEvents } from '../accepts-events.ts';
 import type { Checker } from '../checker.ts';
+import { type Classifier, withClassifier } from '../diagnosis/classifier.ts';
 import { withWindows } from '../windows/windowed-check.ts';
 import { appendExplainer } from './append-explain.ts';
 import { appendGraph, appendVersionOrder } from './append-graph.ts';
@@ -13,7 +14,7 @@ import { appendOrders, sharedLengths } from './append-orders.ts';
 import { appendProblem, tornTransaction } from './append-problem.ts';
 import { checkAppendReads } from './append-reads.ts';
 import { checkDirtyUpdates, checkLostUpdates } from './append-updates.ts';
-import { checkBufferedLists } from './buffered-writes.ts';
+import { checkBufferedLists, inEffectiveOrder } from './buffered-writes.ts';
 import { canBeOrdered } from './components.ts';
 import { explained } from './contradiction.ts';
 import { findCycles } from './cycles.ts';
@@ -81,14 +82,21 @@ function judgeLists(
     const demands: Demands = isPart
       ? asked
       : { ...asked, explain: (found) => explained(found, asked.models, judges) };
-    const doubt = doubtOf(table);
-    const isRepeated = repeatedValue(table) !== undefined;
-    const judged: JudgeTable = (one, demanded, limit) =>
-      judgeTable(one, { ...options, demanded, doubt, isRepeated, pulse: limit });
-    return isRepeated
-      ? judgeRepeated(table, demands, judged, pulse)
-      : judged(table, demands, pulse);
+    return checkTable(table, options, demands, pulse);
   });
+}
+
+function checkTable(
+  table: TransactionTable,
+  options: TransactionCheckOptions,
+  demands: Demands,
+  pulse: Pulse,
+): TransactionReport {
+  const doubt = doubtOf(table);
+  const isRepeated = repeatedValue(table) !== undefined;
+  const judged: JudgeTable = (one, demanded, limit) =>
+    judgeTable(one, { ...options, demanded, doubt, isRepeated, pulse: limit });
+  return isRepeated ? judgeRepeated(table, demands, judged, pulse) : judged(table, demands, pulse);
 }
 
 interface Check extends TransactionCheckOptions {
@@ -168,15 +176,32 @@ function judgeTable(table: TransactionTable, check: Check): TransactionReport {
   return judge(findings, demanded, demanded.order, vacuous(table), statistics, verdicts);
 }
 
+function listClassifier(
+  history: Events,
+  { anomalies }: TransactionReport,
+  options: TransactionCheckOptions,
+): Classifier {
+  return async (budget) => {
+    const { classifyLists } = await import('../diagnosis/lists/classify.ts');
+    const table = readTransactions(inEffectiveOrder(history, options), 'list-append');
+    const demands = demandsOf({ ...options, everyModel: false });
+    const pulse = pulseOf({ ...budget, timeMsMax: budget.deadline - budget.now() });
+    const check = (edited: TransactionTable): TransactionReport =>
+      guarded(() => checkTable(edited, options, demands, pulse));
+    return classifyLists({ table, anomalies, demands, check }, budget);
+  };
+}
+
 /** Wraps `checkListAppend` as a `Checker`. */
 export function listAppendChecker(options: TransactionCheckOptions = {}): Checker {
   demandsOf(options);
   const checker: Checker = {
     name: 'list-append',
     promise: 'transactions are isolated as the consistency model requires',
-    check: acceptsEvents((history, budget) =>
-      checkResult(checkListAppend(history, { budget, ...options })),
-    ),
+    check: acceptsEvents((history, budget) => {
+      const report = checkListAppend(history, { budget, ...options });
+      return withClassifier(checkResult(report), listClassifier(history, report, options));
+    }),
     online: () => new OnlineListAppend(checkListAppend, options),
   };
   return withWindows(checker, listAppendWindows(checkListAppend, options));

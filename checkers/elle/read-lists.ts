@@ -62,6 +62,15 @@ export class ReadLists {
     return true;
   }
 
+  /** The copy shares the lists themselves. */
+  copy(): ReadLists {
+    const copy = new ReadLists(this.#shared.length);
+    this.#shared.forEach((shared, read) => {
+      copy.set(read, shared!, this.#lengths[read]);
+    });
+    return copy;
+  }
+
   /** A list that `change` returns as it is stays shared. */
   map(change: (list: List, read: number) => List): ReadLists {
     const changed = new ReadLists(this.#shared.length);

@@ -1,0 +1,72 @@
+// An append is lost if it was acknowledged or read, and is then missing for good.
+
+import { firstPosition } from '../../../src/history/recorded-history.ts';
+import type { TransactionTable } from '../../elle/transactions.ts';
+import { groupBy } from '../../group-by.ts';
+import type { Assumption } from './edits.ts';
+import { evidenceOf, keyOf, nameOf, valuesOf } from './evidence.ts';
+import type { Lineage } from './lineage.ts';
+import type { Append, Observations, Read } from './observations.ts';
+
+/**
+ * How many reads must miss the end of a list to rule out staleness. One stale read is as small an
+ * assumption as one loss. Without nodes, two reads in a row often come from the same replica.
+ */
+const MISSES_MIN = { withNodes: 2, withoutNodes: 3 } as const;
+
+/** An append that no read contains from `read` on. */
+export interface Absence {
+  readonly append: Append;
+  readonly read: Read;
+  /** False if stale reads explain it as well. */
+  readonly isLost: boolean;
+}
+
+export function absencesOf(seen: Observations, list: Lineage, isRealTime: boolean): Absence[] {
+  const { reads, trunk } = list;
+  const newest = trunk.reduce((time, { invoked }) => Math.max(time, invoked), -1);
+  return list.appends.flatMap((append): Absence[] => {
+    if (append.knownAt === Infinity) return [];
+    const since = Math.max(append.knownAt, append.lastRead?.invoked ?? -1);
+    const first = firstPosition(reads.length, (at) => reads[at]!.invoked > since);
+    // A stale read is an old state, but this list continued without the append.
+    const isReplaced =
+      !list.isOnTrunk.has(append) && (append.lastRead !== undefined || newest > append.knownAt);
+    const read = reads[first] ?? (isReplaced ? trunk.at(-1)?.lastRead : undefined);
+    if (read === undefined || read === append.lastRead) return [];
+    const isLost = isReplaced || (isRealTime && isMissedEverywhere(seen, list, first));
+    return [{ append, read, isLost }];
+  });
+}
+
+/** Whether the reads from this one on include every node that still served reads. */
+function isMissedEverywhere(seen: Observations, list: Lineage, first: number): boolean {
+  const misses = list.reads.length - first;
+  if (list.lastReads.length === 0) return misses >= MISSES_MIN.withoutNodes;
+  const since = list.reads[first]!.invoked;
+  const hasMissed = (node: string): boolean =>
+    list.lastReads.some((read) => read.node === node && read.invoked >= since);
+  // The node that had the append last may be the only one that is not behind.
+  const from = list.reads[first - 1]?.invoked ?? since;
+  return misses >= MISSES_MIN.withNodes && seen.nodesServingAfter(from).every(hasMissed);
+}
+
+/** Appends that vanished before the same read are one occurrence. */
+export function lostWrites(table: TransactionTable, losses: readonly Absence[]): Assumption[] {
+  return [...groupBy(losses, ({ read }) => read)].map(([read, group]) => {
+    const appends = group.map(({ append }) => append);
+    const first = appends.find(({ isAcknowledged }) => isAcknowledged) ?? appends[0]!;
+    const [noun, verb] = appends.length === 1 ? ['append', 'was'] : ['appends', 'were'];
+    const known = first.isAcknowledged
+      ? `acknowledged to ${nameOf(table, first)}`
+      : `read by ${nameOf(table, first.lastRead!)}`;
+    return {
+      hypotheses: ['lost-write'],
+      assumption:
+        `the ${noun} of ${valuesOf(table, appends)} to ${keyOf(table, read)} ${verb} lost: ` +
+        `${valuesOf(table, [first])} was ${known}, but is missing from ${nameOf(table, read)} on`,
+      ...evidenceOf(table, first, first.lastRead, read),
+      edits: appends.map(({ txn }) => ({ kind: 'erase', txn })),
+    };
+  });
+}
