@@ -13,6 +13,7 @@ import type {
   OnlineCheck,
   OnlineViolation,
 } from '../checker.ts';
+import { withClassifier } from '../diagnosis/classifier.ts';
 import { timeLeft } from '../time-left.ts';
 import { IDLE_EVENTS } from '../windows/recent-keys.ts';
 import { withWindows } from '../windows/windowed-check.ts';
@@ -77,7 +78,17 @@ export function linearizable<State>(options: LinearizableOptions<State>): Checke
         const check = isColumns(history) ? checkAsync : checkInPlace;
         const decided = await check(columns, options.model, limits);
         const result = unlessNothingCompleted(decided, columns, options.model, options);
-        return checkResultOf(columns, options.model, result, { ...budget, deadline });
+        const checked = checkResultOf(columns, options.model, result, { ...budget, deadline });
+        if (checked.verdict !== 'invalid') return checked;
+        return withClassifier(checked, async (diagnosisBudget) => {
+          const { classifyLinearizable } = await import('../diagnosis/registers/classify.ts');
+          const { originsOf } = await import('../diagnosis/registers/origins.ts');
+          const originAt = isColumns(history) ? undefined : originsOf(history);
+          return classifyLinearizable(
+            { columns, model: options.model, anomalies: checked.anomalies, originAt },
+            diagnosisBudget,
+          );
+        });
       } catch (error) {
         if (!(error instanceof Error) || !('code' in error)) throw error;
         const place =

@@ -1,0 +1,140 @@
+// Makes the history of one key valid, one anomaly at a time. At the first impossible step, it checks
+// each candidate edit, and keeps those under which the history stays valid for longest.
+
+import { groupBy } from '../../group-by.ts';
+import { type Candidate, type Site, staleReads, writeCandidates } from './candidates.ts';
+import { type KeyHistory, NEARBY } from './key-history.ts';
+import { type Rechecker, upTo } from './recheck.ts';
+import { bothEdits, type Edit, isFailed, isOk, NO_EDIT, type Step } from './steps.ts';
+
+export interface Repair extends Site {
+  /** At most one for each hypothesis. Empty if none fits. */
+  readonly fits: readonly Candidate[];
+}
+
+/** Returns the first step near a site that is impossible after an edit. */
+type Probe = (edit: Edit) => Step | undefined;
+
+/** Long enough to amortize starting a check, and short enough to locate a failure quickly. */
+const STRIDE_MAX = 2_048;
+
+/** Edits `history`. Stops early at an anomaly that it cannot remove. */
+export function* repairs(history: KeyHistory, rechecker: Rechecker): Generator<Repair, void> {
+  const { steps } = history;
+  let validUntil = -Infinity;
+  let stride = 2 * NEARBY;
+  for (;;) {
+    const to = Math.min(steps.length, history.positionAfter(validUntil) + stride);
+    const window = history.window(history.nearby(history.firstOpenAt(validUntil), -1), to);
+    const failure = rechecker.firstFailure(window(NO_EDIT));
+    if (failure === undefined) {
+      if (to === steps.length) return;
+      validUntil = (steps[to] as Step).call;
+      stride = history.isWindowed ? Math.min(STRIDE_MAX, 2 * stride) : 2 * stride;
+      continue;
+    }
+    // An assumed step that turns out to be impossible must not be explained by further assumptions.
+    if (steps[history.positionOf(failure)] !== failure) return;
+    const repair = repairAt(history, failure, rechecker);
+    yield repair;
+    const edit = repair.fits[0] ?? withoutObservation(history, failure);
+    if (edit === undefined) return;
+    history.apply(edit, failure);
+    validUntil = failure.end;
+    stride = 2 * NEARBY;
+  }
+}
+
+function repairAt(history: KeyHistory, failure: Step, rechecker: Rechecker): Repair {
+  const from = history.nearby(history.positionOf(failure), -1);
+  const middle = history.positionAfter(failure.end);
+  const streakEnd = Math.max(failure.end, (streakFrom(history, failure).at(-1) as Step).end);
+  const to = history.nearby(history.positionAfter(streakEnd), 1);
+  const before = history.between(from, middle);
+  const site = { history, failure, before, after: history.between(middle, to) };
+  const window = history.window(from, to);
+  const probe: Probe = (edit) => rechecker.firstFailure(window(edit));
+  const prefix = history.window(from, middle);
+  // Most candidates fail this test, which is much cheaper than locating their first failure.
+  const helps = (edit: Edit): boolean => rechecker.isValid(upTo(prefix(edit), failure.end));
+  if (helps(NO_EDIT)) return { ...site, fits: [] };
+
+  const stale = staleCandidates(site).filter(helps);
+  const wasEarlierState = stale.some(({ subjects }) => subjects.includes(failure));
+  let reach = failure.end;
+  let fits: Candidate[] = [];
+  for (const candidate of writeCandidates(site, wasEarlierState)) {
+    const isKnown = fits.some(({ hypothesis }) => hypothesis === candidate.hypothesis);
+    if ((isKnown && reach === Infinity) || !helps(candidate)) continue;
+    const end = endOf(probe(candidate));
+    if (end > reach) [reach, fits] = [end, [candidate]];
+    else if (end === reach && !isKnown) fits.push(candidate);
+  }
+  const [best] = stale
+    .map((candidate) => extended(history, candidate, reach, probe))
+    .filter(({ end }) => end >= reach)
+    .sort((a, b) => b.end - a.end || a.reads.subjects.length - b.reads.subjects.length);
+  if (best !== undefined) return { ...site, fits: [...(best.end > reach ? [] : fits), best.reads] };
+  // One wrong count is not a repeated addition that was lost straight away.
+  const isIsolated =
+    !history.isOverwritten &&
+    failure.isRead &&
+    endOf(probe({ remove: [failure], add: [] })) > reach;
+  return { ...site, fits: isIsolated ? [] : fits };
+}
+
+/** A stale read can be possible by itself, and make a later, correct step impossible. */
+function staleCandidates({ history, failure, before }: Site): Candidate[] {
+  const earlier = before.filter(
+    (step) => step.isRead && step.end <= failure.end && step !== failure,
+  );
+  const groups = [...groupBy(earlier, ({ sees }) => sees).values()];
+  const suspects = history.isOverwritten ? groups.slice(-SUSPECT_VALUES) : [];
+  return [streakFrom(history, failure), ...suspects].flatMap(
+    (reads) => staleReads(history, reads) ?? [],
+  );
+}
+
+/** Reads of older values precede several overwrites, so they no longer constrain the state. */
+const SUSPECT_VALUES = 3;
+
+/** Assumes further stale reads until the history is valid up to `goal`, if that is possible. */
+function extended(
+  history: KeyHistory,
+  first: Candidate,
+  goal: number,
+  probe: Probe,
+): { readonly reads: Candidate; readonly end: number } {
+  for (let reads = first; ; ) {
+    const next = probe(reads);
+    const isNew = next !== undefined && next.end < goal && !reads.add.includes(next);
+    const more = isNew ? staleReads(history, streakFrom(history, next)) : undefined;
+    if (more === undefined) return { reads, end: endOf(next) };
+    const subjects = [...new Set([...reads.subjects, ...more.subjects])];
+    reads = { ...reads, ...bothEdits(reads, more), subjects };
+  }
+}
+
+/** A read, and the reads that directly follow it with the same result. */
+function streakFrom(history: KeyHistory, first: Step): Step[] {
+  const streak = [first];
+  if (!first.isRead) return streak;
+  for (let at = history.positionAfter(first.end); at < history.steps.length; at++) {
+    const step = history.steps[at] as Step;
+    if (!isOk(step) || !history.has(step)) continue;
+    if (!step.isRead || step.sees !== first.sees) break;
+    streak.push(step);
+  }
+  return streak;
+}
+
+/** Sets an unexplained anomaly aside, so that the later ones can be classified. */
+function withoutObservation(history: KeyHistory, step: Step): Edit | undefined {
+  if (!history.isOverwritten) return undefined;
+  if (step.isRead || isFailed(step)) return { remove: [step], add: [] };
+  return { remove: [step], add: [history.semantics.assignment(step.sets, step)] };
+}
+
+function endOf(failure: Step | undefined): number {
+  return failure?.end ?? Infinity;
+}
