@@ -33,9 +33,9 @@ export function showsFinding(
     [idOf(finding), finding.signature, ...(finding.signatures ?? [])].includes(id) ||
     hypotheses.includes(idOf(finding));
   const mayBeSame = (finding: Finding): boolean =>
-    finding.id === undefined
+    idOf(finding).startsWith(`${checkerOf(finding.signature)}/`)
       ? wanted.id !== undefined && checkerOf(finding.signature) === checkerOf(wanted.signature)
-      : [...hypothesesOf(finding.id), ...(finding.alsoFits ?? [])].some((name) =>
+      : [...hypothesesOf(idOf(finding)), ...(finding.alsoFits ?? [])].some((name) =>
           hypotheses.includes(name),
         );
   if (findings.some(isSame)) return 'yes';

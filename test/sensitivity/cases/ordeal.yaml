@@ -89,3 +89,11 @@ systems:
         set:
           add: { post: "/add/{key}/{value}" }
           read: { get: "/read/{key}" }
+
+  two-bugs:
+    node: { program: ./two-bugs.js, count: 1, ports: [3000], environment: { BUGS: stale } }
+    client:
+      http:
+        register:
+          read: { get: "/read/{key}" }
+          write: { post: "/write/{key}/{value}", fail: 409 }

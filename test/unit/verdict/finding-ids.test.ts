@@ -1,0 +1,133 @@
+import { describe, expect, it } from 'vitest';
+import { withClassifier } from '../../../checkers/diagnosis/classifier.ts';
+import { diagnoseResults } from '../../../checkers/diagnosis/diagnose.ts';
+import { independentKeys } from '../../../checkers/independent.ts';
+import { endOfResults, outcomeOfEnd } from '../../../src/campaign/run-end.ts';
+import { resultsOfHistory } from '../../../src/check/history-results.ts';
+import { checkBudget, judge } from '../../../src/library/limits.ts';
+import { faultsAround } from '../../../src/run/finding-faults.ts';
+import { idsOfRun, showsFinding } from '../../../src/run/findings.ts';
+import { outcomeOfRun } from '../../../src/run/outcome.ts';
+import { gate } from '../../../src/verdict/gate.ts';
+import { merge } from '../../../src/verdict/outcome.ts';
+
+const [STALE, LOST, TIE] = ['stale-read', 'lost-write', 'lost-write-or-stale-read'];
+const anomalyOf = (kind) => ({ kind, summary: kind, ops: [] });
+
+/** An occurrence is an id, followed by its kinds of fault. */
+function invalid(occurrences, rest = []) {
+  return withClassifier({ verdict: 'invalid', anomalies: ['a', 'b'].map(anomalyOf) }, () => ({
+    occurrences: occurrences.map((text) => ({
+      hypotheses: text.split(' ')[0].split('-or-'),
+      assumption: text,
+      ops: [],
+    })),
+    rest: rest.map(anomalyOf),
+  }));
+}
+
+async function runWith(result) {
+  const faultsOf = ({ assumption }) => assumption.split(' ').slice(1);
+  return resultsOfHistory(await diagnoseResults({ c: result }, checkBudget(), faultsOf), [], []);
+}
+
+/** An entry is a signature, followed by its kinds of fault. */
+function gated(outcome, entries) {
+  const known = entries.map((text) => {
+    const [signature, ...faults] = text.split(' ');
+    return {
+      signature,
+      reason: 'open',
+      expires: '2099-01-01',
+      strict: false,
+      ...(faults.length > 0 && { faults }),
+    };
+  });
+  const { status, warnings = [] } = gate(outcome, { expect: 'valid', known, today: '2027-01-01' });
+  return [status, ...warnings.map(({ code }) => code)].join(' ');
+}
+
+describe('known entries for diagnosed findings', () => {
+  it.each([
+    [[STALE], [], [STALE], 'known'],
+    [[STALE, LOST], [], [STALE], 'invalid'],
+    [[STALE], ['a'], [STALE], 'invalid'],
+    [[STALE], ['masked'], [STALE], 'invalid'],
+    [[STALE], ['b'], [STALE, 'c/b'], 'known'],
+    [[], ['a'], [STALE], 'invalid'],
+    [[TIE], [], [STALE], 'invalid'],
+    [[TIE], [], [TIE], 'known'],
+    [[TIE], [], [STALE, LOST], 'known'],
+    [[LOST], [], [TIE], 'invalid'],
+    [[TIE, STALE], [], [STALE], 'known ambiguous-anomaly'],
+    [[STALE, LOST], ['masked'], ['c/a', 'c/b'], 'known broad-entry'],
+    [[STALE], [], ['c/a'], 'invalid'],
+    [[`${STALE} kill partition`], [], [`${STALE} partition`], 'known'],
+    [[`${STALE} partition`, `${STALE} kill`], [], [`${STALE} partition`], 'invalid other-faults'],
+    [[`${STALE} partition`, STALE], [], [`${STALE} partition`], 'invalid other-faults'],
+    [[`${STALE} pause`, `${STALE} kill`], [], [`${STALE} pause`, `${STALE} kill`], 'known'],
+  ])('%j and unclassified %j, with %j: %s', async (occurrences, rest, entries, expected) => {
+    const results = await runWith(invalid(occurrences, rest));
+    expect(gated(outcomeOfRun(results), entries)).toBe(expected);
+    const end = JSON.parse(JSON.stringify(endOfResults(results)));
+    expect(end.signature).toBe('c/a');
+    expect(gated(outcomeOfEnd(end), entries)).toBe(expected);
+  });
+
+  it('keeps the faults of every run in the one merged finding', async () => {
+    const runs = await Promise.all(
+      ['pause', 'kill'].map((kind) => runWith(invalid([`${STALE} ${kind}`]))),
+    );
+    const merged = merge(runs.map(outcomeOfRun));
+    expect(merged.violations).toHaveLength(1);
+    expect(gated(merged, [`${STALE} pause`])).toBe('invalid other-faults');
+  });
+});
+
+describe('anomalies that a classifier has not seen', () => {
+  it('keep their signatures if a wrapper adds one', async () => {
+    const result = invalid([STALE]);
+    result.anomalies.push(anomalyOf('added'));
+    expect(idsOfRun(await runWith(result))).toEqual(['c/a', 'c/b', 'c/added']);
+  });
+
+  it('keep their signatures if the classifier throws', async () => {
+    const result = withClassifier(invalid([]), () => Promise.reject(new Error('broken model')));
+    expect(idsOfRun(await runWith(result))).toEqual(['c/a', 'c/b']);
+  });
+
+  it('stay unclassified on one key if others have a diagnosis', async () => {
+    const check = ([{ key }]) =>
+      key === 'other' ? { verdict: 'invalid', anomalies: [anomalyOf('a')] } : invalid([key]);
+    const history = [STALE, 'other', LOST].map((key) => ({ key, process: 0 }));
+    const checkers = await judge(history, [independentKeys({ name: 'c', promise: null, check })]);
+    expect(idsOfRun({ checkers })).toEqual([LOST, STALE, 'c/a']);
+  });
+});
+
+it.each([
+  [[LOST], [], 'yes'],
+  [[STALE], [], 'no'],
+  [[TIE], [], 'maybe'],
+  [[STALE, TIE], [], 'maybe'],
+  [[STALE], ['a'], 'maybe'],
+  [[STALE], ['masked'], 'maybe'],
+])('%j and unclassified %j show a lost write: %s', async (occurrences, rest, expected) => {
+  const results = await runWith(invalid(occurrences, rest));
+  expect(showsFinding(results, { id: LOST, signature: 'c/a' })).toBe(expected);
+});
+
+it.each([
+  [1, 2, []],
+  [1, 12, ['kill']],
+  [32, 33, ['pause']],
+  [22, 31, ['kill', 'pause']],
+  [60, 61, ['pause', 'clock']],
+])('the faults around the time from %i to %i are %j', (from, until, expected) => {
+  const faults = [
+    { kind: 'kill', injectedAt: 10, healedAt: 20 },
+    { kind: 'pause', injectedAt: 30, healedAt: 40 },
+    { kind: 'clock', injectedAt: 35, healedAt: 50 },
+  ];
+  expect(faultsAround(faults, from, until).map(({ kind }) => kind)).toEqual(expected);
+});
