@@ -35,6 +35,8 @@ export interface Diagnosis {
   readonly ops: readonly number[];
   /** The number of occurrences. */
   readonly count: number;
+  /** The kinds of anomaly that it explains. Absent if it may explain any of them. */
+  readonly kinds?: readonly string[];
   /** Other hypotheses that fit some of the occurrences equally well. */
   readonly alsoFits?: readonly string[];
   /** The kinds of fault around each occurrence, without repetitions. Only a run has them. */

@@ -5,7 +5,7 @@
 import { isUnavailable } from '../src/history/expected-error.ts';
 import { eventsDuring, type RecordedHistory } from '../src/history/recorded-history.ts';
 import type { Op } from '../src/history/types.ts';
-import type { CheckResult } from './checker.ts';
+import type { CheckResult, Diagnosis } from './checker.ts';
 
 /** How long a healthy core may take to serve. Many elections, even in a bad network. */
 export const LIVENESS_BOUND_MS = 20_000;
@@ -29,6 +29,8 @@ export interface LivenessAttempt {
   readonly until: number;
   /** The one-time actions, which need not succeed again. Absent if there are none. */
   readonly spent?: readonly string[];
+  /** Why nodes of the core were down, which explains a lack of progress. */
+  readonly deadNodes?: readonly Diagnosis[];
 }
 
 /**
@@ -129,5 +131,6 @@ export function judgeLiveness(
   return {
     verdict: 'invalid',
     anomalies: [{ kind: 'no-progress', summary, ops, details: { core: [...core], broken } }],
+    ...(attempt.deadNodes && { diagnoses: attempt.deadNodes, unclassified: [] }),
   };
 }

@@ -9,8 +9,7 @@ export const PANIC = 'panic';
 export const panicPromise =
   'No server dies of a fatal signal, panics, fails an assertion or logs a declared pattern.';
 
-const ANOMALIES_MAX = 20;
-const KIND_LENGTH_MAX = 160;
+export const KIND_LENGTH_MAX = 160;
 const LINE_LENGTH_MAX = 400;
 
 export interface Panic {
@@ -32,7 +31,7 @@ export function checkPanics(panics: readonly Panic[]): CheckResult | null {
   const anomalies = new Map<string, Anomaly>();
   for (const { node, time, text, how, lastLines } of panics) {
     const kind = panicKind(text);
-    if (anomalies.has(kind) || anomalies.size === ANOMALIES_MAX) continue;
+    if (anomalies.has(kind)) continue;
     const summary =
       text === how ? `${node} died of ${how}` : `${node} panicked (${how}): ${shown(text)}`;
     const details = { node, time, lastLines: lastLines.map(shown) };
@@ -52,9 +51,14 @@ const DIRECTORIES = /(?<![\w.@-])\/([\w.@-]+\/)+/g;
 /** A source position, which is kept, or else a number or a word with a digit. */
 const VARIABLE = /\b([\w-]+\.[a-z]{1,5}:\d+)|(?:\B-)?\b[a-z_]*\d\w*(?:\.\d\w*)*/gi;
 
-/** Removes what differs between two occurrences of one panic: times, ids, addresses and values. */
+/** The part of a signature after `panic/`. */
 export function panicKind(text: string): string {
-  const kind = text
+  return clip(sanitize(withoutValues(text).trim()), KIND_LENGTH_MAX);
+}
+
+/** Removes what differs between two occurrences of one error: times, ids, addresses and values. */
+export function withoutValues(text: string): string {
+  return text
     .replace(TIMESTAMP, '')
     .replace(/^thread '.*?' (\(\d+\) )?/, '')
     .replace(UUID, 'N')
@@ -63,5 +67,4 @@ export function panicKind(text: string): string {
     .replace(VARIABLE, (_, position?: string) => position ?? 'N')
     .replace(/\s+/g, ' ')
     .replace(/\bN(,? ?N\b)+/g, 'N');
-  return clip(sanitize(kind.trim()), KIND_LENGTH_MAX);
 }

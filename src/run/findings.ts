@@ -54,10 +54,12 @@ function findingsOfResult(
   const { anomalies, diagnoses = [], unclassified = anomalies } = result;
   const violations = violationsOf({ checkers: { [name]: result } });
   const signatures = violations.map(({ signature }) => signature);
-  const broad = {
-    signature: signatures[0] as string,
-    ...(signatures.length > 1 && { signatures }),
-  };
+  const broad = (
+    all: readonly string[] = signatures,
+  ): Pick<Finding, 'signature' | 'signatures'> => ({
+    signature: all[0] as string,
+    ...(all.length > 1 && { signatures: all }),
+  });
   const faultsOf = (some: readonly Anomaly[]): Pick<Finding, 'faultKinds'> =>
     records.length === 0 ? {} : { faultKinds: faultsOfAnomalies(some, records) };
   const rest =
@@ -66,9 +68,9 @@ function findingsOfResult(
       : unclassified.map(({ kind, summary }) => ({ signature: `${name}/${kind}`, summary }));
   return [
     ...diagnoses.map(
-      ({ id, title, summary, alsoFits, faultKinds }): Finding => ({
+      ({ id, title, summary, kinds, alsoFits, faultKinds }): Finding => ({
         kind: 'violation',
-        ...broad,
+        ...broad(kinds?.map((kind) => `${name}/${kind}`)),
         id,
         text: `${title}. ${summary}`,
         ...(alsoFits && { alsoFits }),
@@ -79,7 +81,7 @@ function findingsOfResult(
       ({ signature, summary }): Finding => ({
         kind: 'violation',
         // The diagnosed anomalies can mask another kind, which only the new check reports.
-        ...(signatures.includes(signature) ? { signature } : { ...broad, id: signature }),
+        ...(signatures.includes(signature) ? { signature } : { ...broad(), id: signature }),
         text: summary,
         ...faultsOf(anomalies.filter(({ kind }) => `${name}/${kind}` === signature)),
       }),

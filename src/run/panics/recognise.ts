@@ -53,6 +53,10 @@ export function fatalSignalOf({ code, signal }: ProcessEnd): string | undefined 
   return [...FATAL_SIGNALS.values()].find((name) => name === signal);
 }
 
+export function wasKilled({ code }: ProcessEnd): boolean {
+  return code === null || (code > SIGNAL_BASE && code < SIGNAL_BASE + 32);
+}
+
 /** `lines` are the process's latest. `isFresh`: the last one was logged just before its end. */
 export function findPanicAtEnd(
   lines: readonly string[],
@@ -66,8 +70,7 @@ export function findPanicAtEnd(
     // A definition may name SIGABRT as its stop signal.
     return isStopping && /^SIGABRT\b/.test(report.text) ? null : report;
   }
-  const wasKilled = code === null || (code > SIGNAL_BASE && code < SIGNAL_BASE + 32);
-  if (code === 0 || wasKilled) return null;
+  if (code === 0 || wasKilled(end)) return null;
   const last = lines.at(-1) ?? '';
   if (isFresh && UNDEFINED_BEHAVIOUR.test(last)) {
     return { text: last, index: lines.length - 1, nature: 'defect' };

@@ -1,7 +1,9 @@
-// Collects the panics of a user's system or a suite from its logs and exits (docs/assertions.md).
+// Collects the panics of a user's system or a suite from its logs and exits (docs/assertions.md),
+// and the error of each exit.
 
 import { stripVTControlCharacters } from 'node:util';
 import type { CheckResult } from '../../../checkers/checker.ts';
+import { errorKind } from '../../../checkers/diagnosis/nodes/error-kind.ts';
 import { checkPanics, type Panic, panicKind } from '../../../checkers/panic.ts';
 import { redactRecord } from '../../base/secrets/redact-json.ts';
 import type { Secrets } from '../../base/secrets/secrets.ts';
@@ -10,16 +12,23 @@ import type { NodeId } from '../../node/types.ts';
 import type { ProcessEnd, RecordOutput } from '../../runtime/observation/process-output.ts';
 import type { RecoverySettings } from '../../system/system.ts';
 import { type ExitCause, isDeliberate, reportsDiskFault } from './deliberate.ts';
+import { type ExitError, exitError } from './exit-error.ts';
 import { fatalSignalOf, findLoggedPanic, findPanicAtEnd, mayEndReport } from './recognise.ts';
 import type { PanicReport } from './report.ts';
 
 const LINES_KEPT = 2_000;
 const LINE_LENGTH_MAX = 2_000;
 const PANICS_MAX = 100;
+/** Stands for all further kinds, so that accepting the listed ones does not accept them. */
+const TOO_MANY = 'too many kinds of panic to list them all';
+/** Faults last longer than this, so closer repetitions of a panic add no information. */
+const REPEATS_APART_NS = 0.5e9;
 const SHOWN_LINES = 10;
 /** Older lines do not explain an exit. Writing a crash report or a core dump takes time. */
 const RECENT_NS = 30e9;
 const FRESH_NS = 2e9;
+/** A server may shut down in an orderly way after a fatal error. */
+const SHUTDOWN_NS = 5e9;
 /** A node can crash on a lost file system before a busy Docker engine reports that loss. */
 const LOSS_REPORT_NS = 2e9;
 /** Go may dump thousands of goroutines, which must not displace the panic's line. */
@@ -31,7 +40,23 @@ interface Log {
   goTraceLines: number;
 }
 
+export interface RepeatedPanic extends Panic {
+  readonly occurrences: Pick<Panic, 'node' | 'time'>[];
+}
+
+/** An exit that Ordeal did not request. Times are nanoseconds since the start of the run. */
+export interface NodeEnd {
+  readonly node: NodeId;
+  readonly time: number;
+  readonly error: ExitError | null;
+  readonly startedAt: number;
+  /** Infinite while the node is down. */
+  restartedAt: number;
+}
+
 export class PanicWatch {
+  /** Oldest first. */
+  readonly ends = new Map<NodeId, NodeEnd[]>();
   /** Set once the cluster has started. */
   causeOf: (node: NodeId) => ExitCause | null = () => 'start';
   /** Whether the run itself may be causing crashes, as when it stops the cluster. */
@@ -39,7 +64,8 @@ export class PanicWatch {
   readonly #settings: RecoverySettings;
   readonly #logs = new Map<NodeId, Log>();
   /** The first of each kind. */
-  readonly #panics = new Map<string, Panic>();
+  readonly #panics = new Map<string, RepeatedPanic>();
+  readonly #startedAt = new Map<NodeId, number>();
 
   constructor(settings: RecoverySettings) {
     this.#settings = settings;
@@ -48,12 +74,18 @@ export class PanicWatch {
   readonly record: RecordOutput = (node, time, output) => {
     if (output.kind === 'line') return this.#addLine(node, time, output.text);
     if (output.kind === 'end') this.#checkEnd(node, time, output);
+    else this.#noteStart(node, time);
     this.#logs.delete(node);
   };
 
+  /** As the nodes logged them, so they may contain secrets. */
+  get panics(): readonly RepeatedPanic[] {
+    return [...this.#panics.values()];
+  }
+
   /** Secrets are replaced first: after normalising a line, they could no longer be found. */
   result(secrets?: Secrets): CheckResult | null {
-    return checkPanics(redactRecord(secrets, [...this.#panics.values()]));
+    return checkPanics(redactRecord(secrets, this.panics));
   }
 
   /** Forgets the panics that a failure of the runtime, reported at this time, may have caused. */
@@ -95,9 +127,26 @@ export class PanicWatch {
     return !this.#isAllowed(line) && !reportsDiskFault(line, this.causeOf(node));
   }
 
+  #noteStart(node: NodeId, time: number): void {
+    this.#startedAt.set(node, time);
+    const last = this.ends.get(node)?.at(-1);
+    if (last !== undefined) last.restartedAt = Math.min(last.restartedAt, time);
+  }
+
+  #noteEnd(node: NodeId, time: number, end: ProcessEnd, report: PanicReport | null): void {
+    if (end.isStopping || this.isSuspended()) return;
+    const found = exitError(this.#recent(node, time, SHUTDOWN_NS), end, report);
+    const error = found && this.#isDeclared(node, found.text) ? { ...found, isPanic: true } : found;
+    const ends = this.ends.get(node) ?? [];
+    const startedAt = this.#startedAt.get(node) ?? 0;
+    ends.push({ node, time, error, startedAt, restartedAt: Number.POSITIVE_INFINITY });
+    this.ends.set(node, ends);
+  }
+
   #checkEnd(node: NodeId, time: number, end: ProcessEnd): void {
     const isFresh = time - (this.#logs.get(node)?.lines.at(-1)?.time ?? 0) <= FRESH_NS;
     const report = findPanicAtEnd(this.#recent(node, time), end, isFresh);
+    this.#noteEnd(node, time, end, report);
     if (report === null) return;
     const how = fatalSignalOf(end) ?? `exit code ${end.code}`;
     const cause = this.causeOf(node);
@@ -126,15 +175,22 @@ export class PanicWatch {
     return this.#settings.panics?.allow.some((pattern) => pattern.test(line)) ?? false;
   }
 
-  #recent(node: NodeId, now: number): readonly string[] {
+  #recent(node: NodeId, now: number, withinNs: number = RECENT_NS): readonly string[] {
     const lines = this.#logs.get(node)?.lines ?? [];
-    return lines.filter(({ time }) => now - time <= RECENT_NS).map(({ text }) => text);
+    return lines.filter(({ time }) => now - time <= withinNs).map(({ text }) => text);
   }
 
   #add(panic: Panic): void {
-    if (this.#panics.size >= PANICS_MAX || this.isSuspended()) return;
-    const kind = panicKind(panic.text);
-    if (!this.#panics.has(kind)) this.#panics.set(kind, panic);
+    if (this.isSuspended()) return;
+    const { node, time } = panic;
+    const kind = `${panicKind(panic.text)}\n${errorKind(panic.text, [])}`;
+    const isListed = this.#panics.has(kind) || this.#panics.size < PANICS_MAX;
+    const [key, text] = isListed ? [kind, panic.text] : [TOO_MANY, TOO_MANY];
+    const known = this.#panics.get(key) ?? { ...panic, text, occurrences: [] };
+    this.#panics.set(key, known);
+    const last = known.occurrences.at(-1);
+    if (last === undefined || time - last.time >= REPEATS_APART_NS)
+      known.occurrences.push({ node, time });
   }
 }
 

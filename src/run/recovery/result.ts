@@ -102,7 +102,11 @@ export function withoutExplained(
   const anomalies = result.anomalies.filter(
     ({ details }) => checks.get(objectIn(details)['explainedBy'])?.verdict !== 'invalid',
   );
-  return anomalies.length === 0 ? null : { ...result, anomalies };
+  if (anomalies.length === 0) return null;
+  const unclassified = result.unclassified?.filter(({ kind }) =>
+    anomalies.some((anomaly) => anomaly.kind === kind),
+  );
+  return { ...result, anomalies, ...(unclassified && { unclassified }) };
 }
 
 /** An exit that nothing restarted is already a reason for `unknown`. */

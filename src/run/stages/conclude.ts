@@ -2,9 +2,6 @@
 
 import type { CheckBudget, CheckResult } from '../../../checkers/checker.ts';
 import { NODE_READS } from '../../../checkers/node-reads.ts';
-import { PANIC } from '../../../checkers/panic.ts';
-import { RECOVERY } from '../../../checkers/recovery.ts';
-import { RESTART } from '../../../checkers/restart.ts';
 import { hostMonotonicMs } from '../../base/clock.ts';
 import { messageOf } from '../../base/errors.ts';
 import { redactRecord } from '../../base/secrets/redact-json.ts';
@@ -14,11 +11,13 @@ import { brokenAssumptions } from '../../faults/assumptions.ts';
 import { failoverMsOf } from '../../faults/plan/opening.ts';
 import { isInMemory } from '../../history/recorded-history.ts';
 import { INSIDE } from '../../system/invariant.ts';
+import { nodeNames } from '../../system/node-names.ts';
 import { hasRuntimeFailed } from '../../verdict/run-facts.ts';
 import { linkAttempts } from '../attempt-results.ts';
 import { InterruptedRunError } from '../interruption.ts';
 import { concludeHistory, type JudgedRun, type Measurements, untallied } from '../judge.ts';
 import type { LiveRun } from '../live-run.ts';
+import { diagnoseNodes, type NodeResults } from '../node-findings/diagnose-nodes.ts';
 import { DEFAULT_CHECK_MEMORY_BYTES, DEFAULT_CHECK_TIME_MS } from '../run-checkers.ts';
 import { serviceResults } from '../service-results.ts';
 import { trafficResults } from '../traffic.ts';
@@ -81,22 +80,38 @@ export async function concludeUnstartedRun(run: PreparedRun): Promise<RunOutcome
 function judgedRun(run: PreparedRun, live: LiveRun | null): JudgedRun {
   const { spec, work, plan } = run;
   const { workload, tally = true } = run.dependencies;
+  const measured = measurementsOf(run, live);
+  const { liveness, ...ofNodes } = nodeResults(run, live, measured);
   return {
     spec,
     work: tally ? work : untallied(work),
     operations: workload.operations,
     plan,
     live: {
-      [PANIC]: live?.failures.hasServed
-        ? (run.panics?.result(run.dependencies.secrets) ?? null)
-        : null,
-      [RESTART]: restartOf(run),
-      [RECOVERY]: run.recovery,
+      ...ofNodes,
       [NODE_READS]: run.nodeReads ?? null,
       [INSIDE]: run.assertions.addTo(run.invariants.result),
     },
-    measured: measurementsOf(run, live),
+    measured: { ...measured, liveness },
   };
+}
+
+function nodeResults(
+  run: PreparedRun,
+  live: LiveRun | null,
+  { faults }: Measurements,
+): NodeResults {
+  const { panics: watch, recovery, liveness, crashes, recoverWithinMs } = run;
+  const { system, secrets } = run.dependencies;
+  const panic = live?.failures.hasServed ? (watch?.result(secrets) ?? null) : null;
+  const results = { panic, restart: restartOf(run), recovery, liveness };
+  if (watch === null) return results;
+  return diagnoseNodes(results, {
+    ...{ watch, secrets, faults, crashes, recoverWithinMs },
+    nodes: live?.cluster.nodes ?? nodeNames(run.spec),
+    isApplication: system.recovery?.isApplication === true,
+    needsAllNodes: system.progressCore === 'all',
+  });
 }
 
 /** Null if a failed runtime may have caused the exits, or an invariant already reports them. */

@@ -114,7 +114,10 @@ export interface DataLoss {
   readonly operations?: readonly string[];
   /** Why `sync`, `syncfs` and `sync_file_range` could not be observed; absent if they were. */
   readonly untraced?: string;
-  /** The number of files that lost data. `files` has at most ten, the largest loss first. */
+  /**
+   * The number of files that lost data. `files` has the ten largest losses, and then the ten
+   * smallest of files that were never synced.
+   */
   readonly fileCount: number;
   readonly files: readonly LostFile[];
 }
@@ -124,6 +127,8 @@ export interface LostFile {
   readonly bytes: number;
   /** When the node last synced it; null if it never did. */
   readonly syncedAt: number | null;
+  /** Set if the node's first start left it unsynced, and it has lost no more than it had then. */
+  readonly isFromFirstStart?: true;
 }
 
 /** Damage to data that was synced; a node sees it when it reads its files in its next life. */

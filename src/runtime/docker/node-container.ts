@@ -242,7 +242,9 @@ export class NodeContainer {
     try {
       const state = await waitForExit(this.#container);
       await withDeadline(this.#outputEnded, LAST_OUTPUT_MS, '').catch(() => undefined);
-      const isStopping = this.#life?.asked === 'to end';
+      const asked = this.#life?.asked;
+      const isStopping =
+        asked === 'to end' || (asked === 'to die' && state.ExitCode === SIGKILL_EXIT_CODE);
       this.#log.reportEnd({ code: state.ExitCode, signal: null, isStopping });
       return {
         code: state.ExitCode,

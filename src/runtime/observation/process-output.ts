@@ -7,7 +7,7 @@ export interface ProcessEnd {
   readonly code: number | null;
   /** A name such as `SIGABRT`. A container or a shell reports a signal in `code` instead. */
   readonly signal: string | null;
-  /** Ordeal had sent the process its stop signal. */
+  /** Ordeal had sent the process its stop signal, or killed it. */
   readonly isStopping?: boolean;
   /** What the simulator has done to the node's disk, possibly outside the fault plan. */
   readonly disk?: 'damage' | 'disk-error' | undefined;

@@ -79,7 +79,8 @@ export class Child {
       child.on('close', (code, signal) => {
         this.#ended = true;
         this.#signal('SIGKILL');
-        log.reportEnd({ code, signal, isStopping: this.#isLeaving });
+        const isStopping = this.#isLeaving || (this.#killed && signal === 'SIGKILL');
+        log.reportEnd({ code, signal, isStopping });
         const how = signal === null ? `exit code ${code}` : `signal ${signal}`;
         events.exit(
           this.#killed || this.#isLeaving,

@@ -576,6 +576,7 @@ export const layers: readonly Layer[] = [
       'checkers/accepts-events.ts',
       'checkers/availability.ts',
       'checkers/crash-loop.ts',
+      'checkers/diagnosis/nodes/',
       'workloads/rules/latency.ts',
       'checkers/liveness.ts',
       'checkers/node-reads.ts',
@@ -599,6 +600,7 @@ export const layers: readonly Layer[] = [
       'src/generator/',
       'src/history/',
       'src/runtime/observation/assertion-output.ts',
+      'src/runtime/lifecycle/error-line.ts',
       'src/runtime/lifecycle/repeated-exits.ts',
       'src/runtime/lifecycle/restart-policy.ts',
       // Scenarios match events and clock faults by the same rules as the runtimes.

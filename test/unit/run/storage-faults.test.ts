@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { rejudgeRun } from '../../../src/check/rejudge.ts';
 import { explain } from '../../../src/report/terminal-failure.ts';
+import { findingsOfRun } from '../../../src/run/findings.ts';
 import { signatureOf } from '../../../src/run/signature.ts';
 import type { RunResults } from '../../../src/run/types.ts';
 import type { PlannedFault } from '../../../src/runtime/faults.ts';
@@ -139,6 +140,17 @@ describe('a node that exits at start-up', () => {
     const budget = { timeMsMax: 1_000, memoryBytesMax: 1e9, now: () => 0 };
     const again = await rejudgeRun(directory, servers.registry, budget, { warn: expect.fail });
     expect(again.results.checkers['restart']).toEqual(results.checkers['restart']);
+  });
+
+  it('is named after its error, with the files that it never synced', async () => {
+    Object.assign(servers, { losesData: true, exitLog: () => 'n1: invalid header at 12' });
+    expect(findingsOfRun(await run(power(1, 'n1'), fault('kill', 4, ['n2'])))[0]).toEqual({
+      kind: 'violation',
+      signature: 'restart/exit-on-own-data',
+      id: 'cannot-start/N: invalid header at N',
+      text: expect.stringContaining('n1 had never synced table.'),
+      faultKinds: [['power']],
+    });
   });
 
   it('is a violation after a healed write error', async () => {

@@ -16,6 +16,8 @@ export class FirstStart {
   /** The data and the names that are durable although no program has synced them. */
   #files = new Set<Inode>();
   #names: readonly NameChange[] = [];
+  /** The sizes of the files that a server left unsynced. */
+  readonly #unsynced = new WeakMap<File, number>();
 
   constructor(tree: Tree) {
     this.#tree = tree;
@@ -28,6 +30,11 @@ export class FirstStart {
     return [...all].filter(({ links, path }) => links > 0 && !NOT_DATA.test(path));
   }
 
+  /** Whether the first start alone can account for this loss. */
+  leftUnsynced(file: File, lostBytes: number): boolean {
+    return file.syncedAtMs === null && lostBytes <= (this.#unsynced.get(file) ?? 0);
+  }
+
   end(isServer: IsServer): void {
     const { journal, model } = this.#tree;
     const files = this.#tree.files().filter(isDirty);
@@ -37,6 +44,7 @@ export class FirstStart {
     if (model === 'posix') journal.commitSome(isInstalled);
     else if (operations.some(isInstalled)) journal.commit();
     for (const file of files) if (![...file.authors].every(isServer)) this.#tree.sync(file);
+    for (const file of files.filter(isDirty)) this.#unsynced.set(file, file.content.size);
     // A commit may also have included changes of the server.
     const pending = new Set(journal.pending);
     this.#files = new Set(files.filter((file) => !isDirty(file)));

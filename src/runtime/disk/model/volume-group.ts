@@ -19,10 +19,11 @@ export function sumLosses(
   nowMs: number,
 ): VolumeLoss {
   const files = losses.flatMap(({ volume, files: lost }) =>
-    lost.map(({ file: { syncedAtMs }, path, bytes }) => ({
+    lost.map(({ file, path, bytes }) => ({
       path: volume.shown({ path }),
       bytes,
-      syncedAgoMs: syncedAtMs === null ? null : nowMs - syncedAtMs,
+      syncedAgoMs: file.syncedAtMs === null ? null : nowMs - file.syncedAtMs,
+      ...(volume.firstStart.leftUnsynced(file, bytes) && { isFromFirstStart: true as const }),
     })),
   );
   const operations = losses.flatMap(({ volume, operations: lost }) =>
@@ -31,6 +32,11 @@ export function sumLosses(
   const installed = losses.flatMap(({ volume }) =>
     volume.firstStart.takeAssumed().map((inode) => volume.shown(inode)),
   );
+  files.sort((a, b) => b.bytes - a.bytes);
+  // A small file, such as a node's id, is the likeliest reason for a failed start.
+  const neverSynced = files
+    .slice(LISTED_FILES_MAX)
+    .filter(({ syncedAgoMs }) => syncedAgoMs === null);
   return {
     ...(installed.length > 0 && { assumed: [describeInstalled(installed)] }),
     unsyncedBytes: losses.reduce((sum, loss) => sum + loss.unsyncedBytes, 0),
@@ -38,7 +44,7 @@ export function sumLosses(
     operations: operations.slice(0, LISTED_FILES_MAX),
     lostBytes: files.reduce((sum, file) => sum + file.bytes, 0),
     fileCount: files.length,
-    files: files.sort((a, b) => b.bytes - a.bytes).slice(0, LISTED_FILES_MAX),
+    files: [...files.slice(0, LISTED_FILES_MAX), ...neverSynced.slice(-LISTED_FILES_MAX)],
   };
 }
 

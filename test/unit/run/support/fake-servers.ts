@@ -13,6 +13,7 @@ import type {
   DiskState,
   FileStatistics,
 } from '../../../../src/runtime/abilities/disks.ts';
+import type { RecordOutput } from '../../../../src/runtime/observation/process-output.ts';
 import type {
   Capabilities,
   Cluster,
@@ -34,11 +35,14 @@ export class FakeServers {
   losesData = false;
   exitsAtStart: (node: string) => boolean = () => false;
   exitReason: () => string = () => 'exit code 1';
+  /** What a server logs before it exits. */
+  exitLog: (node: string) => string = () => '';
   isSilent: (node: string) => boolean = () => false;
   fail: (error: Error) => void = () => undefined;
   /** Reported by the runtime. */
   warning: RuntimeWarning | null = null;
   #exited: (exit: NodeExit) => void = () => undefined;
+  #output: RecordOutput | undefined;
   #elements: number[] = [];
   readonly #down = new Set<string>();
   readonly #losses = new Map<string, DataLoss[]>(NODES.map((node) => [node, []]));
@@ -62,7 +66,8 @@ export class FakeServers {
       runtime: {
         name: 'process',
         capabilities: async () => capabilities,
-        start: async ({ onWarning }) => {
+        start: async ({ onWarning, onOutput }) => {
+          this.#output = onOutput;
           if (this.warning !== null) onWarning?.(this.warning);
           return this.#cluster();
         },
@@ -100,6 +105,8 @@ export class FakeServers {
   #exit(node: string): void {
     if (this.#down.has(node)) return;
     this.#down.add(node);
+    this.#output?.(node, this.clock.now(), { kind: 'line', text: this.exitLog(node) });
+    this.#output?.(node, this.clock.now(), { kind: 'end', code: 1, signal: null });
     this.#exited({ node, reason: this.exitReason(), lastLines: ['bad <record> in wal'] });
   }
 
@@ -125,6 +132,7 @@ export class FakeServers {
         restart: async (node: string) => {
           if (!this.#down.delete(node)) return;
           this.calls.push(`restart ${node}`);
+          this.#output?.(node, this.clock.now(), { kind: 'start' });
           if (this.exitsAtStart(node)) this.clock.setTimer(300, () => this.#exit(node));
         },
       },
