@@ -70,6 +70,8 @@ export interface SweepReportFinding {
   readonly kind: 'violation' | 'review' | 'untested';
   /** Its stable id. */
   readonly signature: string;
+  /** The diagnosis, such as `stale-read`. Without one, the signature is the id. */
+  readonly id?: string;
   readonly text: string;
   /** Only with footprints. */
   readonly damage?: Damage;

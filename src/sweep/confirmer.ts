@@ -12,7 +12,7 @@ import { unansweredIn, whyInconclusive } from '../verdict/assess/unanswered.ts';
 import { assess } from '../verdict/assess.ts';
 import type { SweepState } from './state.ts';
 import type { FinishedRun } from './sweep-runs.ts';
-import { areRelated } from './violations.ts';
+import { areRelated, checkOf } from './violations.ts';
 
 /** The least time that a run has to reach its points. */
 const REACH_MS = 30_000;
@@ -46,7 +46,7 @@ export class Confirmer {
         const { point } = this.#faultOf(key);
         if (leaders.some((each) => areRelated(signature, each, point))) continue;
         if (leaders.push(point) > REFUTED_MAX) break;
-        state.announceSuspect(signature, key);
+        this.#announce(signature, key);
         // A confirmation may wait long for an effect, and the other points need clusters too.
         const hasRoom = leaders.length === 1 ? state.jobs > 1 : this.#running < state.jobs / 2 - 1;
         if (hasRoom) this.#tryAlone(key).catch((error) => state.fail(error));
@@ -108,6 +108,10 @@ export class Confirmer {
     );
   }
 
+  #announce(signature: string, key: string): void {
+    this.#state.announceSuspect(`\`${checkOf(signature)}\` may fail`, key);
+  }
+
   #faultOf(key: string): PointFault {
     return this.#state.ledger.chainOf(key).at(-1) as PointFault;
   }
@@ -137,7 +141,7 @@ export class Confirmer {
       // After the time limit, a new violation still gets its most likely fault.
       const isUrgent = index === 0 && !state.violations.signatures.includes(signature);
       if (!isTried && (!mayRun || (state.isLate && !isUrgent))) continue;
-      if (isDirect && !isTried && index === 0) state.announceSuspect(signature, key);
+      if (isDirect && !isTried && index === 0) this.#announce(signature, key);
       const signatures = (await this.#tryAlone(key)) ?? [];
       const isDown = signatures.some((each) => each.startsWith('recovery/'));
       if (signatures.includes(signature) || (signatures.length > 0 && (isDown || !isDirect)))

@@ -1,6 +1,7 @@
 // Applies the decisions of `assess` to a sweep, and keeps the history of each fault for it.
 
 import type { Decision, FaultHistory, RetryCause } from '../verdict/assess/types.ts';
+import type { Finding } from '../verdict/outcome.ts';
 import type { CheckerVerdicts } from './checker-verdicts.ts';
 import type { Gaps } from './gaps.ts';
 import type { Ledger } from './ledger.ts';
@@ -21,8 +22,8 @@ interface DecidedState {
 }
 
 export class Decisions {
-  /** By fault, the signature of the violation that began while it was in progress. */
-  readonly likelyCauses = new Map<string, string>();
+  /** By fault, the main findings that began while it was in progress. */
+  readonly likelyCauses = new Map<string, readonly Finding[]>();
   readonly #retries = new Map<string, readonly RetryCause[]>();
   readonly #state: DecidedState;
 
@@ -32,14 +33,20 @@ export class Decisions {
 
   readonly earlier: FaultHistory = (fault) => {
     const { ledger, violations } = this.#state;
-    const signature = this.likelyCauses.get(fault);
+    const findings = this.likelyCauses.get(fault) ?? [];
     return {
       status: ledger.statusOf(fault),
       isSuspect: ledger.suspects.has(fault),
-      isLikelyCause: signature !== undefined && !violations.explains(signature),
+      isLikelyCause: findings.some((each) => !violations.explains(each)),
       retries: (cause) => this.#retries.get(fault)?.filter((each) => each === cause).length ?? 0,
     };
   };
+
+  /** A run is assessed by its signatures, but the gate links a gap to findings by their ids. */
+  #withIds(gap: SweepGap, run: FinishedRun | undefined): SweepGap {
+    if (gap.signatures === undefined || run === undefined) return gap;
+    return { ...gap, signatures: this.#state.violations.idsOf(gap.signatures, run) };
+  }
 
   /** Ignores the decisions that only concern the caller's schedule. */
   apply(decisions: readonly Decision[], run?: FinishedRun): void {
@@ -73,7 +80,7 @@ export class Decisions {
           ]);
           break;
         case 'keep-gaps':
-          state.gaps.add(...decision.gaps);
+          state.gaps.add(...decision.gaps.map((gap) => this.#withIds(gap, run)));
           if (run !== undefined) state.checkers.noteUnexplained(run);
           break;
         case 'note':

@@ -1,16 +1,16 @@
 // The results of a sweep, as an outcome for the gate.
 
 import type { PointFault } from '../faults/vocabulary/point.ts';
-import { type Finding, type Gap, noBetterThan, type Outcome } from '../verdict/outcome.ts';
+import { type Finding, type Gap, idOf, noBetterThan, type Outcome } from '../verdict/outcome.ts';
 import { coverageLimits, unfinishedLevels } from './coverage-limits.ts';
 import { isResumable } from './resumable.ts';
-import type { Damage, SweepResults, SweepViolation } from './types.ts';
+import type { Damage, OtherViolation, SweepResults, SweepViolation } from './types.ts';
 
 type SweepFinding = Finding & { readonly kind: 'violation' | 'review' | 'untested' };
 
 export function outcomeOfSweep(results: SweepResults): Outcome {
   const { verdict, ending } = results;
-  const findings = findingsOfSweep(results);
+  const findings = findingsOfSweep({ ...results, otherViolations: otherIdsOf(results) });
   return noBetterThan(verdict, {
     violations: findings.filter(({ kind }) => kind === 'violation'),
     otherFindings: findings.filter(({ kind }) => kind !== 'violation'),
@@ -19,6 +19,17 @@ export function outcomeOfSweep(results: SweepResults): Outcome {
     isWhole: isWhole(results),
     ending,
   });
+}
+
+/** The other violations, without those that only add a signature to an id. */
+export function otherIdsOf({
+  violations,
+  otherViolations = [],
+}: SweepResults): readonly OtherViolation[] {
+  const ids = [...violations, ...otherViolations].map(idOf);
+  return otherViolations.filter(
+    (each, index) => ids.indexOf(idOf(each)) === violations.length + index,
+  );
 }
 
 export function findingsOfSweep({
@@ -39,12 +50,28 @@ function ofKind(
   list: readonly (Omit<Finding, 'kind'> &
     Partial<Pick<SweepViolation, 'faults' | 'similar'>>)[] = [],
 ): SweepFinding[] {
-  return list.map(({ signature, text, damage, faults = [], similar = [] }) => ({
-    kind,
-    signature,
-    text,
-    ...(damage && { damage, actions: actionsOf(damage, [...faults, ...similar]) }),
-  }));
+  return list.map(
+    ({
+      signature,
+      id,
+      signatures,
+      alsoFits,
+      faultKinds,
+      text,
+      damage,
+      faults = [],
+      similar = [],
+    }) => ({
+      kind,
+      signature,
+      ...(id && { id }),
+      ...(signatures && { signatures }),
+      ...(alsoFits && { alsoFits }),
+      ...(faultKinds && { faultKinds }),
+      text,
+      ...(damage && { damage, actions: actionsOf(damage, [...faults, ...similar]) }),
+    }),
+  );
 }
 
 function actionsOf({ action }: Damage, faults: readonly PointFault[]): readonly string[] {

@@ -16,7 +16,6 @@ import { Costs } from './costs.ts';
 import { Decisions } from './decisions.ts';
 import type { ClusterFacts } from './events/cluster-facts.ts';
 import { resumedCluster } from './events/resumed-cluster.ts';
-import { symptomOf } from './events/symptoms.ts';
 import { FootprintFindings } from './footprint-findings.ts';
 import { Gaps, reasonsOf } from './gaps.ts';
 import { Ledger, type Trial, wasInjected } from './ledger.ts';
@@ -28,7 +27,7 @@ import { SWEEP_FILE } from './stored-sweep.ts';
 import { type FinishedRun, SweepRuns } from './sweep-runs.ts';
 import type { SweepGap, SweepObserver, SweepResults, SweepViolation } from './types.ts';
 import { unsweptParts } from './unswept.ts';
-import { checkOf, Violations } from './violations.ts';
+import { Violations } from './violations.ts';
 import { Warnings } from './warnings.ts';
 
 /** The time limit applies only between simulated runs, so they are kept short. */
@@ -257,14 +256,11 @@ export class SweepState {
     this.#observer.levels?.(this.levels.results);
   }
 
-  announceSuspect(signature: string, key: string): void {
+  /** `claim` continues with "if". */
+  announceSuspect(claim: string, key: string): void {
     if (this.#suspects.has(key)) return;
     const { ledger } = this;
     const chain = ledger.chainOf(key);
-    const claim =
-      chain[0]?.point.kind === 'events'
-        ? `${symptomOf(signature)}, possibly`
-        : `\`${checkOf(signature)}\` may fail`;
     const text = `${claim} if ${ledger.labels.faults(...chain)}`;
     this.#suspects.set(key, text);
     ledger.suspect(key);

@@ -77,6 +77,13 @@ const footprints = object(
   { skipped: list(object({ name: text, text })) },
 );
 
+const occurrences = {
+  id: text,
+  signatures: list(text),
+  alsoFits: list(text),
+  faultKinds: list(list(text)),
+};
+
 const violation = object(
   {
     signature: text,
@@ -90,6 +97,8 @@ const violation = object(
     foundAfterMs: time,
   },
   {
+    ...occurrences,
+    diagnosis: object({ title: text, summary: text }),
     damage,
     recurrence: object({ failed: positive, clusters: positive }),
     site: object({
@@ -208,7 +217,7 @@ export const sweepSchema: JsonObject = {
       ),
       nemesis: list(text),
       gaps: list(gap),
-      otherViolations: list(object({ signature: text, text })),
+      otherViolations: list(object({ signature: text, text }, occurrences)),
       warnings: list(object({ code: text, text }, { subject: text })),
       footprints,
       opaqueLinks: list(text),

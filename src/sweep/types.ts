@@ -76,14 +76,28 @@ export interface Recurrence {
   readonly clusters: number;
 }
 
+/** The fields that known entries match. They cover all runs of the sweep that had this id. */
+interface Occurrences {
+  /** The diagnosis, such as `stale-read`. Without one, the signature is the id. */
+  readonly id?: string;
+  /** All signatures that were reported with it, if there are several. */
+  readonly signatures?: readonly string[];
+  /** Other hypotheses that fit some of its occurrences. */
+  readonly alsoFits?: readonly string[];
+  /** The kinds of fault around each occurrence. */
+  readonly faultKinds?: readonly (readonly string[])[];
+}
+
 /** One distinct violation. */
-export interface SweepViolation {
+export interface SweepViolation extends Occurrences {
   /** `charged-once/duplicate-effect`. */
   readonly signature: string;
   /** "`charged-once` fails if the reply to `COMMIT` is lost (app → db, in the action `order`)". */
   readonly text: string;
   /** The checker's description. */
   readonly summary: string;
+  /** The hypothesis behind `id`, and its evidence in `run`. */
+  readonly diagnosis?: { readonly title: string; readonly summary: string };
   /** In the order of injection. Empty if the violation needs no fault. */
   readonly faults: readonly PointFault[];
   /** Whether these faults alone reproduced it on a fresh cluster. */
@@ -104,7 +118,7 @@ export interface SweepViolation {
   readonly foundAfterMs: number;
 }
 
-export type OtherViolation = Pick<SweepViolation, 'signature' | 'text'>;
+export type OtherViolation = Pick<SweepViolation, 'signature' | 'text' | keyof Occurrences>;
 
 /** A difference from a request's footprint that may be intended. It does not affect the verdict. */
 export type ReviewFinding = Pick<
@@ -152,7 +166,7 @@ export interface SweepGap {
   readonly causes?: readonly DoubtCause[];
   /** The run that reported it, relative to the sweep's directory. */
   readonly run?: string;
-  /** The violations that it occurred with. */
+  /** The ids of the violations that it occurred with. */
   readonly signatures?: readonly string[];
   /** Set if `reasons` leaves it out, because it accompanies another gap or a violation. */
   readonly isExtra?: true;
@@ -194,7 +208,7 @@ export interface SweepResults {
   /** The worst verdict of each checker. */
   readonly checkers: Readonly<Record<string, Verdict>>;
   readonly violations: readonly SweepViolation[];
-  /** One for each signature in a cluster's runs that `violations` lacks. Absent if there are none. */
+  /** One for each id and each signature of its runs that `violations` lacks. Absent if there are none. */
   readonly otherViolations?: readonly OtherViolation[];
   /** Only in a sweep without checks. */
   readonly footprints?: FootprintResults;

@@ -1,7 +1,7 @@
 // The distinct violations of a sweep. Each invalid run counts, even if no single fault explains it.
 
 import { FOOTPRINTS } from '../../checkers/footprints/reading.ts';
-import type { Finding } from '../../checkers/footprints/types.ts';
+import type { Finding as FootprintFinding } from '../../checkers/footprints/types.ts';
 import { PANIC } from '../../checkers/panic.ts';
 import { stepFaultRecords } from '../../nemeses/scenario/step-faults.ts';
 import { eventFaultText } from '../../nemeses/scenario/words.ts';
@@ -14,13 +14,16 @@ import {
   serviceOf,
   type TracedCall,
 } from '../faults/vocabulary/point.ts';
+import { findingsOfRun } from '../run/findings.ts';
 import type { CallSite } from '../run/origin.ts';
 import { callKey } from '../run/points/calls/call-names.ts';
 import { keyOf } from '../run/points/selection.ts';
 import { violationsOf } from '../run/signature.ts';
 import { INSIDE } from '../system/invariant.ts';
+import { type Finding, idOf } from '../verdict/outcome.ts';
 import { faultsOfScenario } from './events/scenario-points.ts';
-import { mainViolationOf, symptomOf } from './events/symptoms.ts';
+import { diagnosisOf, mainFindingsOf, symptomOf } from './events/symptoms.ts';
+import { FindingLog, signaturesOf } from './finding-log.ts';
 import type { Ledger } from './ledger.ts';
 import type { FinishedRun } from './sweep-runs.ts';
 import type { OtherViolation, Recurrence, SweepResults, SweepViolation } from './types.ts';
@@ -29,49 +32,66 @@ import type { OtherViolation, Recurrence, SweepResults, SweepViolation } from '.
 const CRASHED = 'recovery/crashed';
 const FAULTS_LISTED_MAX = 3;
 
+type Named = Pick<Finding, 'signature' | 'id'>;
+
 export class Violations {
   readonly #confirmed: SweepViolation[];
-  /** By signature, the invalid run with the fewest faults. */
+  /** By id, the invalid run with the fewest faults. */
   readonly #observed = new Map<string, { violation: SweepViolation; faults: number }>();
-  /** By signature, its first violation. */
-  readonly #firsts = new Map<string, OtherViolation>();
+  readonly #log = new FindingLog();
   readonly #elapsedMs: () => number;
   readonly #ledger: Ledger;
 
   constructor(resumed: SweepResults | null, ledger: Ledger, elapsedMs: () => number) {
     const stored = resumed?.violations ?? [];
-    for (const { signature, text } of [...stored, ...(resumed?.otherViolations ?? [])])
-      this.#firsts.set(signature, { signature, text });
+    for (const each of [...(resumed?.otherViolations ?? []), ...stored]) this.#log.add(each);
     this.#ledger = ledger;
     this.#elapsedMs = elapsedMs;
     this.#confirmed = stored.filter(({ isConfirmed }) => isConfirmed);
     for (const violation of stored.filter(({ isConfirmed }) => !isConfirmed))
-      this.#observed.set(violation.signature, { violation, faults: Number.POSITIVE_INFINITY });
+      this.#observed.set(idOf(violation), { violation, faults: Number.POSITIVE_INFINITY });
   }
 
   get signatures(): readonly string[] {
-    return [...new Set(this.#confirmed.map(({ signature }) => signature))];
+    return [...new Set(this.#confirmed.flatMap(signaturesOf))];
   }
 
-  explains(signature: string): boolean {
-    return this.#confirmed.some((known) => isLike(known, signature));
+  explains(finding: Named): boolean {
+    return this.#confirmed.some((known) => isLike(known, finding));
   }
 
   get all(): readonly SweepViolation[] {
-    const unexplained = [...this.#observed].filter(([each]) => !this.explains(each));
-    return [...this.#confirmed, ...unexplained.map(([, { violation }]) => violation)];
+    const unexplained = [...this.#observed.values()].flatMap(({ violation }) =>
+      this.explains(violation) ? [] : violation,
+    );
+    return [...this.#confirmed, ...unexplained].map((each) => this.#log.complete(each));
   }
 
-  /** `all` groups the anomalies of a cluster, but a known entry must accept only its own signature. */
+  /** `all` groups the undiagnosed anomalies of a cluster, but each needs its own known entry. */
   get others(): readonly OtherViolation[] {
-    const listed = new Set(this.all.map(({ signature }) => signature));
-    return [...this.#firsts.values()].filter(({ signature }) => !listed.has(signature));
+    return this.#log.besides(this.all);
+  }
+
+  /** The ids that these signatures had in this run, or else when its faults were tried alone. */
+  idsOf(signatures: readonly string[], run: FinishedRun): readonly string[] {
+    const keys = faultsOf(run).map(keyOf);
+    const alone = this.#confirmed.filter(({ faults, similar }) =>
+      [...faults, ...similar].some((fault) => keys.includes(keyOf(fault))),
+    );
+    const ids = signatures.flatMap((signature) => {
+      const findings: readonly Omit<Finding, 'kind'>[] = run.signatures.includes(signature)
+        ? findingsOfRun(run.results)
+        : alone;
+      const matching = findings.filter((each) => signaturesOf(each).includes(signature));
+      return matching.length > 0 ? matching.map(idOf) : signature;
+    });
+    return [...new Set(ids)];
   }
 
   observe(run: FinishedRun): void {
-    for (const { signature, summary } of violationsOf(run.results)) {
-      const text = `\`${checkOf(signature)}\` also reports: ${summary} (${run.name})`;
-      if (!this.#firsts.has(signature)) this.#firsts.set(signature, { signature, text });
+    for (const finding of findingsOfRun(run.results)) {
+      const text = `\`${checkOf(finding.signature)}\` also reports: ${finding.text} (${run.name})`;
+      this.#log.add({ ...finding, text });
     }
     const faults = faultsOf(run);
     const condition =
@@ -81,9 +101,9 @@ export class Violations {
           ? `in a run in which ${this.#ledger.labels.faults(...faults)}`
           : `in a run with ${count(faults.length, 'fault')}`;
     for (const violation of this.#describe(run, faults, condition)) {
-      const known = this.#observed.get(violation.signature);
+      const known = this.#observed.get(idOf(violation));
       if (known === undefined || faults.length < known.faults)
-        this.#observed.set(violation.signature, { violation, faults: faults.length });
+        this.#observed.set(idOf(violation), { violation, faults: faults.length });
     }
   }
 
@@ -93,13 +113,17 @@ export class Violations {
     faults: readonly PointFault[],
     site?: CallSite,
   ): readonly SweepViolation[] {
-    const { point, effect } = faults.at(-1) as PointFault;
-    const condition =
-      point.kind === 'events'
-        ? eventFaultText(point, effect, run.results.scenarios?.[0]?.isPromoted)
-        : this.#ledger.labels.faults(...faults);
-    const fresh = this.#describe(run, faults, `if ${condition}`)
-      .filter(({ signature }) => !this.addSimilar(signature, faults.at(-1) as PointFault))
+    const fault = faults.at(-1) as PointFault;
+    const repeats = (known: SweepViolation, found: Named): boolean =>
+      isLike(known, found) && this.#isRelated(known, found, fault);
+    const fresh = this.#describeAlone(run, faults)
+      .filter(
+        (found) =>
+          !this.#addTo(
+            this.#confirmed.findIndex((known) => repeats(known, found)),
+            fault,
+          ),
+      )
       .map((violation) => ({ ...violation, isConfirmed: true, ...(site && { site }) }));
     this.#confirmed.push(...fresh);
     return fresh;
@@ -112,12 +136,21 @@ export class Violations {
     return this.#confirmed.filter((known) => known.run === run);
   }
 
-  /** The position of the confirmed violation that this fault would repeat; -1 if there is none. */
-  #indexOf(signature: string, { point }: PointFault): number {
+  /** In a cluster, an id is one violation. In an application, each step needs its own fix. */
+  #isRelated(known: SweepViolation, found: Named, { point }: PointFault): boolean {
+    const cause = (known.faults.at(-1) as PointFault).point;
+    const isOfCluster =
+      cause.kind === 'events' && (point.kind === 'events' || found.id !== undefined);
+    return (
+      (isOfCluster && idOf(known) === idOf(found)) || areRelated(found.signature, cause, point)
+    );
+  }
+
+  /** The position of the confirmed violation that this suspect would repeat; -1 if there is none. */
+  #indexOf(signature: string, fault: PointFault): number {
     return this.#confirmed.findIndex(
       (known) =>
-        isLike(known, signature) &&
-        areRelated(signature, (known.faults.at(-1) as PointFault).point, point),
+        signaturesOf(known).includes(signature) && this.#isRelated(known, { signature }, fault),
     );
   }
 
@@ -127,7 +160,10 @@ export class Violations {
 
   /** Returns false if no confirmed violation is similar. */
   addSimilar(signature: string, fault: PointFault): boolean {
-    const index = this.#indexOf(signature, fault);
+    return this.#addTo(this.#indexOf(signature, fault), fault);
+  }
+
+  #addTo(index: number, fault: PointFault): boolean {
     const known = this.#confirmed[index];
     if (known === undefined) return false;
     if (![...known.faults, ...known.similar].map(keyOf).includes(keyOf(fault)))
@@ -135,27 +171,50 @@ export class Violations {
     return true;
   }
 
+  #describeAlone(run: FinishedRun, faults: readonly PointFault[]): readonly SweepViolation[] {
+    const { point, effect } = faults.at(-1) as PointFault;
+    const condition =
+      point.kind === 'events'
+        ? eventFaultText(point, effect, run.results.scenarios?.[0]?.isPromoted)
+        : this.#ledger.labels.faults(...faults);
+    return this.#describe(run, faults, `if ${condition}`);
+  }
+
   #describe(
     { name, results }: FinishedRun,
     faults: readonly PointFault[],
     condition: string,
+    findings: readonly Finding[] = results.scenarios
+      ? mainFindingsOf(results)
+      : findingsOfRun(results),
   ): readonly SweepViolation[] {
     const { calls = [] } = objectIn(results.faults.at(-1)?.evidence.measurements);
-    const main = results.scenarios && mainViolationOf(results);
-    return (main ? [main] : violationsOf(results)).map(({ signature, summary }) => ({
-      signature,
-      text: main
-        ? `${symptomOf(signature)} ${condition}`
-        : `\`${checkOf(signature)}\` fails ${condition}`,
-      summary,
-      faults,
-      isConfirmed: false,
-      similar: [],
-      calls: faults.length <= FAULTS_LISTED_MAX ? (calls as unknown as TracedCall[]) : [],
-      run: name,
-      foundAfterMs: this.#elapsedMs(),
-      ...damageOf(results, signature, condition),
-    }));
+    const ids = findings.map(idOf);
+    return findings
+      .filter((each, index) => ids.indexOf(idOf(each)) === index)
+      .map((finding) => {
+        const { kind, text, signature, ...occurrences } = finding;
+        const diagnosis = diagnosisOf(finding, results);
+        const anomaly =
+          diagnosis && violationsOf(results).find((each) => each.signature === signature);
+        const claim = results.scenarios
+          ? symptomOf(finding, results)
+          : `\`${checkOf(signature)}\` fails`;
+        return {
+          signature,
+          ...occurrences,
+          text: `${claim} ${condition}`,
+          summary: anomaly?.summary ?? text,
+          ...(diagnosis && { diagnosis: { title: diagnosis.title, summary: diagnosis.summary } }),
+          faults,
+          isConfirmed: false,
+          similar: [],
+          calls: faults.length <= FAULTS_LISTED_MAX ? (calls as unknown as TracedCall[]) : [],
+          run: name,
+          foundAfterMs: this.#elapsedMs(),
+          ...damageOf(results, signature, condition),
+        };
+      });
   }
 }
 
@@ -172,12 +231,14 @@ function damageOf(
   const result = checkers[FOOTPRINTS];
   if (!isOfFootprints(signature) || result?.verdict !== 'invalid') return {};
   const anomaly = result.anomalies.find(({ kind }) => signature === `${FOOTPRINTS}/${kind}`);
-  const { claim, damage } = objectIn(anomaly?.details) as Finding;
+  const { claim, damage } = objectIn(anomaly?.details) as FootprintFinding;
   return { text: `${claim} ${condition}`, damage };
 }
 
-/** In a cluster, one bug shows as different anomalies in each run, so only the check counts. */
-function isLike(known: SweepViolation, signature: string): boolean {
+/** In a cluster, a bug without a diagnosis has other anomalies in each run, so only its check counts. */
+export function isLike(known: SweepViolation, found: Named): boolean {
+  if (known.diagnosis !== undefined || found.id !== undefined) return idOf(known) === idOf(found);
+  const { signature } = found;
   const isOfCluster = known.faults.at(-1)?.point.kind === 'events';
   const varies = isOfCluster && ![PANIC, INSIDE].includes(checkOf(signature));
   return varies ? checkOf(known.signature) === checkOf(signature) : known.signature === signature;

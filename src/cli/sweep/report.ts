@@ -16,6 +16,7 @@ import { settingArguments } from '../../spec/settings.ts';
 import { outcomeOfSweep } from '../../sweep/outcome.ts';
 import { isResumable } from '../../sweep/resumable.ts';
 import type { SweepOutcome, SweepSettings } from '../../sweep/types.ts';
+import { idOf } from '../../verdict/outcome.ts';
 import type { ExitCode } from '../exit-codes.ts';
 import { type CommandReport, reportCommand } from '../gate/report-command.ts';
 import type { Output } from '../output.ts';
@@ -61,7 +62,7 @@ export function printSweep(
     durationMs,
     evidenceOf: (cause) => ({
       directory,
-      repeat: repeats[violations.findIndex(({ signature }) => signature === cause)] ?? command,
+      repeat: repeats[violations.findIndex((each) => idOf(each) === cause)] ?? command,
     }),
     folder: outcome.directory,
     document: { verdict, directory, repeats, resume, extend, results },

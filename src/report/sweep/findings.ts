@@ -3,8 +3,14 @@
 import { count, formatNumber } from '../../base/text.ts';
 import type { AppliedGate } from '../../campaign/types.ts';
 import { outcomeOfSweep } from '../../sweep/outcome.ts';
-import type { Damage, ReviewFinding, SweepResults, UntestedWrite } from '../../sweep/types.ts';
+import type {
+  ReviewFinding,
+  SweepResults,
+  SweepViolation,
+  UntestedWrite,
+} from '../../sweep/types.ts';
 import type { GatedFinding } from '../../verdict/known.ts';
+import { type Finding, idOf } from '../../verdict/outcome.ts';
 import { gateOf } from '../../verdict/status.ts';
 import { acceptanceText } from '../findings.ts';
 import { type Headline, knownHeadline, unmatchedTexts } from '../gate.ts';
@@ -72,8 +78,8 @@ export function acceptedOf(gate: AppliedGate | undefined): readonly GatedFinding
   return gate?.findings.filter(({ isAccepted }) => isAccepted) ?? [];
 }
 
-export function isAccepted(signature: string, gate: AppliedGate | undefined): boolean {
-  return acceptedOf(gate).some((each) => each.signature === signature);
+export function isAccepted(id: string, gate: AppliedGate | undefined): boolean {
+  return acceptedOf(gate).some((each) => idOf(each) === id);
 }
 
 /** The review findings and untested writes that are not accepted. */
@@ -88,13 +94,25 @@ export function openFindings({ results: { footprints }, gate }: ReportedSweep): 
   };
 }
 
+/** Empty without a diagnosis. The sentence of a cluster's violation already has its title. */
+export function diagnosisTexts({
+  text,
+  diagnosis,
+}: Pick<SweepViolation, 'text' | 'diagnosis'>): readonly string[] {
+  if (diagnosis === undefined) return [];
+  const { title, summary } = diagnosis;
+  return [text.startsWith(title) ? summary : `${title}. ${summary}`];
+}
+
 export function findingFields(
-  { signature, damage }: { readonly signature: string; readonly damage?: Damage },
+  finding: Pick<Finding, 'signature' | 'id' | 'alsoFits' | 'damage'>,
   gate?: AppliedGate,
 ): readonly Field[] {
-  const gated = gate?.findings.find((each) => each.signature === signature);
+  const { alsoFits, damage } = finding;
+  const gated = gate?.findings.find((each) => idOf(each) === idOf(finding));
   const acceptance = gated && acceptanceText(gated);
-  const fields: Field[] = [['Id', [signature]]];
+  const fields: Field[] = [['Id', [idOf(finding)]]];
+  if (alsoFits) fields.push(['Also fits', [alsoFits.join(', ')]]);
   if (acceptance) fields.push(['Known', [acceptance]]);
   if (damage === undefined) return fields;
   const { request, response, expected, actual } = damage;

@@ -3,9 +3,11 @@
 import { formatElapsed } from '../../base/duration.ts';
 import { count, formatNumber } from '../../base/text.ts';
 import { coverageLimits, otherNotes } from '../../sweep/coverage-limits.ts';
+import { otherIdsOf } from '../../sweep/outcome.ts';
 import { PointLabels } from '../../sweep/point-labels.ts';
 import { isResumable } from '../../sweep/resumable.ts';
 import type { SweepViolation } from '../../sweep/types.ts';
+import { idOf } from '../../verdict/outcome.ts';
 import { siteText } from '../call-sites.ts';
 import { limitsSuffix, suggestedEntries } from '../gate.ts';
 import { codeSpans } from '../html/code-spans.ts';
@@ -16,6 +18,7 @@ import { standingSigns } from '../html/titles.ts';
 import { commandLine, shellQuote } from '../repeat-command.ts';
 import { eventsSection, scenariosSection } from './events-sections.ts';
 import {
+  diagnosisTexts,
   type Field,
   findingFields,
   findingSummaries,
@@ -50,9 +53,9 @@ export function sweepPage(sweep: LinkedSweep, assets: PageAssets): string {
   const { system, violations } = results;
   const { word, style, text } = headlineOf(sweep);
   const labels = new PointLabels(results.points);
-  const others = (results.otherViolations ?? []).map(
-    ({ signature, text }) =>
-      `${isAccepted(signature, sweep.gate) ? '(accepted) ' : ''}\`${signature}\`: ${text}`,
+  const others = otherIdsOf(results).map(
+    (each) =>
+      `${isAccepted(idOf(each), sweep.gate) ? '(accepted) ' : ''}\`${idOf(each)}\`: ${each.text}`,
   );
   const body = markup`
 <header class="top"><p class="brand">Ordeal sweep</p>
@@ -124,11 +127,12 @@ function violationSection(
   sweep: LinkedSweep,
   labels: PointLabels,
 ): Markup {
-  const { text, summary, signature, similar, calls, run, foundAfterMs } = violation;
+  const { text, summary, similar, calls, run, foundAfterMs } = violation;
   const repeat = sweep.repeats[index] ?? null;
   return markup`
-<section class="violation" id="violation-${index + 1}"><h2>${index + 1}. ${isAccepted(signature, sweep.gate) && '(accepted) '}${codeSpans(text)}</h2>
+<section class="violation" id="violation-${index + 1}"><h2>${index + 1}. ${isAccepted(idOf(violation), sweep.gate) && '(accepted) '}${codeSpans(text)}</h2>
 <dl class="account">${[
+    entry('Diagnosis', diagnosisTexts(violation)),
     violation.damage === undefined && entry('Anomaly', [summary]),
     fieldEntries(findingFields(violation, sweep.gate)),
     entry('Code', violation.site === undefined ? [] : [siteText(violation.site)]),

@@ -2,10 +2,11 @@
 
 import type { AppliedGate } from '../../campaign/types.ts';
 import { coverageLimits } from '../../sweep/coverage-limits.ts';
+import { otherIdsOf } from '../../sweep/outcome.ts';
 import type { SweepResults } from '../../sweep/types.ts';
 import { findingCases } from '../findings.ts';
 import { type JunitCase, junitDocument } from '../junit.ts';
-import { findingFields, findingSummaries, gapTexts } from './findings.ts';
+import { diagnosisTexts, findingFields, findingSummaries, gapTexts } from './findings.ts';
 import { actionSummaries, coverageText, talliesOf } from './tallies.ts';
 import { type ReportedSweep, restrictionText } from './words.ts';
 
@@ -26,14 +27,15 @@ export function junitSweep(
 
 /** `index` is a position in `AppliedGate.findings`. */
 function detailsOf({ results, directory, repeats }: ReportedSweep, index: number): string[] {
-  const { violations, otherViolations = [], footprints } = results;
+  const { violations, footprints } = results;
   const finding = [
     ...violations,
-    ...otherViolations.map(() => undefined),
+    ...otherIdsOf(results).map(() => undefined),
     ...(footprints?.review ?? []),
   ][index];
   if (finding === undefined) return [];
   return [
+    ...diagnosisTexts(finding),
     finding.summary,
     ...findingFields(finding).map(
       ([label, lines]) => `${label.toLowerCase()}: ${lines.join('; ')}`,

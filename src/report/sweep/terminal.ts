@@ -3,14 +3,17 @@
 import { displayWidth } from '../../base/display-width.ts';
 import { count, formatNumber } from '../../base/text.ts';
 import { coverageLimits, levelSize, otherNotes } from '../../sweep/coverage-limits.ts';
+import { otherIdsOf } from '../../sweep/outcome.ts';
 import { PointLabels } from '../../sweep/point-labels.ts';
 import type { SweepResults, SweepViolation, SweptPoint } from '../../sweep/types.ts';
+import { idOf } from '../../verdict/outcome.ts';
 import { siteText } from '../call-sites.ts';
 import { limitsSuffix, reasonHints, suggestionLines } from '../gate.ts';
 import { indent, type Line, span } from '../line.ts';
 import { checkersLine } from '../terminal.ts';
 import {
   acceptedOf,
+  diagnosisTexts,
   type Field,
   findingFields,
   findingSummaries,
@@ -66,7 +69,7 @@ export function terminalSweep(sweep: PrintedSweep, isVerbose = false): Line[] {
     ...results.violations.map((violation, index) =>
       violationLines(violation, index, sweep, labels, isVerbose),
     ),
-    titled(OTHERS_TITLE, briefLines(results.otherViolations ?? [], sweep)),
+    titled(OTHERS_TITLE, briefLines(otherIdsOf(results), sweep)),
     titled(REVIEW_TITLE, reviewLines(sweep, labels, isVerbose)),
     titled(UNTESTED_TITLE, briefLines(openFindings(sweep).untested, sweep)),
     titled(
@@ -142,7 +145,8 @@ function violationLines(
   const plan = plans?.[index] ?? null;
   const label = `${index + 1}. `;
   const details: Line[] = [
-    ...(violation.damage === undefined ? [[summary]] : []),
+    ...diagnosisTexts(violation).map((each) => [each]),
+    ...((violation.diagnosis ?? violation.damage) === undefined ? [[summary]] : []),
     ...fieldLines(findingFields(violation, gate)),
     ...(site === undefined ? [] : [[siteText(site)]]),
     [span(isConfirmed ? 'dim' : 'unknown', `${confirmationText(violation)} (${run})`)],
@@ -154,7 +158,7 @@ function violationLines(
     ...(repeat === null ? [] : [[span('heading', 'Repeat'), '  ', span('command', repeat)]]),
   ];
   return [
-    isAccepted(violation.signature, gate)
+    isAccepted(idOf(violation), gate)
       ? [span('dim', `${label}(accepted) `), text]
       : [span('invalid', label), span('strong', text)],
     ...details.map((line) => indent(line, label.length)),

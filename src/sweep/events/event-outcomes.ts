@@ -8,6 +8,7 @@ import { EVENT_POLICY } from '../../verdict/assess/policy.ts';
 import { keepGaps } from '../../verdict/assess/replacement.ts';
 import type { Decision, ScenarioRun } from '../../verdict/assess/types.ts';
 import { assess } from '../../verdict/assess.ts';
+import type { Finding } from '../../verdict/outcome.ts';
 import { isScenarioLevel } from '../required-levels.ts';
 import type { SweepState } from '../state.ts';
 import type { FinishedRun } from '../sweep-runs.ts';
@@ -17,7 +18,7 @@ import { seeksHiddenLeader } from './cluster-topology.ts';
 import { type EventFault, type EventTask, runScenarios } from './event-runs.ts';
 import { hasSeveralElections, Repetitions } from './repetitions.ts';
 import { faultsOfScenario, needsOwnCluster } from './scenario-points.ts';
-import { mainViolationOf } from './symptoms.ts';
+import { mainFindingsOf, symptomOf } from './symptoms.ts';
 
 /** In `core`, a scenario runs on up to this many clusters, or without roles once for each node. */
 const TURNS = 2;
@@ -27,9 +28,9 @@ export class EventOutcomes {
   readonly #state: SweepState;
   /**
    * The faults whose last run did not pass. If another fault was its likely cause, the value is the
-   * violation's signature: once that is confirmed, this fault may share one more run.
+   * run's main findings: once those are confirmed, this fault may share one more run.
    */
-  readonly #alone = new Map<string, string | undefined>();
+  readonly #alone = new Map<string, readonly Finding[]>();
 
   constructor(state: SweepState) {
     this.#state = state;
@@ -52,8 +53,9 @@ export class EventOutcomes {
   }
 
   runsAlone(task: EventTask): boolean {
-    const signature = this.#alone.get(keyOf(task));
-    const isExplained = signature !== undefined && this.#state.violations.explains(signature);
+    const findings = this.#alone.get(keyOf(task)) ?? [];
+    const isExplained =
+      findings.length > 0 && findings.every((each) => this.#state.violations.explains(each));
     return (
       (this.#alone.has(keyOf(task)) && !isExplained) ||
       needsOwnCluster(task.point) ||
@@ -132,7 +134,7 @@ export class EventOutcomes {
     const key = keyOf(task);
     const isBystander =
       decision.kind === 'try-alone' && !decision.isLikelyCause && !this.#alone.has(key);
-    this.#alone.set(key, isBystander ? mainViolationOf(results)?.signature : undefined);
+    this.#alone.set(key, isBystander ? mainFindingsOf(results) : []);
   }
 
   #finishTurn(task: EventTask, record: ScenarioRecord, run: string): void {
@@ -171,10 +173,10 @@ export class EventOutcomes {
 
   #noteLikelyCause(task: EventTask, { results }: FinishedRun): void {
     const state = this.#state;
-    const signature = mainViolationOf(results)?.signature;
-    if (signature === undefined) return;
-    state.decisions.likelyCauses.set(keyOf(task), signature);
-    if (!state.violations.explains(signature)) state.announceSuspect(signature, keyOf(task));
+    const findings = mainFindingsOf(results);
+    state.decisions.likelyCauses.set(keyOf(task), findings);
+    const fresh = findings.find((each) => !state.violations.explains(each));
+    if (fresh) state.announceSuspect(`${symptomOf(fresh, results)}, possibly`, keyOf(task));
   }
 
   /** Repeats the cause of a new violation, to report how often it recurs. */

@@ -1,32 +1,43 @@
-// Words the violation of a cluster. One lost write shows as many kinds of anomaly, so a run gets one
-// sentence, for its most telling kind.
+// Chooses and words the violations of a cluster's run.
 
-import { type Violation, violationsOf } from '../../run/signature.ts';
+import type { Diagnosis } from '../../../checkers/checker.ts';
+import { findingsOfRun } from '../../run/findings.ts';
 import type { RunResults } from '../../run/types.ts';
+import type { Finding } from '../../verdict/outcome.ts';
 
-/** By signature, the most telling first. */
+/** For findings without a diagnosis, by signature. The most specific comes first. */
 const SYMPTOMS: readonly (readonly [RegExp, string])[] = [
   [/^panic\/|^recovery\/crashed$/, 'A node crashes'],
   [/^restart\//, 'A node cannot restart'],
   [/\/lost-(element|write|event|append|value)s?$/, 'Acknowledged writes are lost'],
-  [/\/(duplicate|duplicate-elements|applied-twice)$/, 'A write is applied twice'],
-  [/\/incompatible-order$/, 'Writes that clients have read are lost or reordered'],
-  [/\/(G1a|aborted-read)$/, 'A write that failed takes effect'],
-  [/\/(stale-read|too-stale|G-single(-item)?-realtime)$/, 'Reads miss acknowledged writes'],
   [/\/nonlinearizable$/, 'Operations are not linearizable'],
   [/\/(mutual-exclusion|overlapping-leases)$/, 'Two clients hold one lock'],
   [/^recovery\/not-recovered$/, 'The cluster or one of its nodes does not recover'],
 ];
 
-export function mainViolationOf(results: RunResults): Violation | undefined {
-  const all = violationsOf(results);
-  return (
-    SYMPTOMS.flatMap(([pattern]) => all.filter(({ signature }) => pattern.test(signature)))[0] ??
-    all[0]
+/** The diagnosed findings. Without any, one finding, because a bug causes many kinds of anomaly. */
+export function mainFindingsOf(results: RunResults): readonly Finding[] {
+  const all = findingsOfRun(results);
+  const diagnosed = all.filter((each) => diagnosisOf(each, results));
+  if (diagnosed.length > 0) return diagnosed;
+  const worded = SYMPTOMS.flatMap(([pattern]) =>
+    all.filter(({ signature }) => pattern.test(signature)),
   );
+  return [...worded, ...all].slice(0, 1);
+}
+
+export function diagnosisOf({ id }: Finding, { checkers }: RunResults): Diagnosis | undefined {
+  return Object.values(checkers)
+    .flatMap((result) => (result.verdict === 'invalid' && result.diagnoses) || [])
+    .find((each) => each.id === id);
 }
 
 /** The beginning of a sentence that continues with "if". */
-export function symptomOf(signature: string): string {
-  return SYMPTOMS.find(([pattern]) => pattern.test(signature))?.[1] ?? `\`${signature}\` fails`;
+export function symptomOf(finding: Finding, results: RunResults): string {
+  const { signature } = finding;
+  return (
+    diagnosisOf(finding, results)?.title ??
+    SYMPTOMS.find(([pattern]) => pattern.test(signature))?.[1] ??
+    `\`${signature}\` fails`
+  );
 }

@@ -76,3 +76,18 @@ export function once(result) {
   const results = [result];
   return (plan) => plan.length > 1 && results.pop();
 }
+
+/** The results of a run in which the check of `signature` has these diagnoses, or ids. */
+export function diagnosed(signature, ...diagnoses) {
+  const [check, kind] = signature.split('/');
+  const result = {
+    verdict: 'invalid',
+    anomalies: [{ kind, summary: 'ANOMALY', ops: [] }],
+    unclassified: [],
+    diagnoses: diagnoses.map((each) => ({
+      ...{ title: 'TITLE', summary: 'EVIDENCE', ops: [], count: 1 },
+      ...(typeof each === 'string' ? { id: each } : each),
+    })),
+  };
+  return { verdict: 'invalid', checkers: { [check]: result } };
+}

@@ -64,7 +64,12 @@ export async function sweep({
     for (const { id, params } of plan)
       if (withdrawn.includes(keyOf(params))) delete explored.tried[id];
     observer.op?.({ type: 'ok', process: 0, index: 0 });
-    const faults = plan.map(({ id, params }) => ({ id, resolved: params, evidence: {} }));
+    const faults = plan.map(({ id, kind, params }) => ({
+      id,
+      kind,
+      resolved: params,
+      evidence: {},
+    }));
     const checkers = { list: { verdict: 'valid' }, recovery: { verdict: 'valid' } };
     const results = { verdict: 'valid', checkers, doubts: [], phasesNs: { main: 0 }, faults };
     return {
