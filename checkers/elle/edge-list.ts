@@ -63,6 +63,13 @@ export class EdgeList {
     return rest;
   }
 
+  reversed(): EdgeList {
+    const all = new EdgeList(this.#count);
+    for (let i = 0; i < this.#count; i += 1)
+      all.add(this.#to[i]!, this.#from[i]!, this.#relation[i]!);
+    return all;
+  }
+
   /** The edges by their source; `nodeCount` is one more than the largest node. */
   adjacency(nodeCount: number): Adjacency {
     const start = int32Column(nodeCount + 1);

@@ -178,7 +178,7 @@ function judgeTable(table: TransactionTable, check: Check): TransactionReport {
 
 function listClassifier(
   history: Events,
-  { anomalies }: TransactionReport,
+  { anomalies, counts }: TransactionReport,
   options: TransactionCheckOptions,
 ): Classifier {
   return async (budget) => {
@@ -188,7 +188,7 @@ function listClassifier(
     const pulse = pulseOf({ ...budget, timeMsMax: budget.deadline - budget.now() });
     const check = (edited: TransactionTable): TransactionReport =>
       guarded(() => checkTable(edited, options, demands, pulse));
-    return classifyLists({ table, anomalies, demands, check }, budget);
+    return classifyLists({ table, anomalies, counts, demands, check }, budget);
   };
 }
 

@@ -23,7 +23,10 @@ export interface Assumption extends Occurrence {
   readonly edits: readonly Edit[];
 }
 
-export function edited(table: TransactionTable, edits: readonly Edit[]): TransactionTable {
+export function edited(
+  table: TransactionTable,
+  assumptions: readonly Assumption[],
+): TransactionTable {
   const { mops } = table;
   const outcome = table.outcome.slice();
   const readNull = mops.readNull.slice();
@@ -31,7 +34,7 @@ export function edited(table: TransactionTable, edits: readonly Edit[]): Transac
   const changedKeys = new Set<number>();
   const deduplicated = new Set<number>();
   const starts = new Map<number, number>();
-  for (const edit of edits) {
+  for (const edit of assumptions.flatMap(({ edits }) => edits)) {
     if (edit.kind === 'deduplicate') {
       deduplicated.add(edit.key);
       changedKeys.add(edit.key);

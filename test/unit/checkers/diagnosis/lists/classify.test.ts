@@ -1,0 +1,218 @@
+import { describe, expect, it } from 'vitest';
+import { takeClassifier } from '../../../../../checkers/diagnosis/classifier.ts';
+import { diagnose, diagnosisBudget } from '../../../../../checkers/diagnosis/diagnose.ts';
+import type { Hypothesis } from '../../../../../checkers/diagnosis/hypotheses.ts';
+import { listAppendChecker } from '../../../../../checkers/elle/list-append.ts';
+import type { TransactionCheckOptions } from '../../../../../checkers/elle/report.ts';
+import type { Json } from '../../../../../src/base/json.ts';
+import type { History, Op, OpType } from '../../../../../src/history/types.ts';
+import { scaled } from '../../../../support/tiers.ts';
+import { plantedHistory } from './planted.ts';
+
+const LIMITS = { now: () => 0, timeMsMax: 1_000, memoryBytesMax: Infinity };
+
+async function classify(
+  history: History,
+  options: TransactionCheckOptions = {},
+  eventsMax?: number,
+) {
+  const classifier = takeClassifier(await listAppendChecker(options).check(history, LIMITS));
+  return (await classifier?.(diagnosisBudget(LIMITS, eventsMax))) ?? { occurrences: [], rest: [] };
+}
+
+/** The ids of the diagnoses, and then the kinds of the unclassified anomalies. */
+async function findings(history: History, options?: TransactionCheckOptions): Promise<string[]> {
+  const classification = await classify(history, options);
+  const { diagnoses = [] } = (await diagnose(() => classification, LIMITS)) ?? {};
+  return [
+    ...diagnoses.map(({ id }) => id),
+    ...new Set(classification.rest.map(({ kind }) => kind).sort()),
+  ];
+}
+
+/**
+ * In `n1 x+1 y=1,2 fail`, the client of n1 appends 1 to x and reads [1, 2] from y, and is refused.
+ * `;` separates consecutive transactions, and `|` concurrent ones. Events are a second apart.
+ */
+function historyOf(script: string): Op[] {
+  const events = script.split('; ').flatMap((step) => {
+    const completions = step.split(' | ').map(completionOf);
+    return [...completions.map((op) => ({ ...op, type: 'invoke' as const })), ...completions];
+  });
+  return events.map((op, index) => ({ ...op, index, time: index * 1e9 }));
+}
+
+function completionOf(text: string): Omit<Op, 'index' | 'time'> {
+  const value = [...text.matchAll(/(\w)([+=])([\d,]*)/g)].map(
+    ([, key = '', sign, digits]): Json =>
+      sign === '+' ? ['append', key, Number(digits)] : ['r', key, JSON.parse(`[${digits}]`)],
+  );
+  const type = (/fail|info/.exec(text)?.[0] ?? 'ok') as OpType;
+  return { type, f: 'txn', process: Number(text[1]), node: text.slice(0, 2), value };
+}
+
+describe('the diagnosis of lists', () => {
+  it.each([
+    [
+      'n1 x+1; n2 x=; n2 x=1',
+      'the read of key x by #2 (n2, 3.00 s) was stale: it lacks 1, which #0 (n1, 1.00 s) had already appended',
+    ],
+    [
+      'n1 x+1; n2 x+2; n2 x=2',
+      'the append of 1 to key x was lost: 1 was acknowledged to #0 (n1, 1.00 s), but is missing from #4 (n2, 5.00 s) on',
+    ],
+    [
+      'n1 x+1; n2 x=1,1',
+      'the append of 1 to key x by #0 (n1, 1.00 s) took effect twice: #2 (n2, 3.00 s) read it more than once',
+    ],
+    [
+      'n1 x+1 fail; n2 x=1',
+      'the append of 1 to key x by #0 (n1, 1.00 s) took effect although it was refused: #2 (n2, 3.00 s) read it',
+    ],
+    [
+      'n1 x+1; n2 x+2; n1 x=1; n2 x=2',
+      'nodes served diverging states of key x: #4 (n1, 5.00 s) read 1 at the position where #6 (n2, 7.00 s) read 2',
+    ],
+  ])('states the evidence of %s', async (script, assumption) => {
+    expect(await classify(historyOf(script))).toMatchObject({
+      occurrences: [{ assumption, key: 'x' }],
+      rest: [],
+    });
+  });
+
+  it.each([
+    ['one last read that misses an append', 'n1 x+1; n2 x=', 'lost-write-or-stale-read'],
+    ['an append that all nodes miss', 'n1 x+1; n1 x=1; n2 x=; n1 x=', 'lost-write'],
+    ['a node that stays behind', 'n1 x+1; n2 x=; n1 x=1; n2 x=; n2 x=', 'stale-read'],
+    ['a rollback', 'n3 x+1 info; n1 x=1; n2 x=; n2 x+2; n2 x=2; n1 x=2', 'lost-write'],
+    ['two orders', 'n1 x+1 | n2 x+2; n1 x=1,2; n2 x=2,1', 'diverged-nodes'],
+    [
+      'two orders on one node',
+      'n1 x+1 | n2 x+2; n1 x=1,2; n1 x=2,1',
+      'G-single-item-realtime incompatible-order',
+    ],
+    [
+      'a split brain that heals',
+      'n2 x+2; n1 x=; n1 x+1; n2 x=2; n1 x=1; n1 x=2; n2 x=2',
+      'diverged-nodes lost-write',
+    ],
+    [
+      'a stale read and a later loss',
+      'n1 x+1; n2 x=; n2 x=1; n1 x+2; n1 x=1; n2 x=1',
+      'lost-write stale-read',
+    ],
+    [
+      'a stale read of an append that is then lost',
+      'n1 x+1; n2 x=; n2 x=1; n1 x=; n2 x=',
+      'lost-write stale-read',
+    ],
+    [
+      'a stale read with a duplicate',
+      'n1 x+1; n1 x+2; n2 x=1,1; n2 x=1,2',
+      'write-applied-twice stale-read',
+    ],
+    [
+      'a stale read with a refused value',
+      'n1 x+1 fail; n1 x+2; n2 x=1; n2 x=1,2',
+      'refused-write-applied stale-read',
+    ],
+    ['a stale read with an unknown value', 'n1 x+1; n2 x=9; n2 x=9,1', 'stale-read garbage-read'],
+    ['a read of the future', 'n2 x=1; n1 x+1; n1 x=1', 'G1c-realtime'],
+    ['a stale snapshot', 'n3 x+1 y+1 info; n1 x=1; n2 y=; n2 y=1', 'stale-read'],
+    ['a lost transaction', 'n1 x= x+1 y+1; n2 x= x+2; n2 x=2 y=', 'lost-write'],
+  ])('names %s', async (_, script, expected) => {
+    expect((await findings(historyOf(script))).join(' ')).toBe(expected);
+  });
+
+  it.each([
+    ['G2-item', 'n1 x= y+1 | n2 y= x+1; n1 x=1 y=1'],
+    ['G2-item', 'n1 x= y+1; n2 y= x+1; n1 x=1 y=1'],
+    ['G-single-item', 'n1 x+1 y+1; n2 x= y=1; n1 x=1 y=1'],
+    ['G-single-item', 'n1 x+1 y+1; n1 x+2; n1 x=2 y=1'],
+    ['lost-update', 'n1 x= x+1 | n2 x= x+2; n1 x=2; n2 x=2'],
+    ['G1a', 'n1 x+1 y+1 fail | n2 x=1; n2 x= y='],
+    ['G1b', 'n1 x+1 x+2; n2 x=1; n2 x=1,2'],
+    ['G1c', 'n1 x+1 y=1 | n2 y+1 x=1'],
+  ])('keeps the name %s in %s', async (kind, script) => {
+    const alone = await findings(historyOf(script));
+    expect(alone).toContain(kind);
+    expect((await classify(historyOf(script))).occurrences).toEqual([]);
+    expect(await findings(historyOf(`${script}; n1 z+1; n2 z=; n2 z=1`))).toEqual([
+      'stale-read',
+      ...alone,
+    ]);
+  });
+
+  it.each([
+    ['serializable', 'n1 x+1; n1 x=; n1 x=1', []],
+    ['serializable', 'n1 x+1; n1 x+2; n1 x=2', []],
+    ['serializable', 'n1 x+1; n1 x=1; n1 x+2; n1 x=2', ['lost-write']],
+    ['sequential', 'n1 x+1; n2 x=; n2 x=1', []],
+    ['sequential', 'n1 x+1; n1 x=; n1 x=1', ['stale-read']],
+    ['strong-snapshot-isolation', 'n1 x+1; n2 x=; n2 x=1', ['stale-read']],
+    ['read-uncommitted', 'n1 x+1 fail; n1 x=1', []],
+  ])('reports only what %s forbids in %s', async (model, script, expected) => {
+    const found = await findings(historyOf(`${script}; n3 z+1; n3 z=1,1`), {
+      consistency: [model],
+    });
+    expect(found.sort()).toEqual([...expected, 'write-applied-twice']);
+  });
+
+  it.each(['read-your-writes', 'causal', 'sequential'])(
+    'shows a read that %s forbids',
+    async (model) => {
+      const history = historyOf('n1 x+1; n2 x=; n1 x=; n1 x=1');
+      const { occurrences, rest } = await classify(history, { consistency: [model] });
+      expect([occurrences[0]?.ops, rest]).toEqual([[0, 4], []]);
+    },
+  );
+
+  it('finds every hypothesis although the checker of a model stops at one anomaly', async () => {
+    const history = historyOf('n1 x+1; n2 x=; n2 x=1; n1 x+2; n1 x=1; n2 x=1');
+    expect(await findings(history, { consistency: ['linearizable'] })).toEqual([
+      'lost-write',
+      'stale-read',
+    ]);
+  });
+
+  it('classifies thousands of anomalies within two passes, and none without a budget', async () => {
+    const history = historyOf(`n1 x+1; ${'n2 x=; '.repeat(2_000)}n1 x+2; n1 x+3; n1 x=1,3`);
+    const { occurrences, rest } = await classify(history, {}, 2 * history.length);
+    expect([occurrences.length, rest]).toEqual([2_001, []]);
+    const stopped = await classify(history, {}, 10);
+    expect(stopped.occurrences).toEqual([]);
+    expect(stopped.rest).not.toEqual([]);
+  });
+});
+
+describe.each([1, 4])('generated transactions of up to %i operations', (size) => {
+  const PLANTED: readonly Hypothesis[] = [
+    'diverged-nodes',
+    'lost-write',
+    'write-applied-twice',
+    'refused-write-applied',
+    'stale-read',
+  ];
+  const seeds = (count: number): number[] => Array.from({ length: count }, (_, at) => at + 1);
+
+  it.each(PLANTED)('%s is never misnamed, and is named in nine of ten', async (name) => {
+    const results: string[] = [];
+    for (const seed of seeds(scaled(100))) {
+      const found = await findings(plantedHistory(seed, [name], size));
+      expect(PLANTED.filter((other) => other !== name && found.includes(other))).toEqual([]);
+      // A timeout can make the planted anomaly legal.
+      if (found.length > 0) results.push(found.join());
+    }
+    expect(
+      results.filter((found) => found === name).length / results.length,
+    ).toBeGreaterThanOrEqual(0.9);
+  });
+
+  it.each(PLANTED.slice(0, -1))('a stale read does not hide %s on its key', async (name) => {
+    for (const seed of seeds(scaled(16))) {
+      const found = await findings(plantedHistory(seed, [name, 'stale-read'], size));
+      const withoutStaleRead = await findings(plantedHistory(seed, [name], size));
+      expect(found.filter((id) => id !== 'stale-read')).toEqual(withoutStaleRead);
+    }
+  });
+});
