@@ -23,6 +23,7 @@ import {
   ruleDetails,
   type ShownInside,
 } from './anomaly-details.ts';
+import { diagnosedFindings, isDiagnosed } from './diagnoses.ts';
 import { type FaultsThen, isActive } from './faults.ts';
 import { finalReadFaults } from './final-read-faults.ts';
 import { heldTwice } from './held-twice.ts';
@@ -83,6 +84,14 @@ export function explainedFindings(results: RunResults): Finding[] {
   const findings = findingsOf(results);
   const hasRule = findings.some(({ anomaly }) => ruleDetails(anomaly) !== null);
   return hasRule ? findings.filter(({ checker }) => checker !== INSIDE) : findings.slice(0, 1);
+}
+
+/** Reports start with these: the diagnoses, then the explained findings of checkers without one. */
+export function leadingFindings(results: RunResults): Finding[] {
+  const others = explainedFindings(results).filter(
+    ({ checker }) => !isDiagnosed(results.checkers[checker]),
+  );
+  return [...diagnosedFindings(results), ...others];
 }
 
 /**

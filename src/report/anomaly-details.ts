@@ -2,7 +2,7 @@
 // file, so nothing of its shape is taken for granted: what does not look as its checker documents
 // it is null here.
 
-import type { Anomaly } from '../../checkers/checker.ts';
+import type { Anomaly, Diagnosis } from '../../checkers/checker.ts';
 import type { Json, JsonObject } from '../base/json.ts';
 import { INSIDE, type InsideDetails } from '../system/invariant.ts';
 
@@ -16,6 +16,8 @@ const CORE_MAX = 16;
 export interface Finding {
   readonly checker: string;
   readonly anomaly: Anomaly;
+  /** If present, `anomaly` is the evidence for this diagnosis. */
+  readonly diagnosis?: Diagnosis;
 }
 
 /** An operation as the linearizability checker names it; the numbers are indices of events. */

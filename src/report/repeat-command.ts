@@ -20,7 +20,7 @@ export function repeatCommand(
 }
 
 /** `:` is the shell's empty command. Unlike a comment, it also works when pasted into zsh. */
-function needsPrefix({ variables = [] }: RunSpec): string {
+export function needsPrefix({ variables = [] }: RunSpec): string {
   return variables.length === 0 ? '' : `: needs ${variables.map(shellQuote).join(' ')}; `;
 }
 

@@ -18,31 +18,45 @@ import {
   linearizabilityDetails,
 } from './anomaly-details.ts';
 import { codeAccountOf } from './call-sites.ts';
-import { indent, type Line, span } from './line.ts';
+import { isDiagnosed } from './diagnoses.ts';
+import { indent, type Line, type Style, span } from './line.ts';
 import { type NodeSuffix, nodeSuffixes } from './operations.ts';
 import { FUTURES_EXPLAINED, NO_BRANCHES, originSentences } from './origin.ts';
 import { logsOfRequests, type RequestLogLine } from './request-logs.ts';
 import { type ReportedRun, verdictLines } from './terminal.ts';
-import { explain } from './terminal-failure.ts';
+import { explain, headline } from './terminal-failure.ts';
 import { nodeLines } from './terminal-nodes.ts';
+import {
+  labelOf,
+  WITNESS_TITLE,
+  type WitnessContext,
+  type WitnessEvent,
+  witnessLegend,
+} from './witness.ts';
 
 const STEPS_SHOWN = 12;
 const OTHERS_SHOWN = 10;
 
 /** What broke, and why that cannot be. */
-export function accountLines(run: ReportedRun, logs: readonly RequestLogLine[] = []): Line[] {
+export function accountLines(
+  run: ReportedRun,
+  logs: readonly RequestLogLine[],
+  witness: WitnessContext,
+): Line[] {
   const { results, history, bugs } = run;
   const explained = explainedFindings(results);
   const [first] = explained;
   const others = findingsOf(results).slice(explained.length);
+  const hasDiagnosis = first !== undefined && isDiagnosed(results.checkers[first.checker]);
   const broken =
     first === undefined
       ? []
       : [
           [],
           ...explain(results, history, bugs),
-          ...whyLines(first, history),
-          ...otherLines(others),
+          ...witnessLines(witness),
+          ...whyLines(first, history, hasDiagnosis),
+          ...otherLines(others, hasDiagnosis ? 'Other anomalies' : 'Also found'),
         ];
   const nodes = nodeLines(results).map((line) => indent(line, 2));
   return [
@@ -102,21 +116,43 @@ export function movedLines(moved: readonly OverTime[]): Line[] {
   ];
 }
 
-/** Where everything is, and how to repeat it. */
-export function placeLines(run: Pick<ReportedRun, 'directory' | 'page' | 'repeat'>): Line[] {
+const EVENT_STYLES: Readonly<Record<WitnessEvent['type'], Style>> = {
+  witness: 'strong',
+  fault: 'unknown',
+  role: 'plain',
+  log: 'plain',
+};
+
+function witnessLines(context: WitnessContext): Line[] {
+  const events = context.periods.flat();
+  if (events.length === 0) return [];
+  const column = (textOf: (event: WitnessEvent) => string): typeof textOf => {
+    const width = Math.max(...events.map((event) => textOf(event).length));
+    return (event) => textOf(event).padEnd(width);
+  };
+  const columns = [
+    column(({ time }) => formatMoment(time)),
+    column(({ node = '' }) => node),
+    column(labelOf),
+  ];
+  const lineOf = (event: WitnessEvent): Line => [
+    span('dim', `  ${columns.map((cell) => cell(event)).join('  ')}  `),
+    span(EVENT_STYLES[event.type], event.text),
+  ];
   return [
     [],
-    [span('heading', 'Files'), `   ${run.directory}`],
-    ...(run.page === null ? [] : [[span('heading', 'Report'), `  ${run.page}`]]),
-    [span('heading', 'Repeat'), '  ', span('command', run.repeat)],
+    [span('heading', WITNESS_TITLE), span('dim', ` (${witnessLegend(context)})`)],
+    ...context.periods.flatMap((period) => [[], ...period.map(lineOf)]).slice(1),
   ];
 }
 
-function whyLines(finding: Finding, history: History): Line[] {
+/** After a diagnosis, the checker's own anomaly has not been shown yet. */
+function whyLines(finding: Finding, history: History, hasDiagnosis: boolean): Line[] {
   const { anomaly } = finding;
   const isIndexed = linearizabilityDetails(anomaly)?.indexed ?? true;
   const on = nodeSuffixes(history, isIndexed ? eventsOf(anomaly) : []);
   const lines = [
+    ...(hasDiagnosis ? [headline(anomaly)] : []),
     ...insideLines(finding),
     ...linearizabilityLines(anomaly, on),
     ...cycleLines(anomaly, on),
@@ -206,22 +242,13 @@ function insideLines(finding: Finding): Line[] {
   ];
 }
 
-function otherLines(others: readonly Finding[]): Line[] {
+function otherLines(others: readonly Finding[], title: string): Line[] {
   if (others.length === 0) return [];
   const more = others.length - OTHERS_SHOWN;
   return [
     [],
-    [span('heading', 'Also found')],
-    ...others
-      .slice(0, OTHERS_SHOWN)
-      .map(
-        ({ anomaly }): Line => [
-          '  ',
-          ...(anomaly.key === undefined ? [] : [span('strong', `key ${anomaly.key}`), ': ']),
-          span('invalid', anomaly.kind),
-          `: ${anomaly.summary}`,
-        ],
-      ),
+    [span('heading', title)],
+    ...others.slice(0, OTHERS_SHOWN).map(({ anomaly }) => indent(headline(anomaly), 2)),
     ...(more > 0 ? [[span('dim', `  … and ${more} more in results.json`)] as Line] : []),
   ];
 }

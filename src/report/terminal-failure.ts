@@ -1,25 +1,30 @@
-// The shortest explanation of a failing run that is true: what it happened to, the operations
-// involved, the faults that were active then, and the promise that was broken.
+// The short explanation of a failing run: its diagnoses or else its first anomaly, the operations
+// involved, the active faults, and the violated guarantee.
 
-import type { Anomaly } from '../../checkers/checker.ts';
+import type { Anomaly, Diagnosis } from '../../checkers/checker.ts';
 import { filesOfFault } from '../../nemeses/index.ts';
 import { formatMoment } from '../base/duration.ts';
 import { unreachable } from '../base/errors.ts';
 import { count } from '../base/text.ts';
 import type { History } from '../history/types.ts';
+import { isInside } from '../run/signature.ts';
 import type { RunResults } from '../run/types.ts';
 import { INSIDE } from '../system/invariant.ts';
 import type { PlantedBug } from '../system/system.ts';
-import { type Account, accountOf, causeOf, explainedFindings, findingsOf } from './account.ts';
+import { type Account, accountOf, causeOf, findingsOf, leadingFindings } from './account.ts';
 import { contradictionReasons, type Finding } from './anomaly-details.ts';
+import { occurrencesText, unclassifiedOf } from './diagnoses.ts';
 import { type FaultsThen, someFaultLines } from './faults.ts';
 import { indent, type Line, span } from './line.ts';
 import { operationLines } from './operations.ts';
 import type { FaultGroup } from './rule-faults.ts';
 import { cycleLines, modelLines } from './transactions.ts';
 
+/** One bug often causes many kinds of anomaly, so the others are only named. */
+const UNCLASSIFIED_SHOWN_MAX = 2;
+
 export interface ExplainOptions {
-  /** Leaves nothing of a cycle out. */
+  /** Shows the operations of every diagnosis, and every cycle in full. */
   readonly showsAll: boolean;
   /** Where everything else is to be found. */
   readonly rest: string;
@@ -33,10 +38,16 @@ export function explain(
   { showsAll, rest }: ExplainOptions = { showsAll: false, rest: 'in results.json' },
 ): Line[] {
   const findings = findingsOf(results);
-  const accounts = explainedFindings(results).map((each) => accountOf(each, results, history));
-  if (accounts.length === 0) return [];
-  const others = findings.slice(accounts.length);
-  const more = count(others.length, 'more anomaly', 'more anomalies');
+  const leading = leadingFindings(results);
+  if (leading.length === 0) return [];
+  const hasDiagnosis = leading[0]?.diagnosis !== undefined;
+  const brief = showsAll ? [] : leading.slice(1).filter(({ diagnosis }) => diagnosis);
+  const accounts = leading
+    .filter((each) => !brief.includes(each))
+    .map((each) => accountOf(each, results, history));
+  const others = findings.filter(({ anomaly }) =>
+    leading.every((each) => each.anomaly !== anomaly),
+  );
   return [
     [span('heading', 'What broke')],
     ...accounts.flatMap((account, index) => [
@@ -50,13 +61,52 @@ export function explain(
         indent(line, 2),
       ),
     ]),
+    ...brief.flatMap(({ diagnosis }) => (diagnosis ? diagnosisLines(diagnosis) : [])),
+    ...(hasDiagnosis ? unclassifiedLines(results, leading) : []),
     ...bugs.map((bug) =>
       indent([`planted bug ${bug.name} is enabled and violates: ${bug.breaks}`], 2),
     ),
-    ...otherCycles(others, showsAll, history),
+    ...(hasDiagnosis && !showsAll ? [] : otherCycles(others, showsAll, history)),
     ...modelLines(results).map((line) => indent(line, 2)),
-    ...(others.length === 0 ? [] : [indent([span('dim', `${more} ${rest}`)], 2)]),
+    ...(others.length === 0
+      ? []
+      : [indent([span('dim', `${othersText(others, hasDiagnosis)} ${rest}`)], 2)]),
   ];
+}
+
+function othersText(others: readonly Finding[], hasDiagnosis: boolean): string {
+  const more = (number: number): string => count(number, 'more anomaly', 'more anomalies');
+  if (!hasDiagnosis) return more(others.length);
+  const rest = others.length > 1 ? ` and ${more(others.length - 1)}` : '';
+  return `detected as ${others[0]?.anomaly.kind}${rest}; details`;
+}
+
+function diagnosisLines(diagnosis: Diagnosis): Line[] {
+  const { id, title, summary } = diagnosis;
+  return [
+    indent(
+      [span('invalid', id), ': ', span('strong', title), ` (${occurrencesText(diagnosis)})`],
+      2,
+    ),
+    indent([...keyPrefix(diagnosis), summary], 4),
+  ];
+}
+
+/** Omits internal invariants and the `shown` findings, which have their own lines. */
+function unclassifiedLines(results: RunResults, shown: readonly Finding[]): Line[] {
+  const signatures = shown.map(
+    ({ checker, anomaly, diagnosis }) => !diagnosis && `${checker}/${anomaly.kind}`,
+  );
+  const open = unclassifiedOf(results).filter(
+    ({ signature }) => !isInside(signature) && !signatures.includes(signature),
+  );
+  const more = open.slice(UNCLASSIFIED_SHOWN_MAX).map(({ signature }) => signature);
+  return [
+    ...open
+      .slice(0, UNCLASSIFIED_SHOWN_MAX)
+      .map(({ signature, summary }): Line => [span('invalid', signature), `: ${summary}`]),
+    ...(more.length === 0 ? [] : [[span('invalid', more.join(', '))]]),
+  ].map((line) => indent(['not classified: ', ...line], 2));
 }
 
 function findingLines(
@@ -64,14 +114,16 @@ function findingLines(
   history: History,
   { showsAll, rest }: ExplainOptions,
 ): Line[] {
-  const { anomaly } = account.finding;
+  const { anomaly, diagnosis } = account.finding;
   const cycle = cycleLines(anomaly, showsAll, history);
   return [
     // A cycle names its transactions itself.
     ...(cycle.length > 0
       ? shownCycle(anomaly, cycle)
       : [
-          indent(headline(anomaly, causeOf(anomaly, history)), 2),
+          ...(diagnosis
+            ? diagnosisLines(diagnosis)
+            : [indent(headline(anomaly, causeOf(anomaly, history)), 2)]),
           ...shownOperations(account, rest).map((line) => indent(line, 4)),
         ]),
     ...storageLines(account).map((line) => indent(line, 2)),
@@ -117,9 +169,12 @@ function shownCycle(anomaly: Anomaly, lines: readonly Line[]): Line[] {
   return [indent(head, 2), ...lines.map((line) => indent(line, 4))];
 }
 
-function headline(anomaly: Anomaly, cause = anomaly.summary): Line {
-  const where: Line = anomaly.key === undefined ? [] : [span('strong', `key ${anomaly.key}`), ': '];
-  return [...where, span('invalid', anomaly.kind), `: ${cause}`];
+export function headline(anomaly: Anomaly, cause: string = anomaly.summary): Line {
+  return [...keyPrefix(anomaly), span('invalid', anomaly.kind), `: ${cause}`];
+}
+
+function keyPrefix({ key }: Pick<Anomaly, 'key'>): Line {
+  return key === undefined ? [] : [span('strong', `key ${key}`), ': '];
 }
 
 function shownOperations({ operations, hidden }: Account, rest: string): Line[] {

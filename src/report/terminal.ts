@@ -13,11 +13,13 @@ import { findingsOf } from './account.ts';
 import { attemptNotes } from './attempts.ts';
 import { checkNotes } from './check-notes.ts';
 import { clientSuspicions, otherDoubts } from './client-suspicion.ts';
+import { diagnosisSummary } from './diagnoses.ts';
 import { failoverNotes } from './failovers.ts';
 import { abridgedDoubts, faultLines, faultSummary, punctualityLine } from './faults.ts';
 import { limitsSuffix } from './gate.ts';
 import { latencyLine } from './latency.ts';
 import { indent, type Line, span } from './line.ts';
+import type { NextStep } from './next-steps.ts';
 import { recoveryNotes } from './recovery.ts';
 import { terminalWarnings } from './run-warnings.ts';
 import { mainPhaseText, planTitle, reportedFaults, scenarioNotes } from './scenarios.ts';
@@ -39,6 +41,7 @@ export interface ReportedRun {
   readonly bugs: readonly PlantedBug[];
   /** The one-line command that does it again. */
   readonly repeat: string;
+  readonly next?: readonly NextStep[];
 }
 
 /** As many faults have a line each where nothing broke. */
@@ -66,10 +69,18 @@ export function terminalReport(run: ReportedRun, showsAllFaults = false): Line[]
     ...nodeLines(results).map((line) => indent(line, 2)),
     ...(hasFaults && !counts ? [[], ...faultTable(run), ...punctuality] : []),
     ...(explanation.length === 0 ? [] : [[], ...explanation]),
+    ...placeLines(run),
+  ];
+}
+
+/** The run's files, and the commands to continue with. */
+export function placeLines(run: ReportedRun): Line[] {
+  const steps = [{ label: 'Repeat', command: run.repeat }, ...(run.next ?? [])];
+  return [
     [],
     [span('heading', 'Files'), `   ${run.directory}`],
     ...(run.page === null ? [] : [[span('heading', 'Report'), `  ${run.page}`]]),
-    [span('heading', 'Repeat'), '  ', span('command', run.repeat)],
+    ...steps.map(({ label, command }) => [span('heading', label), '  ', span('command', command)]),
   ];
 }
 
@@ -213,7 +224,7 @@ export function summaryLine(name: string, results: RunResults): Line {
   const [doubt] = results.doubts;
   const detail =
     finding !== undefined
-      ? `${finding.anomaly.kind}: ${finding.anomaly.summary}`
+      ? (diagnosisSummary(results) ?? `${finding.anomaly.kind}: ${finding.anomaly.summary}`)
       : (doubt?.text ??
         count(results.operations.invoked, 'operation') +
           limitsSuffix(results.verdict, results.warnings));

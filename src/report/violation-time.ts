@@ -1,14 +1,14 @@
-// When the first anomaly of a run happened.
+// When the leading finding of a run happened.
 
 import type { History } from '../history/types.ts';
 import type { RunResults } from '../run/types.ts';
-import { findingsOf, relevantSpan } from './account.ts';
+import { leadingFindings, relevantSpan } from './account.ts';
 import { insideDetails } from './anomaly-details.ts';
 import { operationsAt, type Span } from './operations.ts';
 
 /** From the first to the last event that the anomaly names. */
 export function violationSpan(history: History, results: RunResults | null): Span | null {
-  const finding = results === null ? undefined : findingsOf(results)[0];
+  const finding = results === null ? undefined : leadingFindings(results)[0];
   if (finding === undefined) return null;
   const inside = insideDetails(finding);
   if (inside !== null) return { from: inside.time, to: inside.time };
@@ -20,7 +20,7 @@ export function violationSpan(history: History, results: RunResults | null): Spa
 
 /** The best single time to look at, since the events of an anomaly may be hours apart. */
 export function violationTime(history: History, results: RunResults | null): number | null {
-  const finding = results === null ? undefined : findingsOf(results)[0];
+  const finding = results === null ? undefined : leadingFindings(results)[0];
   if (results === null || finding === undefined) return null;
   return relevantSpan(finding, operationsAt(history, finding.anomaly.ops), results)?.to ?? null;
 }

@@ -5,6 +5,7 @@ import { basename, dirname, join } from 'node:path';
 import { messageOf, OrdealError } from '../base/errors.ts';
 import type { Json, JsonObject } from '../base/json.ts';
 import { findingsOf } from '../report/account.ts';
+import { diagnosisSummary } from '../report/diagnoses.ts';
 import { listRuns, RunFile, readStoredRun } from '../run/stored-run.ts';
 import type { RunResults, RunSpec } from '../run/types.ts';
 
@@ -92,9 +93,10 @@ function summaryOf(directory: string): RunSummary {
     spec: test.spec,
     results,
     trouble:
-      finding !== undefined
+      (results && diagnosisSummary(results)) ??
+      (finding !== undefined
         ? `${where}${finding.anomaly.kind}: ${finding.anomaly.summary}`
-        : (results?.doubts[0]?.text ?? ''),
+        : (results?.doubts[0]?.text ?? '')),
     p50: numberOf(member(latency, 'p50')),
     p99: numberOf(member(latency, 'p99')),
   };

@@ -5,6 +5,7 @@ import { InputError } from '../../base/errors.ts';
 import type { Json } from '../../base/json.ts';
 import { count, formatNumber } from '../../base/text.ts';
 import { type Line, span } from '../../report/line.ts';
+import { idsOfRun } from '../../run/findings.ts';
 import { signatureOf } from '../../run/signature.ts';
 import { findRun, readStoredRun, type StoredRun } from '../../run/stored-run.ts';
 import type { RunResults, RunSpec } from '../../run/types.ts';
@@ -32,6 +33,7 @@ export async function run(
 interface Measures {
   readonly verdict: string;
   readonly signature: string | null;
+  readonly ids: readonly string[];
   readonly operations: number;
   /** Share of operations that succeeded. */
   readonly availability: number | null;
@@ -49,6 +51,7 @@ function measure({ directory, results }: StoredRun): Measures {
   return {
     verdict: results.verdict,
     signature: signatureOf(results),
+    ids: idsOfRun(results),
     operations: invoked,
     availability: invoked === 0 ? null : ok / invoked,
     p50Ms: latency(results, 'p50'),
@@ -99,6 +102,7 @@ function lines(
   const elapsed = (ms: number | null): string => (ms === null ? '-' : formatElapsed(ms));
   const rows: readonly Row[] = [
     ['verdict', a.verdict, b.verdict],
+    ['findings', a.ids.join(', ') || '-', b.ids.join(', ') || '-'],
     ['signature', a.signature ?? '-', b.signature ?? '-'],
     ['operations', formatNumber(a.operations), formatNumber(b.operations)],
     ['availability', percent(a.availability), percent(b.availability)],

@@ -5,17 +5,16 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { InputError } from '../../base/errors.ts';
 import { accountOf, explainedFindings } from '../../report/account.ts';
+import { diagnosedFindings, unclassifiedOf } from '../../report/diagnoses.ts';
+import { nextSteps } from '../../report/next-steps.ts';
 import { logsOfRequests } from '../../report/request-logs.ts';
 import { isLongRun } from '../../report/stored/long-run.ts';
 import { readMovedMetrics } from '../../report/stored/moved-metrics.ts';
 import { readRequestLogs } from '../../report/stored/node-lines.ts';
+import { readWitnessContext } from '../../report/stored/read-witness.ts';
 import { readShownEvents } from '../../report/stored/shown-events.ts';
-import {
-  accountLines,
-  movedLines,
-  originLines,
-  placeLines,
-} from '../../report/terminal-explain.ts';
+import { placeLines } from '../../report/terminal.ts';
+import { accountLines, movedLines, originLines } from '../../report/terminal-explain.ts';
 import type { Origin } from '../../run/origin.ts';
 import { signatureOf } from '../../run/signature.ts';
 import { findRun, RunFile, readStoredRun, requireHistory } from '../../run/stored-run.ts';
@@ -43,20 +42,20 @@ export async function run(
       hint: 'the run is in progress or was interrupted; use ordeal check on its partial history',
     });
   }
-  const document = runDocument(
-    { spec: test.spec, results, directory },
-    options.config ?? test.source?.config,
-  );
+  const config = options.config ?? test.source?.config;
+  const document = runDocument({ spec: test.spec, results, directory }, config);
   const { spec, directory: shown, repeat } = document;
   const history = readShownEvents(directory, results);
   const path = join(directory, RunFile.report);
   const page = existsSync(path) ? shownPath(path) : null;
   const bugs = bugsOfRun(spec);
-  const reported = { spec, results, directory: shown, page, history, bugs, repeat };
+  const next = nextSteps(document, config);
+  const reported = { spec, results, directory: shown, page, history, bugs, repeat, next };
+  const witness = readWitnessContext(directory, results, history);
   const logs = readRequestLogs(directory, results);
   if (!options.json) {
     const moved = readMovedMetrics(directory, history, results);
-    output.result([...accountLines(reported, logs), ...movedLines(moved)]);
+    output.result([...accountLines(reported, logs, witness), ...movedLines(moved)]);
   }
   const signature = signatureOf(results);
   const found = signature === null ? null : await originOf(output, directory, signature, options);
@@ -69,9 +68,20 @@ export async function run(
       logs: logsOfRequests(finding.anomaly, logs),
     }));
     const origin = found === null || 'unless' in found ? null : found;
-    output.json({ ...document, account: accounts[0] ?? null, accounts, origin });
+    const diagnoses = diagnosedFindings(results).map(({ diagnosis }) => diagnosis);
+    output.json({
+      ...document,
+      diagnoses,
+      unclassified: unclassifiedOf(results),
+      witness,
+      account: accounts[0] ?? null,
+      accounts,
+      origin,
+    });
   } else {
-    const lines = found === null ? [] : originLines(found, results.faults);
+    // Only a simulation can be branched. For a real run, `shrink` finds the necessary faults.
+    const lines =
+      found === null || spec.runtime !== 'sim' ? [] : originLines(found, results.faults);
     output.result([...lines, ...placeLines(reported)]);
   }
   return signature !== null && found === null ? exitCodes.interrupted : document.exitCode;

@@ -7,6 +7,7 @@ import { hostWallMs, timestampOf } from '../../base/clock.ts';
 import { InputError, messageOf, UsageError } from '../../base/errors.ts';
 import { count } from '../../base/text.ts';
 import { type Line, span } from '../../report/line.ts';
+import { idsOfRun } from '../../run/findings.ts';
 import { signatureOf } from '../../run/signature.ts';
 import { listRuns, mayGoOn, readStoredRun, type StoredRun } from '../../run/stored-run.ts';
 import type { CommandContext } from '../command.ts';
@@ -131,6 +132,7 @@ function describe(run: StoredRun) {
     directory,
     verdict,
     signature,
+    ids: run.results === null ? [] : idsOfRun(run.results),
     system,
     workload,
     nemesis,
@@ -144,11 +146,11 @@ function describe(run: StoredRun) {
 }
 
 function line(run: StoredRun): Line {
-  const { verdict, signature, workload, nemesis, runtime, system } = describe(run);
+  const { verdict, ids, workload, nemesis, runtime, system } = describe(run);
   return [
     span(verdict === 'partial' ? 'dim' : verdict, verdict.padEnd(7)),
     `  ${system}/${basename(run.directory)}`,
     span('dim', `  ${workload}, ${nemesis.join('+') || 'no faults'}, ${runtime}`),
-    signature === null ? '' : `  ${signature}`,
+    ids.length === 0 ? '' : `  ${ids.join(', ')}`,
   ];
 }

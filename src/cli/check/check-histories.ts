@@ -8,6 +8,7 @@ import { eventsOfOperations } from '../../history/events.ts';
 import { withProcessNames } from '../../history/import/process-names.ts';
 import { findingsOf } from '../../report/account.ts';
 import { eventsOf } from '../../report/anomaly-details.ts';
+import { diagnosedFindings } from '../../report/diagnoses.ts';
 import { type Line, span } from '../../report/line.ts';
 import { summaryLine } from '../../report/terminal.ts';
 import { explain } from '../../report/terminal-failure.ts';
@@ -100,7 +101,8 @@ function linesOfVerdict(
   const first = summaryLine(isOneOfMany ? file : basename(file), results);
   const head = [first, ...warningLines(results.warnings)];
   if (isOneOfMany && !explains) return head;
-  const indexes = new Set(findingsOf(results).flatMap(({ anomaly }) => eventsOf(anomaly)));
+  const findings = [...diagnosedFindings(results), ...findingsOf(results)];
+  const indexes = new Set(findings.flatMap(({ anomaly }) => eventsOf(anomaly)));
   const shown = eventsOfOperations(history, indexes);
   const explanation = explain(results, shown, [], { showsAll: explains, rest: 'with --json' });
   if (explanation.length > 0) return [...head, [], ...explanation];

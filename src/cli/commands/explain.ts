@@ -8,8 +8,8 @@ export const explainCommand = defineCommand({
   name: 'explain',
   summary: 'explain what failed in a stored run, when and why',
   description:
-    'Explains a failure: the violated guarantee, the operations involved, why they have no ' +
-    'valid order, and the faults active at the time. For a simulated run, it also finds when ' +
+    'Explains a failure: its diagnosis, the operations involved, the faults, role changes and rare ' +
+    'log lines around each, and why they have no valid order. For a simulated run, it also finds when ' +
     'the failure became inevitable and which fault or message caused it. That analysis ' +
     'simulates counterfactual runs, takes up to a minute and is cached; Ctrl-C skips it. Exits ' +
     'with the exit code of the run.',

@@ -8,6 +8,7 @@ import { applyKnown } from '../../campaign/applied-known.ts';
 import type { History } from '../../history/types.ts';
 import { withKnownLines } from '../../report/gate.ts';
 import { type Line, span } from '../../report/line.ts';
+import { nextSteps } from '../../report/next-steps.ts';
 import { readShownEvents } from '../../report/stored/shown-events.ts';
 import { storedRepeat } from '../../report/stored/stored-repeat.ts';
 import { writeReport } from '../../report/stored/write-report.ts';
@@ -71,11 +72,11 @@ export function printRun(
   output: Output,
   outcome: RunOutcome,
   readHistory: () => History,
-  { json: asJson, verbose, config }: PrintOptions,
+  options: PrintOptions,
 ): ExitCode {
-  const document = runDocument(outcome, config);
-  if (asJson) output.json(document);
-  else output.result(runLines(output, document, readHistory, verbose));
+  const document = runDocument(outcome, options.config);
+  if (options.json) output.json(document);
+  else output.result(runLines(output, document, readHistory, options));
   return document.exitCode;
 }
 
@@ -103,12 +104,7 @@ export function reportRun(
     operations: results.operations.invoked,
     evidenceOf: () => ({ directory, repeat }),
     terminal: () =>
-      withKnownLines(
-        runLines(output, document, history, settings.verbose),
-        gated,
-        spec.system,
-        verdict,
-      ),
+      withKnownLines(runLines(output, document, history, settings), gated, spec.system, verdict),
   };
   return reportCommand(output, result, settings);
 }
@@ -117,13 +113,14 @@ function runLines(
   output: Output,
   { verdict, directory, repeat, spec, results }: ReturnType<typeof runDocument>,
   readHistory: () => History,
-  verbose: boolean,
+  { verbose, config }: PrintOptions,
 ): Line[] {
   const bugs = bugsOfRun(spec);
   const history = verdict === 'invalid' ? historyOrNone(output, readHistory) : [];
   const hasPage = existsSync(join(directory, RunFile.report));
   const page = hasPage ? join(directory, RunFile.report) : null;
-  const reported = { spec, results, directory, page, history, bugs, repeat };
+  const next = nextSteps({ spec, results, directory }, config);
+  const reported = { spec, results, directory, page, history, bugs, repeat, next };
   return terminalReport(reported, verbose);
 }
 

@@ -29,12 +29,9 @@ import {
   type Operation,
   operationsAt,
   processText,
-  type Span,
-  spanOf,
 } from '../operations.ts';
 import { logsOfRequests } from '../request-logs.ts';
 import { faultGroupsOf } from '../rule-faults.ts';
-import { violationWithin } from '../violation-time.ts';
 import { cycleDrawing } from './drawings/cycle.ts';
 import { holdsDrawing } from './drawings/holds.ts';
 import { intervalsDrawing } from './drawings/intervals.ts';
@@ -45,13 +42,9 @@ import type { LogLine, ReportData } from './report-data.ts';
 
 /** Explained one by one; of more there is a count. */
 export const EXPLAINED_MAX = 24;
-/** Log lines shown around what broke, and how long before it they may be. */
-const LINES_MAX = 14;
-const LINES_BEFORE_NS = 2e9;
 const CYCLE_LABEL_MAX = 27;
 
-interface AnomalyData
-  extends Pick<ReportData, 'results' | 'history' | 'logs' | 'requestLogs' | 'overview'> {
+interface AnomalyData extends Pick<ReportData, 'results' | 'history' | 'requestLogs'> {
   /** Set for a history file, whose report shows the order of events and no times. */
   readonly isFile?: true;
 }
@@ -81,19 +74,15 @@ function anomalyBlock(
   const special = inside !== null ? insideTable(inside) : exit && exitLog(exit);
   const operations = operationsAt(data.history, anomaly.ops);
   const linear = linearizabilityDetails(anomaly);
-  const span = inside === null ? spanOf(operations) : { from: inside.time, to: inside.time };
-  const { overview } = data;
-  const logged = overview ? violationWithin(overview.detail, span, overview.violationNs) : span;
   const isOpen = index === 0 || ruleDetails(anomaly) !== null;
   const byId = logsOfRequests(anomaly, data.requestLogs ?? []);
-  const byTime = isOpen && logged !== null ? logsAround(data.logs, logged) : [];
   return markup`
 <details class="anomaly" id="anomaly-${index + 1}"${isOpen ? markup` open` : nothing}>
 <summary><b>${anomaly.kind}</b> <span class="hint">${checker}</span> ${shortly(anomaly, linear)}</summary>
 ${special ?? drawingOf(anomaly, linear, operations, data, results)}
 ${linear?.indexed === true || special !== null ? nothing : operationsTable(operations, !data.isFile)}
 ${lostWrites(operations, results.faults).map(({ text }) => markup`<p>${capital(text)}.</p>`)}
-${faultGroupsOf(anomaly, operations, results.faults).map(faultGroup)}${byId.length > 0 ? logBlock('Log lines of these requests', byId) : logBlock('Node logs around the anomaly', byTime)}
+${faultGroupsOf(anomaly, operations, results.faults).map(faultGroup)}${logBlock('Log lines of these requests', byId)}
 </details>`;
 }
 
@@ -229,11 +218,6 @@ function insideTable({ promise, source, time, nodes, values }: ShownInside): Mar
 <div class="scroll" tabindex="0" role="group" aria-label="Details of the violation"><table>
 <tbody>${rows.map(([name = '', value = '']) => markup`<tr><th scope="row">${name}</th><td>${value}</td></tr>`)}</tbody>
 </table></div>`;
-}
-
-/** The lines from shortly before that time until its end; the last of them where there are many. */
-function logsAround(logs: readonly LogLine[], { from, to }: Span): readonly LogLine[] {
-  return logs.filter(({ time }) => time >= from - LINES_BEFORE_NS && time <= to).slice(-LINES_MAX);
 }
 
 function logBlock(title: string, lines: readonly Omit<LogLine, 'level'>[]): Markup {

@@ -4,10 +4,11 @@
 import { count, formatNumber } from '../../base/text.ts';
 import type { History } from '../../history/types.ts';
 import type { RunResults } from '../../run/types.ts';
-import { findingsOf } from '../account.ts';
+import { leadingFindings } from '../account.ts';
 import { plainText } from '../line.ts';
 import { modelLines } from '../transactions.ts';
 import { anomaliesSection } from './anomalies.ts';
+import { diagnosisLead } from './diagnosis.ts';
 import { EVENT_SPACING } from './format/operations.ts';
 import { verdictHeader } from './header.ts';
 import { markup } from './markup.ts';
@@ -43,10 +44,10 @@ export function filePage(data: FileReportData, assets: PageAssets): string {
 ${verdictHeader(results.verdict, file, facts)}
 <main>
 <section id="story" class="story" aria-label="Result">
-<p class="lead">${leadOf(results)}</p>
+${diagnosisLead(results) ?? markup`<p class="lead">${leadOf(results)}</p>`}
 ${remarks.length > 0 && markup`<ul>${remarks.map((text) => markup`<li>${text}</li>`)}</ul>`}
 </section>
-${anomaliesSection({ results, history, logs: [], isFile: true })}
+${anomaliesSection({ results, history, isFile: true })}
 <section id="timeline" class="panel" aria-labelledby="timeline-title">
 <h2 id="timeline-title">Timeline</h2>
 <p class="hint">Client operations by process. The axis shows the order of events, not time.${shown.isPartial && ` The whole history was checked, but only events #${shown.from} to #${shown.to} are shown.`}</p>
@@ -59,7 +60,7 @@ ${anomaliesSection({ results, history, logs: [], isFile: true })}
 }
 
 function leadOf(results: RunResults): string {
-  const [first] = findingsOf(results);
+  const [first] = leadingFindings(results);
   if (first !== undefined) return first.anomaly.summary;
   return results.verdict === 'valid'
     ? 'No violation was found.'
@@ -67,7 +68,7 @@ function leadOf(results: RunResults): string {
 }
 
 function modelOf({ results, processNames, shown }: FileReportData): PageModel {
-  const anomaly = findingsOf(results)[0]?.anomaly;
+  const anomaly = leadingFindings(results)[0]?.anomaly;
   return {
     file: { processNames: Object.fromEntries(processNames) },
     start: shown.from * EVENT_SPACING,

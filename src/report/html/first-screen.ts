@@ -5,7 +5,14 @@ import { formatMoment } from '../../base/duration.ts';
 import { unreachable } from '../../base/errors.ts';
 import { count, formatNumber } from '../../base/text.ts';
 import { INSIDE } from '../../system/invariant.ts';
-import { type Account, accountOf, explainedFindings, findingsOf } from '../account.ts';
+import {
+  type Account,
+  accountOf,
+  explainedFindings,
+  findingsOf,
+  leadingFindings,
+} from '../account.ts';
+import type { Finding } from '../anomaly-details.ts';
 import { attemptNotes } from '../attempts.ts';
 import { checkNotes } from '../check-notes.ts';
 import { clientSuspicions, otherDoubts } from '../client-suspicion.ts';
@@ -16,6 +23,7 @@ import { recoveryNotes } from '../recovery.ts';
 import { listedWarnings } from '../run-warnings.ts';
 import { scenarioNotes } from '../scenarios.ts';
 import { untestedServices } from '../untested-services.ts';
+import { diagnosisLead } from './diagnosis.ts';
 import { faultGroup, faultList } from './fault-list.ts';
 import { type Content, type Markup, markup, nothing } from './markup.ts';
 import { operationsTable } from './operations-table.ts';
@@ -25,7 +33,7 @@ export function storySection(data: ReportData): Markup {
   return markup`
 <section id="story" class="story" aria-label="What happened">
 ${storyOf(data)}${checkList(data)}${noteParagraphs(data)}${untestedServices(data.results ?? {}).map((text) => markup`<p>${sentence(text)}</p>`)}
-${repeatBlock(data.repeat)}
+${repeatBlock(data.repeat)}${(data.next ?? []).map(({ label, command }) => markup`<p class="hint">${label}: <code>${command}</code></p>`)}
 </section>`;
 }
 
@@ -69,7 +77,8 @@ function storyOf(data: ReportData): Content {
   }
   const [finding, ...others] = findingsOf(results);
   if (finding !== undefined) {
-    return brokenStory(accountOf(finding, results, data.history), others.length, data);
+    const [leading = finding] = leadingFindings(results);
+    return brokenStory(accountOf(leading, results, data.history), finding, others.length, data);
   }
   const doubts = abridgedDoubts(results.doubts).map(
     ({ code, text }) => markup`<li><b>${code}</b>: ${text}</li>`,
@@ -89,15 +98,21 @@ function outsideSentence({ test }: ReportData, that: string): string {
   return `The faults were outside the system's guarantees: ${test.spec.system} assumes that ${that}.`;
 }
 
-function brokenStory(account: Account, others: number, data: ReportData): Content {
+/** `finding` is the checkers' first anomaly. The account may be of a diagnosis instead. */
+function brokenStory(
+  account: Account,
+  finding: Finding,
+  others: number,
+  data: ReportData,
+): Content {
   const { results, bugs } = data;
-  const { finding, promise, hidden } = account;
+  const { promise, hidden } = account;
   const { anomaly, checker } = finding;
   const kind = markup`<a href="#anomaly-1">${anomaly.kind}</a>, found by the checker <i>${checker}</i>`;
   const first = results === null ? [] : clientSuspicions(results);
   return markup`
 ${first.map((text) => markup`<p class="lead">${text}</p>`)}
-<p class="lead">${account.sentences[0] ?? ''}</p>
+${(results && diagnosisLead(results)) ?? markup`<p class="lead">${account.sentences[0] ?? ''}</p>`}
 <dl class="account">
 <dt>Anomaly</dt><dd>${anomaly.key === undefined ? nothing : markup`key <b>${anomaly.key}</b>: `}${kind}${
     others === 0

@@ -3,7 +3,7 @@
 import { formatElapsed, formatMoment } from '../../base/duration.ts';
 import { count, formatNumber } from '../../base/text.ts';
 import type { FaultRecord } from '../../run/types.ts';
-import { findingsOf } from '../account.ts';
+import { leadingFindings } from '../account.ts';
 import { faultsByKind } from '../faults.ts';
 import { type Operation, operationsAt, type Span } from '../operations.ts';
 import { activeShares, overviewDrawing } from './drawings/overview.ts';
@@ -23,7 +23,7 @@ const FOCUS_TEXTS: Readonly<Record<Overview['focus'], string>> = {
 export function overviewSection({ overview, results, history, endNs }: ReportData): Markup {
   if (overview === undefined) return nothing;
   const { detail, focus, violationNs, intervals, operations, detailedOperations } = overview;
-  const [finding] = results === null ? [] : findingsOf(results);
+  const [finding] = results === null ? [] : leadingFindings(results);
   const named = operationsAt(history, finding?.anomaly.ops ?? []);
   const distant = named.filter(
     ({ invoke, completion }) =>

@@ -4,7 +4,7 @@
 import type { OverTime } from '../../../checkers/checker.ts';
 import { intervalOf } from '../../base/proportion.ts';
 import type { CurvePoint } from '../../run/origin.ts';
-import { findingsOf } from '../account.ts';
+import { leadingFindings } from '../account.ts';
 import { faultText, nodesHit } from '../faults.ts';
 import { detailedFaults } from './faults-section.ts';
 import type { ClockSample, LogLine, NodeState, ReportData } from './report-data.ts';
@@ -67,7 +67,7 @@ export interface PageModel {
 /** Times become microseconds, which is as fine as a screen can show. */
 export function pageModel(data: ReportData): PageModel {
   const { results, test, nodes, endNs, overview } = data;
-  const first = results === null ? undefined : findingsOf(results)[0];
+  const first = results === null ? undefined : leadingFindings(results)[0];
   const us = (ns: number): number => Math.floor(ns / 1000);
   const plotted = (each: OverTime): OverTime => ({ ...each, times: each.times.map(us) });
   return {

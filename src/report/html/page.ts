@@ -20,6 +20,7 @@ import type { ReportData } from './report-data.ts';
 import { servicesSection } from './services-section.ts';
 import { setupSection } from './setup.ts';
 import { titleOf } from './titles.ts';
+import { witnessSection } from './witness-section.ts';
 
 /** What the build made for the page: one script, one style sheet. */
 export interface PageAssets {
@@ -34,7 +35,7 @@ export function reportPage(data: ReportData, assets: PageAssets): string {
 ${headerSection(data)}
 <main>
 ${storySection(data)}
-${callsSection(data)}${anomaliesSection(data)}
+${callsSection(data)}${witnessSection(data)}${anomaliesSection(data)}
 ${originSection(data)}${overviewSection(data)}${nodesSection(data)}
 ${panel(data, 'timeline', 'Timeline', 'Operations of every client, and the state of every node.')}
 ${faultsSection(data)}${servicesSection(data)}${attemptsSection(data)}

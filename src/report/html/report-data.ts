@@ -8,8 +8,10 @@ import type { StoredTest } from '../../run/stored-run.ts';
 import type { RunResults } from '../../run/types.ts';
 import type { FaultPlan } from '../../runtime/faults.ts';
 import type { PlantedBug } from '../../system/system.ts';
+import type { NextStep } from '../next-steps.ts';
 import type { OutcomeCounts } from '../nodes.ts';
 import type { RequestLogLine } from '../request-logs.ts';
+import type { WitnessContext } from '../witness.ts';
 import type { Overview } from './overview.ts';
 
 export type LogLevel = 'debug' | 'info' | 'warn' | 'error';
@@ -63,6 +65,8 @@ export interface ReportData {
   readonly bugs: readonly PlantedBug[];
   /** The one-line command that does it again. */
   readonly repeat: string;
+  readonly next?: readonly NextStep[];
+  readonly witness?: WitnessContext;
   /** Events of the operations that the anomalies name. */
   readonly history: History;
   /** Names of the nodes, in their order. */

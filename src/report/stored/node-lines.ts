@@ -73,7 +73,9 @@ export function readRequestLogs(
   return found.sort((a, b) => a.time - b.time);
 }
 
-function logFiles(directory: string): readonly { readonly node: string; readonly path: string }[] {
+export function logFiles(
+  directory: string,
+): readonly { readonly node: string; readonly path: string }[] {
   const folder = join(directory, 'nodes');
   return (existsSync(folder) ? readdirSync(folder).sort() : [])
     .filter((file) => file.endsWith('.log'))

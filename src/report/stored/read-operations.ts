@@ -6,6 +6,7 @@ import type { History, Op } from '../../history/types.ts';
 import type { RunResults } from '../../run/types.ts';
 import { findingsOf } from '../account.ts';
 import { eventsOf } from '../anomaly-details.ts';
+import { diagnosedFindings } from '../diagnoses.ts';
 import { EXPLAINED_MAX } from '../html/anomalies.ts';
 import type { Overview } from '../html/overview.ts';
 import { violationTime } from '../violation-time.ts';
@@ -80,6 +81,7 @@ export function readSomeOperations(
 }
 
 export function explainedEvents(results: RunResults | null): number[] {
-  const findings = results === null ? [] : findingsOf(results).slice(0, EXPLAINED_MAX);
+  if (results === null) return [];
+  const findings = [...diagnosedFindings(results), ...findingsOf(results).slice(0, EXPLAINED_MAX)];
   return findings.flatMap(({ anomaly }) => eventsOf(anomaly));
 }

@@ -17,6 +17,7 @@ import { nodeNames } from '../../system/node-names.ts';
 import { spanText } from '../html/overview-section.ts';
 import type { ReportData } from '../html/report-data.ts';
 import { allMetrics, movedMost } from '../metrics.ts';
+import { nextSteps } from '../next-steps.ts';
 import { overTimeOf, overTimeWithin } from '../over-time.ts';
 import { shellQuote } from '../repeat-command.ts';
 import { violationSpan, violationWithin } from '../violation-time.ts';
@@ -32,6 +33,7 @@ import {
 import { packWithin } from './pack-operations.ts';
 import { readMessages } from './read-messages.ts';
 import { type Operations, readAllOperations, readSomeOperations } from './read-operations.ts';
+import { readWitnessContext } from './read-witness.ts';
 import { lastEvent } from './stored-events.ts';
 import { storedRepeat } from './stored-repeat.ts';
 
@@ -76,6 +78,10 @@ export function readReportData(
     bugs: bugsOf(run),
     repeat: storedRepeat(test.spec, shownDirectory, test.source?.config),
     history: operations.history,
+    ...(results && {
+      next: nextSteps({ spec: test.spec, results, directory: shownDirectory }, test.source?.config),
+      witness: readWitnessContext(directory, results, operations.history),
+    }),
     nodes: [...nodeNames(test.spec), ...(test.spares ?? [])],
     ...(operations.overview && { overview: { ...operations.overview, command } }),
     ...readDetails(run, operations, limits),

@@ -7,6 +7,7 @@ import { RunFile } from '../../run/stored-run.ts';
 import type { RunResults } from '../../run/types.ts';
 import { explainedFindings, findingsOf } from '../account.ts';
 import { eventsOf } from '../anomaly-details.ts';
+import { diagnosedFindings } from '../diagnoses.ts';
 import { cycleLines } from '../transactions.ts';
 import { isLongRun, type ReportLimits } from './long-run.ts';
 import { readOperationsAt } from './stored-events.ts';
@@ -22,7 +23,7 @@ export function readShownEvents(
 ): History {
   // The terminal also prints every other anomaly of transactions.
   const cycles = findingsOf(results).filter(({ anomaly }) => cycleLines(anomaly, false).length > 0);
-  const findings = [...explainedFindings(results), ...cycles];
+  const findings = [...diagnosedFindings(results), ...explainedFindings(results), ...cycles];
   if (findings.length === 0) return [];
   const path = join(directory, RunFile.history);
   return isLongRun(directory, limits)

@@ -3,7 +3,7 @@
 import { packageVersion } from '../../../base/package-root.ts';
 import { withProcessNames } from '../../../history/import/process-names.ts';
 import type { Op } from '../../../history/types.ts';
-import { findingsOf } from '../../../report/account.ts';
+import { leadingFindings } from '../../../report/account.ts';
 import { type FileReportData, filePage } from '../../../report/html/file-page.ts';
 import { EVENT_SPACING } from '../../../report/html/format/operations.ts';
 import { REPORT_LIMITS, SHARE_BEFORE } from '../../../report/stored/long-run.ts';
@@ -57,7 +57,7 @@ function shownRange(
   eventsMax: number,
 ): FileReportData['shown'] {
   const indexes = Array.from(events, ({ index }) => index);
-  const accused = new Set(findingsOf(results)[0]?.anomaly.ops);
+  const accused = new Set(leadingFindings(results)[0]?.anomaly.ops);
   const focus = indexes.findLastIndex((index) => accused.size === 0 || accused.has(index));
   const wanted = focus - Math.floor(SHARE_BEFORE * eventsMax);
   const first = Math.max(0, Math.min(wanted, indexes.length - eventsMax));
