@@ -34,10 +34,12 @@ export function diagnosedFindings({ checkers }: Checked): readonly DiagnosedFind
 }
 
 /** A node's failure has no operations. Its time and last log lines are in the checker's anomaly. */
-function evidenceOf({ id, summary, key, ops }: Diagnosis, anomalies: readonly Anomaly[]): Anomaly {
-  const own =
-    ops.length === 0 ? anomalies.find((each) => summary.includes(each.summary)) : undefined;
-  return { ops, ...own, kind: id, summary, ...(key !== undefined && { key }) };
+function evidenceOf(
+  { id, summary, key, ops, kinds }: Diagnosis,
+  anomalies: readonly Anomaly[],
+): Anomaly {
+  const own = ops.length > 0 ? [] : anomalies.filter(({ kind }) => kinds?.includes(kind) ?? true);
+  return own[0] ?? { kind: id, summary, ops, ...(key !== undefined && { key }) };
 }
 
 export function isDiagnosed(result: CheckResult | undefined): boolean {

@@ -7,7 +7,7 @@ import { count } from '../base/text.ts';
 import type { History } from '../history/types.ts';
 import type { Origin } from '../run/origin.ts';
 import type { FaultRecord } from '../run/types.ts';
-import { explainedFindings, findingsOf } from './account.ts';
+import { explainedFindings, findingsOf, leadingFindings } from './account.ts';
 import {
   commitDetails,
   cycleDetails,
@@ -46,8 +46,10 @@ export function accountLines(
   const { results, history, bugs } = run;
   const explained = explainedFindings(results);
   const [first] = explained;
-  const others = findingsOf(results).slice(explained.length);
-  const hasDiagnosis = first !== undefined && isDiagnosed(results.checkers[first.checker]);
+  const others = findingsOf(results)
+    .slice(explained.length)
+    .filter(({ checker }) => !isDiagnosed(results.checkers[checker]));
+  const isShown = leadingFindings(results).some(({ anomaly }) => anomaly === first?.anomaly);
   const broken =
     first === undefined
       ? []
@@ -55,8 +57,8 @@ export function accountLines(
           [],
           ...explain(results, history, bugs),
           ...witnessLines(witness),
-          ...whyLines(first, history, hasDiagnosis),
-          ...otherLines(others, hasDiagnosis ? 'Other anomalies' : 'Also found'),
+          ...whyLines(first, history, isShown),
+          ...otherLines(others),
         ];
   const nodes = nodeLines(results).map((line) => indent(line, 2));
   return [
@@ -147,12 +149,12 @@ function witnessLines(context: WitnessContext): Line[] {
 }
 
 /** After a diagnosis, the checker's own anomaly has not been shown yet. */
-function whyLines(finding: Finding, history: History, hasDiagnosis: boolean): Line[] {
+function whyLines(finding: Finding, history: History, isShown: boolean): Line[] {
   const { anomaly } = finding;
   const isIndexed = linearizabilityDetails(anomaly)?.indexed ?? true;
   const on = nodeSuffixes(history, isIndexed ? eventsOf(anomaly) : []);
   const lines = [
-    ...(hasDiagnosis ? [headline(anomaly)] : []),
+    ...(isShown ? [] : [headline(anomaly)]),
     ...insideLines(finding),
     ...linearizabilityLines(anomaly, on),
     ...cycleLines(anomaly, on),
@@ -242,12 +244,12 @@ function insideLines(finding: Finding): Line[] {
   ];
 }
 
-function otherLines(others: readonly Finding[], title: string): Line[] {
+function otherLines(others: readonly Finding[]): Line[] {
   if (others.length === 0) return [];
   const more = others.length - OTHERS_SHOWN;
   return [
     [],
-    [span('heading', title)],
+    [span('heading', 'Also found')],
     ...others.slice(0, OTHERS_SHOWN).map(({ anomaly }) => indent(headline(anomaly), 2)),
     ...(more > 0 ? [[span('dim', `  … and ${more} more in results.json`)] as Line] : []),
   ];

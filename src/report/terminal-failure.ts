@@ -45,8 +45,9 @@ export function explain(
   const accounts = leading
     .filter((each) => !brief.includes(each))
     .map((each) => accountOf(each, results, history));
-  const others = findings.filter(({ anomaly }) =>
-    leading.every((each) => each.anomaly !== anomaly),
+  const others = findings.filter(
+    ({ checker, anomaly }) =>
+      !leading.some((each) => each.checker === checker && each.anomaly === anomaly),
   );
   return [
     [span('heading', 'What broke')],
@@ -70,13 +71,18 @@ export function explain(
     ...modelLines(results).map((line) => indent(line, 2)),
     ...(others.length === 0
       ? []
-      : [indent([span('dim', `${othersText(others, hasDiagnosis)} ${rest}`)], 2)]),
+      : [
+          indent(
+            [span('dim', `${othersText(others, others.length === findings.length)} ${rest}`)],
+            2,
+          ),
+        ]),
   ];
 }
 
-function othersText(others: readonly Finding[], hasDiagnosis: boolean): string {
+function othersText(others: readonly Finding[], areAll: boolean): string {
   const more = (number: number): string => count(number, 'more anomaly', 'more anomalies');
-  if (!hasDiagnosis) return more(others.length);
+  if (!areAll) return more(others.length);
   const rest = others.length > 1 ? ` and ${more(others.length - 1)}` : '';
   return `detected as ${others[0]?.anomaly.kind}${rest}; details`;
 }
@@ -117,13 +123,14 @@ function findingLines(
   const { anomaly, diagnosis } = account.finding;
   const cycle = cycleLines(anomaly, showsAll, history);
   return [
+    ...(diagnosis ? diagnosisLines(diagnosis) : []),
     // A cycle names its transactions itself.
     ...(cycle.length > 0
       ? shownCycle(anomaly, cycle)
       : [
-          ...(diagnosis
-            ? diagnosisLines(diagnosis)
-            : [indent(headline(anomaly, causeOf(anomaly, history)), 2)]),
+          ...(diagnosis?.ops.length
+            ? []
+            : [indent(headline(anomaly, causeOf(anomaly, history)), diagnosis ? 4 : 2)]),
           ...shownOperations(account, rest).map((line) => indent(line, 4)),
         ]),
     ...storageLines(account).map((line) => indent(line, 2)),
