@@ -9,6 +9,7 @@ import {
   watchesFiles,
 } from '../../src/faults/vocabulary/scenario.ts';
 import { partition } from '../partition/partition.ts';
+import { fewerSteps } from './fewer-steps.ts';
 import { scenarioSchema } from './schema.ts';
 import { faultsIn, stepFaultRecords, unaimedFields } from './step-faults.ts';
 
@@ -60,7 +61,7 @@ export const scenario = defineNemesis<{ readonly params: ScenarioParams }, objec
   },
   evidenceRules: [],
   text: () => '',
-  narrower: () => [],
+  narrower: (fields) => fewerSteps(fields.params).map((params) => ({ params })),
   among: (fields) => fields,
 });
 

@@ -41,6 +41,19 @@ export function replayCommand(spec: RunSpec, directory: string, config: string |
   return needsPrefix(spec) + commandLine(['replay', directory, ...configArguments(config)]);
 }
 
+/** `id` selects a finding other than the run's first. */
+export function verifyCommand(
+  spec: RunSpec,
+  directory: string,
+  config: string | null,
+  id: string | null = null,
+): string {
+  const choice = id === null ? [] : ['--id', id];
+  return (
+    needsPrefix(spec) + commandLine(['verify', directory, ...choice, ...configArguments(config)])
+  );
+}
+
 export function configArguments(config: string | null): readonly string[] {
   return config === null ? [] : ['--config', config];
 }

@@ -26,7 +26,13 @@ export function showsFinding(
   results: Checked,
   wanted: Pick<Finding, 'signature' | 'id'>,
 ): 'yes' | 'maybe' | 'no' {
-  const findings = findingsOfRun(results);
+  return findingsShow(findingsOfRun(results), wanted);
+}
+
+export function findingsShow(
+  findings: readonly Finding[],
+  wanted: Pick<Finding, 'signature' | 'id'>,
+): 'yes' | 'maybe' | 'no' {
   const id = idOf(wanted);
   const hypotheses: readonly string[] = hypothesesOf(id);
   const isSame = (finding: Finding): boolean =>

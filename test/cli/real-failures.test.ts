@@ -75,7 +75,7 @@ describe('replay --times', () => {
 });
 
 describe('shrink', () => {
-  // Some twenty runs, one after the other: a busy machine takes its time.
+  // About ten runs, which take a while on a busy machine.
   const patience = { timeout: 600_000 };
 
   nightlyTest(
@@ -85,9 +85,7 @@ describe('shrink', () => {
       const before = runs();
       const { exitCode, stdout, stderr } = await ordeal(['shrink', failing, '--json', ...inFolder]);
       expect(exitCode, stderr).toBe(1);
-      expect(stderr).toMatch(
-        /^shrink \d+ runs? tried, about \d+[ms] left: [\w ]+; 2 faults, 1s, 2 clients, 1 key$/m,
-      );
+      expect(stderr).toMatch(/^kept +fails 3 of \d .*, 0 faults, 1s, 2 clients, 1 key$/m);
       const report = JSON.parse(stdout);
       expect(report).toMatchObject({ signature: SIGNATURE, before: { faults: 2 } });
       expect(report.after).toMatchObject({ faults: 0, timeLimitMs: 1_000 });
@@ -98,6 +96,9 @@ describe('shrink', () => {
       expect(realpathSync(join(folder, 'latest'))).toBe(kept);
       expect(read(kept, 'shrunk.json')).toMatchObject({ shrunkFrom: failing, after: report.after });
       expect(read(kept, 'results.json').verdict).toBe('invalid');
+      expect(read(kept, 'recurrence.json')).toMatchObject([
+        { source: 'shrink', hits: report.after.failed, of: report.after.runs },
+      ]);
       expect(read(kept, 'plan.json')).toEqual([]);
       const replayed = await ordeal(['replay', kept, ...inFolder]);
       expect(replayed.stdout).toMatch(/^Replay {2}of /m);
@@ -108,13 +109,14 @@ describe('shrink', () => {
     const before = runs();
     const child = startOrdeal(['shrink', failing, ...inFolder]);
     child.stderr.on('data', (chunk) => {
-      // It is known how often the run fails, and something is being left out.
-      if (/^shrink .* left: (?!how often)/m.test(String(chunk))) child.kill('SIGINT');
+      if (!child.killed && /^kept /m.test(String(chunk))) child.kill('SIGINT');
     });
     const { exitCode, stdout, stderr } = await child;
     expect(exitCode, stderr).toBe(130);
     expect(stderr).toContain('interrupted: keeping the smallest run so far');
-    expect(stdout).toMatch(/^invalid {2}mutex\/mutual-exclusion\n {2}before {2}fails \d of \d /);
+    expect(stdout).toMatch(/^invalid {2}mutex\/mutual-exclusion\n/);
+    expect(stdout).toMatch(/^ {2}before .*2 faults.*\n {2}after {3}fails \d of \d /m);
+    expect(stdout).toMatch(/\nVerify {2}.*ordeal verify \S+\s*$/);
     const [kept = '', ...more] = runs().filter((name) => !before.includes(name));
     expect(more).toEqual([]);
     const { shrunkFrom } = read(join(folder, 'lock-server', kept), 'shrunk.json');
@@ -123,7 +125,8 @@ describe('shrink', () => {
   });
 
   it.each([
-    [['--jobs', '2'], /^error: --jobs does not apply to a run on process$/m],
+    [['--attempts', '2'], /^error: --attempts does not apply to a run on process$/m],
+    [['--id', 'other'], /has no finding with the id "other"\nhint: valid values of --id: \w/],
     [['--budget', '1s'], /^error: --budget: the run takes longer than 1s$/m],
   ])('with %j exits 254 and runs nothing', async (words, message) => {
     const before = runs();

@@ -1,6 +1,5 @@
-// What `ordeal shrink RUN` does: a failing run, cut down to what matters. Of a simulated one this
-// is a few operations and faults; what was in real time is another search
-// (src/cli/run/shrink-real.ts).
+// `ordeal shrink RUN` reduces a failing simulation to a few operations and faults. Real clusters
+// have their own search (src/cli/run/shrink-real.ts).
 
 import { join } from 'node:path';
 import { hostMonotonicMs, hostTimestamp } from '../../base/clock.ts';
@@ -14,8 +13,8 @@ import { systemNamed } from '../../registry/named.ts';
 import { hasOrdinaryPrograms } from '../../registry/node-kind.ts';
 import type { Registry } from '../../registry/registry.ts';
 import { type Line, span } from '../../report/line.ts';
-import { replayCommand } from '../../report/repeat-command.ts';
 import { storyLines } from '../../report/terminal-story.ts';
+import { findingsOfRun } from '../../run/findings.ts';
 import { signatureOf } from '../../run/signature.ts';
 import { createRunDirectory, RunFile, type StoredRun, writeRunFile } from '../../run/stored-run.ts';
 import type { RunOutcome, RunSpec } from '../../run/types.ts';
@@ -24,11 +23,14 @@ import { SeedPool } from '../../search/seed-pool.ts';
 import type { ShrinkProgress } from '../../search/shrink/attempts.ts';
 import { observe } from '../../search/shrink/observe.ts';
 import type { Observed } from '../../search/shrink/operation-passes.ts';
+import { counterpartOf, sameFindingAs } from '../../search/shrink/same-finding.ts';
 import { type Shrunk, shrink } from '../../search/shrink/shrink.ts';
 import { type RunSize, sizeOf } from '../../search/shrink/size.ts';
 import { writtenOut } from '../../search/shrink/written-out.ts';
+import { readStoredFinding, type StoredFinding } from '../../search/trials/stored-finding.ts';
 import { readPlanFile } from '../../spec/plan-file.ts';
 import { nodeNames } from '../../system/node-names.ts';
+import { type Finding, idOf } from '../../verdict/outcome.ts';
 import type { CommandContext } from '../command.ts';
 import { type ExitCode, exitCodeOfStatus, exitCodes } from '../exit-codes.ts';
 import { showWork } from '../long-work.ts';
@@ -37,13 +39,13 @@ import type { Output } from '../output.ts';
 import {
   noteChangedSource,
   noteOtherBuild,
-  readRepeatableRun,
   refuseChanged,
   registryForRun,
 } from '../run/repeatable-run.ts';
 import { storeReport } from '../run/report.ts';
 import { requireMemory } from '../run/require-memory.ts';
 import { shrinkRealRun } from '../run/shrink-real.ts';
+import { idLines, nextStepLines } from '../run/shrink-report.ts';
 import { shownPath } from '../shown-path.ts';
 import { interruptible } from '../signals.ts';
 
@@ -52,11 +54,17 @@ export async function run(
   [name = '']: readonly string[],
   options: ShrinkOptions,
 ): Promise<ExitCode> {
-  const registry = await registryForRun(options.out, name, options.config);
-  const run = readRepeatableRun(options.out, name, registry);
+  const { out, id, config } = options;
+  const registryOf = (directory: string): Promise<Registry> =>
+    registryForRun(out, directory, config);
+  const stored = await readStoredFinding({ out, name, id, registryOf });
+  const { run, registry, finding, otherIds } = stored;
   noteOtherBuild(context.output, run);
   noteChangedSource(context.output, run, registry);
-  const signature = signatureOfFailure(run);
+  if (id === null && otherIds.length > 0) {
+    const text = ` shrinking ${idOf(finding)}; --id selects another finding: ${otherIds.join(', ')}`;
+    context.output.progress([span('dim', 'note  '), text]);
+  }
   const { runtime } = run.test.spec;
   const { budget, attempts, jobs } = options;
   if (runtime === 'sim') {
@@ -66,11 +74,10 @@ export async function run(
       factors: { [RunFile.history]: 10 },
       alternative: 'find a shorter failing run with ordeal hunt or --stop-on-violation',
     });
-    return shrinkSimulated(context, run, signature, { ...options, registry });
+    return shrinkSimulated(context, stored, options);
   }
-  refuseMeaningless({ attempts, jobs }, runtime);
-  const budgetMs = budget ?? shrinkDefaults.budgetMs;
-  return shrinkRealRun(context, run, signature, { ...options, registry, budgetMs });
+  refuseMeaningless({ attempts, ...(runtime === 'attach' && { jobs }) }, runtime);
+  return shrinkRealRun(context, stored, options);
 }
 
 /** Throws a `UsageError` where an option was given that has no meaning for this runtime. */
@@ -79,34 +86,26 @@ function refuseMeaningless(given: Readonly<Record<string, number | null>>, runti
   if (name === undefined) return;
   throw new UsageError({
     message: `--${name} does not apply to a run on ${runtime}`,
-    hint: 'use --budget to limit Docker and process runs, and --attempts to limit simulated runs',
-  });
-}
-
-/** Throws a `UsageError` where there is nothing to shrink. */
-function signatureOfFailure({ directory, results }: StoredRun): string {
-  const signature = results === null ? null : signatureOf(results);
-  if (signature !== null) return signature;
-  throw new UsageError({
-    message: `${shownPath(directory)} did not fail: ${results === null ? 'it has no verdict' : `its verdict is ${results.verdict}`}`,
-    hint: 'choose a run whose verdict is invalid',
+    hint:
+      name === 'jobs'
+        ? 'an attached system has only one cluster; omit --jobs'
+        : 'use --budget to limit Docker and process runs, and --attempts to limit simulated runs',
   });
 }
 
 async function shrinkSimulated(
   { output }: CommandContext,
-  run: StoredRun,
-  signature: string,
-  options: Omit<ShrinkOptions, 'budget'> & { readonly registry: Registry },
+  { run, registry, finding }: StoredFinding,
+  options: ShrinkOptions,
 ): Promise<ExitCode> {
-  const { registry } = options;
   const jobs = options.jobs ?? shrinkDefaults.jobs;
   const isExpensive = hasOrdinaryPrograms(systemNamed(run.test.spec.system, registry));
   const attempts =
     options.attempts ?? (isExpensive ? shrinkDefaults.expensiveAttempts : shrinkDefaults.attempts);
   const failure = {
     spec: specOf(run, registry),
-    signature,
+    finding,
+    isSame: sameFindingAs(finding, findingsOfRun(run.results)),
     original: isExpensive ? observedOf(run) : undefined,
   };
   await refuseChanged(run, registry);
@@ -121,7 +120,7 @@ async function shrinkSimulated(
   return interruptible(
     output,
     async (signal) => {
-      const what = `${signature}: ${sizeText(sizeOf(failure.spec))}`;
+      const what = `${idOf(finding)}: ${sizeText(sizeOf(failure.spec))}`;
       output.progress([span('dim', 'shrink'), ` ${what}`]);
       const onProgress = (now: ShrinkProgress): void => {
         progress = now;
@@ -137,7 +136,7 @@ async function shrinkSimulated(
         wallMs: Math.round(hostMonotonicMs() - began),
       });
       storeReport(output, report.outcome.directory);
-      const exitCode = print(output, report, options);
+      const exitCode = print(output, report, finding, options);
       return signal.aborted ? exitCodes.interrupted : exitCode;
     },
     { doing: 'keeping the smallest run so far' },
@@ -148,7 +147,8 @@ async function shrinkSimulated(
 interface Failure {
   readonly spec: RunSpec;
   readonly original: Observed | undefined;
-  readonly signature: string;
+  readonly finding: Finding;
+  readonly isSame: ReturnType<typeof sameFindingAs>;
 }
 
 interface Limits {
@@ -165,8 +165,10 @@ function shrinkIn(pool: SeedPool, failure: Failure, limits: Limits): Promise<Shr
   const stop = (): void => void pool.close();
   signal.addEventListener('abort', stop, { once: true });
   const system = systemNamed(failure.spec.system, registry);
+  const { finding, isSame } = failure;
   return shrink({
     ...failure,
+    signature: finding.signature,
     isExpensive: limits.isExpensive,
     nodesMin: system.nodes.minimum,
     isPossible: (spec) => fitsCluster(spec.plan ?? [], { system, nodes: nodeNames(spec) }),
@@ -174,7 +176,14 @@ function shrinkIn(pool: SeedPool, failure: Failure, limits: Limits): Promise<Shr
     attemptsMax,
     signal,
     onProgress,
-    run: async (spec) => (await pool.attempt(spec))?.signature ?? null,
+    async run(spec) {
+      const result = await pool.attempt(spec);
+      return result && isSame(result.signature, result.outcome?.violations ?? [])
+        ? finding.signature
+        : null;
+    },
+    keepsId: ({ results }) =>
+      finding.id === undefined || counterpartOf(finding, findingsOfRun(results)) !== undefined,
     observe: (spec, onMessage) => observe(spec, registry, signal, onMessage),
     mayReset: borne(['connection'], system, failure.spec.options).length > 0,
   });
@@ -209,7 +218,7 @@ function sizeText({ operations, faults, nodes, threads, keys, timeLimitMs }: Run
 /** The smallest run, stored as a run of its own. */
 async function store(
   from: StoredRun,
-  { spec, signature }: Failure,
+  { spec, finding }: Failure,
   shrunk: Shrunk,
   about: { readonly registry: Registry; readonly out: string; readonly wallMs: number },
 ): Promise<ShrinkReport> {
@@ -221,8 +230,10 @@ async function store(
     keepMessages: true,
   });
   const { attempts } = shrunk;
+  const id = counterpartOf(finding, findingsOfRun(outcome.results))?.id;
   const report = {
-    signature: signatureOf(outcome.results) ?? signature,
+    signature: signatureOf(outcome.results) ?? finding.signature,
+    ...(id !== undefined && { id }),
     before: sizeOf(spec),
     after: sizeOf(shrunk.spec),
     attempts,
@@ -232,9 +243,8 @@ async function store(
   return { ...report, outcome };
 }
 
-interface ShrinkReport {
+interface ShrinkReport extends Pick<Finding, 'signature' | 'id'> {
   readonly outcome: RunOutcome;
-  readonly signature: string;
   readonly before: RunSize;
   readonly after: RunSize;
   readonly attempts: number;
@@ -244,32 +254,31 @@ interface ShrinkReport {
 function print(
   output: Output,
   report: ShrinkReport,
+  finding: Finding,
   { json, config }: Pick<ShrinkOptions, 'json' | 'config'>,
 ): ExitCode {
-  const { outcome, signature, before, after, attempts, wallMs } = report;
+  const { outcome, signature, id, before, after, attempts, wallMs } = report;
   const { verdict } = outcome.results;
   const exitCode = exitCodeOfStatus(verdict);
   const directory = shownPath(outcome.directory);
   if (json) {
-    output.json({ exitCode, verdict, signature, before, after, attempts, wallMs, directory });
+    output.json({ exitCode, verdict, signature, id, before, after, attempts, wallMs, directory });
     return exitCode;
   }
   const history = readHistoryFile(join(outcome.directory, RunFile.history));
   output.result([
     [span(verdict, verdict), `  ${signature}`],
+    ...idLines(report),
     ['  before  ', sizeText(before)],
     ['  after   ', sizeText(after)],
     [span('dim', `  ${count(attempts, 'run')} tried in ${formatDuration(wallMs)}`)],
+    ...(sizeText(before) === sizeText(after)
+      ? [['  Nothing was removed: no smaller run that was tried had the finding.']]
+      : []),
     [],
     [span('heading', 'Timeline')],
     ...storyLines(history, outcome.results).map((line): Line => ['  ', ...line]),
-    [],
-    [span('heading', 'Files'), `   ${directory}`],
-    [
-      span('heading', 'Repeat'),
-      '  ',
-      span('command', replayCommand(outcome.spec, directory, config)),
-    ],
+    ...nextStepLines(outcome.directory, finding, config),
   ]);
   return exitCode;
 }

@@ -2,7 +2,7 @@
 
 import { formatDuration } from '../../base/duration.ts';
 import { flagRow, type OptionValues, valueRow } from '../command.ts';
-import { duration, wholeNumber } from '../option-values.ts';
+import { anyText, duration, wholeNumber } from '../option-values.ts';
 import { configRow, outRow } from './common.ts';
 
 export const shrinkDefaults = {
@@ -14,6 +14,13 @@ export const shrinkDefaults = {
 
 /** Null stands for "not given": each limit means something to one kind of run. */
 export const shrinkOptions = {
+  id: valueRow<string | null>({
+    placeholder: 'id',
+    summary: 'the finding to keep, if there are several',
+    parse: anyText,
+    initial: null,
+    shown: 'the first',
+  }),
   budget: valueRow<number | null>({
     placeholder: 'duration',
     summary: 'docker, process: total time limit',
@@ -30,10 +37,10 @@ export const shrinkOptions = {
   }),
   jobs: valueRow<number | null>({
     placeholder: 'n',
-    summary: 'sim: worker threads; does not affect the result',
+    summary: 'parallel clusters; sim: worker threads',
     parse: wholeNumber(1, 256),
     initial: null,
-    shown: String(shrinkDefaults.jobs),
+    shown: `by free memory; sim: ${shrinkDefaults.jobs}`,
   }),
   config: configRow,
   out: outRow,

@@ -1,5 +1,4 @@
-// Tries candidates. A candidate is taken only if it fails in the same way as the run that is
-// shrunk: same checker, same kind of anomaly.
+// Tries candidates. A candidate is taken only if it has the finding that is being shrunk.
 //
 // Leaving anything out moves everything after it by a little, and a failure that hangs on a race
 // then goes away with this seed, though not with every seed. So a candidate is given a few seeds,

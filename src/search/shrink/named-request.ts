@@ -36,18 +36,21 @@ export interface IsolationOptions {
   readonly observe: (spec: RunSpec, onMessage?: RecordMessage) => Promise<Observed | null>;
   /** Whether the system must tolerate a connection reset, which may then replace another fault. */
   readonly mayReset?: boolean;
+  /** Whether a run still has the diagnosis of the stored one. Default: yes. */
+  readonly keepsId?: (run: Observed) => boolean;
 }
 
 /** Returns whether the best run now has one request and at most one fault. */
 export async function isolateRequest(
   attempts: Attempts,
   { history, results }: Observed,
-  { signature: stored, observe, mayReset = false }: IsolationOptions,
+  { signature: stored, observe, mayReset = false, keepsId = () => true }: IsolationOptions,
 ): Promise<boolean> {
   const { best } = attempts;
   const signature = underlyingSignature(results, stored);
   const take = (candidate: RunSpec, run: Observed | null): boolean => {
-    const fails = run !== null && [stored, signature].includes(signatureOf(run.results) ?? '');
+    const fails =
+      run !== null && keepsId(run) && [stored, signature].includes(signatureOf(run.results) ?? '');
     if (fails) attempts.best = candidate;
     return fails;
   };

@@ -1,7 +1,5 @@
 // Cuts a failing simulated run down to the few operations and faults that matter. Every candidate
-// is a run of its own, and is taken only if it fails in the same way: same checker, same kind of
-// anomaly. So what is left is not an excerpt of a history but a run that really fails, and that
-// anybody can repeat.
+// is a complete run, and is kept only if it has the same finding, so the result can be replayed.
 
 import type { RunSpec } from '../../run/types.ts';
 import { type AttemptOptions, Attempts } from './attempts.ts';

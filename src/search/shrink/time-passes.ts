@@ -1,7 +1,7 @@
 // Passes over a run's time: end it sooner, start it later, close the gaps in between. First of all
 // because every later candidate takes only as long as it must.
 
-import type { RunResults, RunSpec } from '../../run/types.ts';
+import type { RunSpec } from '../../run/types.ts';
 import type { PlannedFault } from '../../runtime/faults.ts';
 import type { Attempts } from './attempts.ts';
 
@@ -10,8 +10,6 @@ const SHARES = [1 / 32, 1 / 16, 1 / 8, 1 / 4, 1 / 2, 3 / 4, 7 / 8];
 /** Shorter main phases are not worth a run. */
 const TIME_LIMIT_MS_MIN = 20;
 const GAP_MS_MIN = 20;
-/** A scenario may take this many times as long when it is repeated. */
-const SCENARIO_SLACK = 2;
 
 export async function cutEnd(attempts: Attempts): Promise<void> {
   for (let taken: number | null = 0; taken !== null && !attempts.ended; ) {
@@ -92,14 +90,6 @@ function earlier(spec: RunSpec, afterMs: number, byMs: number): RunSpec {
       final,
     },
   };
-}
-
-/** Scenarios end long before their time limit, from which shrinking estimates the cost of a run. */
-export function withoutSpareTime(spec: RunSpec, results: RunResults | null): RunSpec {
-  const mainMs = results?.durationsMs.main;
-  if (results?.scenarios === undefined || !mainMs) return spec;
-  const limitMs = Math.ceil((SCENARIO_SLACK * mainMs) / 1000) * 1000;
-  return limitMs < spec.timeLimitMs ? endingAt(spec, limitMs) : spec;
 }
 
 /** Ends the main phase sooner; what would start later goes, faults that would go on end with it. */

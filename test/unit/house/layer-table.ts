@@ -651,6 +651,7 @@ export const layers: readonly Layer[] = [
       'src/history/',
       'src/run/',
       ...runtimeParts,
+      'src/search/trials/',
       'src/software/',
       // Passed to the simulator, which may not import it.
       'src/runtime/docker/extract/open-image.ts',

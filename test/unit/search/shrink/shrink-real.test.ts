@@ -1,173 +1,248 @@
-// Shrinking what fails now and then, against made-up clusters: how likely each spec is to fail is
-// known, and so is the time that a run takes.
+// Shrinks runs of fake clusters, whose failure rates and durations are known.
 
+import { setImmediate } from 'node:timers/promises';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { scenarioOf } from '../../../../nemeses/index.ts';
 import { createRandom } from '../../../../src/base/random.ts';
+import { realReportOf } from '../../../../src/cli/run/shrink-report.ts';
+import { planProblems } from '../../../../src/faults/plan/rules.ts';
 import type { RunSpec } from '../../../../src/run/types.ts';
-import type { PlannedFault } from '../../../../src/runtime/faults.ts';
-import {
-  type RealShrinkOptions,
-  type RealShrunk,
-  shrinkReal,
-} from '../../../../src/search/shrink/shrink-real.ts';
-import { withoutSpareTime } from '../../../../src/search/shrink/time-passes.ts';
+import { type RealShrinkOptions, shrinkReal } from '../../../../src/search/shrink/real/search.ts';
+import { rolesHit, suspectsOf, witnessTimes } from '../../../../src/search/shrink/real/witness.ts';
 import { raftKvSpec } from '../../../support/run-spec.ts';
+import { scaled } from '../../../support/tiers.ts';
 
-const SIGNATURE = 'linearizable/nonlinearizable';
-
-const plan: PlannedFault[] = Array.from({ length: 6 }, (_, place) => ({
-  id: `f${place + 1}`,
+const plan = Array.from({ length: 8 }, (_, index) => ({
+  id: `f${index + 1}`,
   kind: 'kill',
-  at: 500 + place * 2_000,
-  until: 2_000 + place * 2_000,
-  targets: { select: 'leader' },
+  at: 1_000 + index * 4_000,
+  until: 3_000 + index * 4_000,
+  targets: { select: 'one' },
 }));
+const records = plan.map(({ id, at, until }) => ({
+  id,
+  injectedAt: at * 1e6,
+  healedAt: until * 1e6,
+}));
+const stored = raftKvSpec({ runtime: 'process', plan, timeLimitMs: 35_000, nodes: 3 });
+const DURING_F5 = 18e9;
 
-const original = raftKvSpec({ runtime: 'process', plan, timeLimitMs: 15_000 });
+const idsOf = (spec: RunSpec): string[] => spec.plan.map(({ id }) => id);
+const has = (spec: RunSpec, ...ids: string[]): boolean =>
+  ids.every((id) => idsOf(spec).includes(id));
+const runMs = ({ timeLimitMs }: RunSpec): number => timeLimitMs + 10_000;
 
-/** A cluster that fails with a chance that depends on the spec. */
-interface World {
-  readonly seed: number;
-  readonly chance: (spec: RunSpec) => number;
-  /** What a run takes beside its main phase: this, and up to `jitterMs` more. */
-  readonly overheadMs: number;
-  readonly jitterMs: number;
-}
-
-interface Made {
-  readonly spec: RunSpec;
-  readonly signatures: readonly string[];
-}
-
-interface Shrinking extends RealShrunk<Made> {
-  readonly tookMs: number;
-}
-
-async function shrinkIn(
-  { seed, chance, overheadMs, jitterMs }: World,
-  { budgetMs = Number.POSITIVE_INFINITY, runsMax = Number.POSITIVE_INFINITY } = {},
-): Promise<Shrinking> {
+/** `chance` gets the number of earlier runs of the same spec. */
+async function shrink(
+  chance: (spec: RunSpec, earlier: number) => number | boolean,
+  {
+    seed = 1,
+    jobs = 4,
+    runsMax = Infinity,
+    ...options
+  }: Partial<RealShrinkOptions> & Record<string, unknown> = {},
+) {
   const random = createRandom(seed);
-  let now = 0;
-  let runs = 0;
-  const run: RealShrinkOptions<Made>['run'] = async (spec) => {
-    expect(runs, 'nothing is run after the end').toBeLessThanOrEqual(runsMax);
-    if (++runs > runsMax) return null;
-    now += spec.timeLimitMs + overheadMs + random.int(jitterMs + 1);
-    const fails = random.int(1_000) < chance(spec) * 1_000;
-    return { spec, signatures: [fails ? SIGNATURE : 'liveness/no-progress'] };
+  const begun: RunSpec[] = [];
+  const running: { endMs: number; end(): void }[] = [];
+  let [now, peak] = [0, 0];
+  const clusters = {
+    jobs,
+    get isClosed() {
+      return begun.length >= runsMax;
+    },
+    async run(next: () => RunSpec | null) {
+      const spec = next();
+      if (spec === null) return null;
+      const rate = Number(chance(spec, begun.filter((each) => each === spec).length));
+      begun.push(spec);
+      await new Promise<void>((end) => {
+        peak = Math.max(peak, running.push({ endMs: now + runMs(spec), end }));
+        void setImmediate().then(() => {
+          const first = running.sort((a, b) => a.endMs - b.endMs).shift();
+          now = first.endMs;
+          first.end();
+        });
+      });
+      return { failing: random.int(1_000) < rate * 1_000 ? 'run' : null };
+    },
   };
-  const limits = { budgetMs, overheadMs, now: () => now };
-  const shrunk = await shrinkReal({ spec: original, signature: SIGNATURE, run, ...limits });
-  return { ...shrunk, tookMs: now };
+  const shrunk = await shrinkReal({
+    ...{ spec: stored, records, witness: [DURING_F5], roles: new Map(), clusters, runMs },
+    ...{ budgetMs: Infinity, settleAfterMs: Infinity, elapsedMs: () => now },
+    isPossible: (spec) =>
+      planProblems(spec.plan, { ...spec, nodes: ['n1', 'n2', 'n3'] }).length === 0,
+    ...options,
+  });
+  expect(running).toEqual([]);
+  const { notes } = realReportOf(
+    { signature: 'a/b' },
+    shrunk,
+    { ...clusters, otherIds: new Set() },
+    now,
+  );
+  return { ...shrunk, spec: shrunk.smallest?.spec, begun, peak, tookMs: now, notes };
 }
 
-/** What a failure needs, and how likely it then is. */
-const needs = fc.record({
-  faults: fc.subarray(plan.map(({ id }) => id)),
-  timeLimitMs: fc.integer({ min: 0, max: 15_000 }),
-  concurrency: fc.integer({ min: 1, max: 10 }),
-  keys: fc.integer({ min: 1, max: 5 }),
-});
-type Needs = typeof needs extends fc.Arbitrary<infer T> ? T : never;
+describe('the search', () => {
+  it('starts with the fault at the witness, and never runs the stored plan', async () => {
+    const { begun, spec, original, confirmation, peak } = await shrink((each) => has(each, 'f5'));
+    expect(idsOf(begun[0])).toEqual(['f5']);
+    expect(spec).toMatchObject({
+      plan: [{ at: 3_000, until: 5_000 }],
+      timeLimitMs: 8_000,
+      keys: 1,
+      concurrency: 3,
+    });
+    expect([original.of, confirmation, peak]).toEqual([0, { hits: 4, of: 4 }, 4]);
+    expect(begun.length).toBeLessThan(22);
+  });
 
-function meets(spec: RunSpec, { faults, timeLimitMs, concurrency, keys }: Needs): boolean {
-  const ids = (spec.plan ?? []).map(({ id }) => id);
-  const isLarge = spec.concurrency >= concurrency && spec.keys >= keys;
-  return isLarge && spec.timeLimitMs >= timeLimitMs && faults.every((id) => ids.includes(id));
-}
+  it('leaves exactly the necessary faults, wherever the witness is', () =>
+    fc.assert(
+      fc.asyncProperty(
+        fc.subarray(idsOf(stored)),
+        fc.integer({ min: 1, max: 8 }),
+        async (ids, jobs) => {
+          const { spec, peak } = await shrink((each) => has(each, ...ids), { jobs });
+          expect(idsOf(spec)).toEqual(ids);
+          expect(peak).toBeLessThanOrEqual(jobs);
+        },
+      ),
+      { numRuns: scaled(400) },
+    ));
 
-const worlds = fc
-  .record({
-    seed: fc.nat(),
-    needed: needs,
-    percent: fc.integer({ min: 1, max: 100 }),
-    overheadMs: fc.integer({ min: 0, max: 10_000 }),
-    jitterMs: fc.integer({ min: 0, max: 5_000 }),
-  })
-  .map(({ needed, percent, ...world }) => ({
-    ...world,
-    needed,
-    chance: (spec: RunSpec) => (meets(spec, needed) ? percent / 100 : 0),
-  }));
+  it('keeps to its limits, and never keeps a plan that cannot fail', () =>
+    fc.assert(
+      fc.asyncProperty(
+        fc.record({ seed: fc.nat(), budgetMs: fc.nat(3e6), runsMax: fc.nat(300) }),
+        fc.nat(10),
+        async (limits, tenths) => {
+          const {
+            spec = stored,
+            tookMs,
+            begun,
+          } = await shrink((each) => has(each, 'f2', 'f5') && tenths / 10, limits);
+          expect(has(spec, 'f2', 'f5')).toBe(true);
+          expect(tookMs).toBeLessThanOrEqual(limits.budgetMs);
+          expect(begun.length).toBeLessThanOrEqual(limits.runsMax);
+        },
+      ),
+      { numRuns: scaled(400) },
+    ));
 
-describe('shrinking what fails now and then', () => {
-  it('ends, and never keeps what cannot fail', async () => {
-    await fc.assert(
-      fc.asyncProperty(worlds, async (world) => {
-        const { smallest, original: before } = await shrinkIn(world);
-        if (smallest === null) {
-          expect(before.hits / before.of).toBeLessThan(0.2);
-          return;
-        }
-        expect(world.chance(smallest.spec)).toBeGreaterThan(0);
-        expect(smallest.failing).toMatchObject({ spec: smallest.spec, signatures: [SIGNATURE] });
-        expect(smallest.hits / smallest.of).toBeGreaterThanOrEqual(before.hits / before.of / 2);
-      }),
+  it('keeps the time of a fault that must come late', async () => {
+    const { spec } = await shrink((each) =>
+      each.plan.some(({ id, at }) => id === 'f5' && at > 15_000),
+    );
+    expect(spec.plan).toEqual([plan[4]]);
+  });
+
+  it('aims a fault at the role that it hit', async () => {
+    const faults = [{ id: 'f5', hit: { size: 'one', roles: ['primary'] } }];
+    const { spec } = await shrink((each) => has(each, 'f5'), {
+      roles: rolesHit({ faults, failovers: 1 }),
+    });
+    expect(spec.plan).toMatchObject([{ targets: { select: 'leader' } }]);
+    expect(rolesHit({ faults }).size).toBe(0);
+  });
+
+  it.each([
+    ['rarely fails', (earlier: number) => earlier % 3 === 0],
+    ['passed by luck', (earlier: number) => earlier < 3],
+  ])('prefers a reliable plan to a shorter one that %s', async (_, alone) => {
+    const { spec } = await shrink(
+      (each, earlier) => has(each, 'f4', 'f5') || (has(each, 'f5') && alone(earlier)),
+    );
+    expect(idsOf(spec)).toEqual(['f4', 'f5']);
+  });
+
+  it('repeats a fault if that makes the failure reliable', async () => {
+    const { spec } = await shrink(
+      (each, earlier) => has(each, 'f5', 'f5r1', 'f5r2') || (has(each, 'f5') && earlier % 3 === 0),
+    );
+    expect(idsOf(spec)).toEqual(['f5', 'f5r1', 'f5r2']);
+  });
+
+  it('shrinks a failure that no plan shows often', async () => {
+    const { spec, confirmation } = await shrink(
+      (each, earlier) => has(each, 'f5') && earlier % 4 === 3,
+    );
+    expect(idsOf(spec)).toEqual(['f5']);
+    expect(confirmation.hits / confirmation.of).toBeLessThan(0.5);
+  });
+
+  it('settles for a small plan, and says so', async () => {
+    const { spec, notes, confirmation } = await shrink((each) => has(each, 'f5'), {
+      settleAfterMs: 0,
+    });
+    expect([idsOf(spec), spec.keys, confirmation.hits]).toEqual([['f5'], stored.keys, 4]);
+    expect(notes).toEqual([expect.stringContaining('--budget')]);
+  });
+
+  it('has no result if the finding does not recur', async () => {
+    const { smallest, original } = await shrink(() => 0);
+    expect([smallest, original.of]).toEqual([null, 9]);
+  });
+
+  it('says why it removed nothing', async () => {
+    const { notes } = await shrink((each) => has(each, ...idsOf(stored)));
+    expect(notes.join()).toMatch(
+      /^No fault was removed, because \d+ smaller plans showed the finding in 0 of \d+ runs\.$/,
     );
   });
 
-  it('keeps to its budget, but for what the last run takes longer than those before', async () => {
-    const budgets = fc.integer({ min: 25_000, max: 30 * 60_000 });
-    await fc.assert(
-      fc.asyncProperty(worlds, budgets, async (world, budgetMs) => {
-        const { tookMs, smallest } = await shrinkIn(world, { budgetMs });
-        expect(tookMs).toBeLessThanOrEqual(budgetMs + world.jitterMs);
-        if (smallest !== null) expect(world.chance(smallest.spec)).toBeGreaterThan(0);
-      }),
-    );
-  });
-
-  it('keeps the smallest so far where it is interrupted, and runs nothing more', async () => {
-    await fc.assert(
-      fc.asyncProperty(worlds, fc.nat({ max: 60 }), async (world, runsMax) => {
-        const { smallest, runs } = await shrinkIn(world, { runsMax });
-        expect(runs).toBeLessThanOrEqual(runsMax);
-        if (smallest !== null) expect(smallest.failing?.spec).toEqual(smallest.spec);
-      }),
-    );
-  });
-
-  it('leaves the faults that the failure needs and no others, where it never fails to show', async () => {
-    await fc.assert(
-      fc.asyncProperty(needs, async (needed) => {
-        const chance = (spec: RunSpec): number => (meets(spec, needed) ? 1 : 0);
-        const world = { seed: 1, chance, overheadMs: 0, jitterMs: 0 };
-        const { smallest } = await shrinkIn(world);
-        expect(smallest?.hits).toBe(smallest?.of);
-        expect(smallest?.spec.plan?.map(({ id }) => id)).toEqual(needed.faults);
-        expect(smallest?.spec.concurrency).toBeLessThan(2 * needed.concurrency);
-        expect(smallest?.spec.keys).toBeLessThan(2 * needed.keys);
-        expect(smallest?.spec.script).toBeNull();
-      }),
-    );
-  });
-
-  it('gives up what failed twice by luck', async () => {
-    let lucky = 2;
-    const chance = ({ plan: faults }: RunSpec): number => {
-      if (faults?.some(({ id }) => id === 'f3')) return 1;
-      return lucky-- > 0 ? 1 : 0;
+  it('removes other scenarios, a trigger, and steps with their waits and heals', async () => {
+    const needed = [{ inject: 'isolate', on: 'leader' }, { await: 'failover' }];
+    const steps = [
+      ...[{ inject: 'pause', on: 'follower' }, { await: 'snapshot' }, { heal: 'follower' }],
+      ...[...needed, { await: 'writes' }, { heal: 'all' }, { promote: 'leader' }],
+    ];
+    const params = {
+      name: 'long',
+      steps,
+      trigger: { event: 'becomes leader', inject: 'kill', on: 'there' },
     };
-    const { smallest } = await shrinkIn({ seed: 1, chance, overheadMs: 0, jitterMs: 0 });
-    expect(smallest?.spec.plan?.map(({ id }) => id)).toEqual(['f3']);
-  });
-
-  it('refuses what seldom fails as soon as that is certain', async () => {
-    const world = { seed: 1, chance: () => 0, overheadMs: 0, jitterMs: 0 };
-    const { original: before, smallest, runs } = await shrinkIn(world);
-    expect(before).toMatchObject({ hits: 0, of: 9, failing: null });
-    expect({ smallest, runs }).toEqual({ smallest: null, runs: 9 });
+    const scenarios = ['s1', 's2'].map((id) => ({
+      id,
+      kind: 'scenario',
+      at: 0,
+      until: 35_000,
+      params,
+    }));
+    const { spec } = await shrink(
+      (each) =>
+        each.plan.some((fault) => needed.every((step) => scenarioOf(fault).steps.includes(step))),
+      { spec: { ...stored, plan: scenarios }, records: [{ ...records[4], id: 's2.1' }] },
+    );
+    expect(spec.plan).toEqual([{ ...scenarios[1], params: { steps: needed } }]);
   });
 });
 
-it('limits only a run of scenarios to twice the time that it took', () => {
-  const spec = { ...original, plan: [{ id: 's1', kind: 'scenario', at: 0, until: 15_000 }] };
-  const durationsMs = { main: 2_900 };
-  expect(withoutSpareTime(original, { durationsMs })).toBe(original);
-  expect(withoutSpareTime(spec, { durationsMs, scenarios: [] })).toMatchObject({
-    timeLimitMs: 6_000,
-    plan: [{ until: 6_000 }],
+describe('the witness', () => {
+  it('comes from the diagnosis, or else from the anomaly', () => {
+    const anomalies = [
+      { kind: 'a', ops: [0] },
+      { kind: 'b', ops: [], details: { time: 7 } },
+    ];
+    const checkers = {
+      c: { verdict: 'invalid', anomalies, diagnoses: [{ id: 'lost-write', ops: [1] }] },
+    };
+    const findings = [
+      { signature: 'c/a', id: 'lost-write' },
+      { signature: 'c/a' },
+      { signature: 'c/b' },
+    ];
+    const history = [{ time: 10 }, { time: 20 }];
+    expect(findings.map((each) => witnessTimes({ checkers }, each, history))).toEqual([
+      [20],
+      [10],
+      [7],
+    ]);
+  });
+
+  it('of a write that a final read misses points to the next fault', () => {
+    expect(suspectsOf(plan, records, [8e9, 40e9]).near[0]).toEqual([plan[2]]);
   });
 });

@@ -1,0 +1,60 @@
+// The shorter variants of a scenario that shrinking tries.
+
+import type { ScenarioParams, ScenarioStep } from '../../src/faults/vocabulary/scenario.ts';
+
+type Steps = readonly ScenarioStep[];
+
+/** The shortest first. They have no `name`, because they differ from the catalog's scenario. */
+export function fewerSteps({ name, ...params }: ScenarioParams): readonly ScenarioParams[] {
+  const { trigger, ...untriggered } = params;
+  const variants: ScenarioParams[] = shorter(params.steps)
+    .map(withoutIdleHeals)
+    .filter((steps) => steps.some((step) => 'inject' in step || 'promote' in step))
+    .map((steps) => ({ ...params, steps }));
+  if (trigger !== undefined) {
+    const after = shorter(trigger.steps ?? []);
+    variants.push(
+      untriggered,
+      ...after.map((steps) => ({ ...params, trigger: { ...trigger, steps } })),
+    );
+  }
+  const distinct = new Map(variants.map((each) => [JSON.stringify(each), each]));
+  return [...distinct.values()].sort((a, b) => stepCount(a) - stepCount(b));
+}
+
+/** A trigger counts as a step. */
+export function stepCount({ steps, trigger }: ScenarioParams): number {
+  return steps.length + (trigger ? 1 + (trigger.steps?.length ?? 0) : 0);
+}
+
+/** A heal or a recovery is never removed alone: a correct system could fail the steps after it. */
+function shorter(steps: Steps): readonly Steps[] {
+  return steps.flatMap((step, index) => {
+    if ('await' in step) return step.await === 'recovery' ? [] : [steps.toSpliced(index, 1)];
+    const before = index === 0 ? [] : [steps.slice(0, index)];
+    if ('heal' in step) return before;
+    return [...before, 'inject' in step ? withoutFault(steps, index) : steps.toSpliced(index, 1)];
+  });
+}
+
+/** Also removes the waits for the fault's effects, unless another fault begins with it. */
+function withoutFault(steps: Steps, index: number): Steps {
+  let end = index + 1;
+  if (!('inject' in (steps[index - 1] ?? {}))) while ('await' in (steps[end] ?? {})) end++;
+  return steps.toSpliced(index, end - index);
+}
+
+function withoutIdleHeals(steps: Steps): Steps {
+  return steps.filter(
+    (step, index) =>
+      !('heal' in step) ||
+      steps
+        .slice(0, index)
+        .some(
+          (earlier) =>
+            'inject' in earlier &&
+            [earlier.on, 'all'].includes(step.heal) &&
+            (step.only ?? earlier.inject) === earlier.inject,
+        ),
+  );
+}

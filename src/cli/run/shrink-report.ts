@@ -1,0 +1,198 @@
+// The output of `ordeal shrink` for real clusters, and the lines that simulations share with it.
+
+import { scenarioOf } from '../../../nemeses/index.ts';
+import { stepCount } from '../../../nemeses/scenario/fewer-steps.ts';
+import { formatDuration, formatElapsed } from '../../base/duration.ts';
+import { intervalOf, intervalText, type Proportion } from '../../base/proportion.ts';
+import { count } from '../../base/text.ts';
+import { type Line, span } from '../../report/line.ts';
+import { replayCommand, verifyCommand } from '../../report/repeat-command.ts';
+import { findingsOfRun } from '../../run/findings.ts';
+import { readStoredRun } from '../../run/stored-run.ts';
+import type { RunSpec } from '../../run/types.ts';
+import type { PlannedFault } from '../../runtime/faults.ts';
+import type { CandidateClusters } from '../../search/shrink/real/clusters.ts';
+import type { RealShrunk } from '../../search/shrink/real/search.ts';
+import { injectionsOf } from '../../search/shrink/real/variants.ts';
+import { counterpartOf } from '../../search/shrink/same-finding.ts';
+import { type Finding, idOf } from '../../verdict/outcome.ts';
+import { shownPath } from '../shown-path.ts';
+
+/** A longer plan is easier to read in its file. */
+const PLAN_LINES_MAX = 20;
+
+/** The size of a spec, and how often it showed the finding. */
+interface Measured {
+  readonly faults: number;
+  /** Only for scenarios. */
+  readonly steps?: number;
+  readonly timeLimitMs: number;
+  readonly threads: number;
+  readonly keys: number;
+  readonly failed: number;
+  readonly runs: number;
+  /** The 95 % confidence interval of the failure rate. */
+  readonly interval: readonly [low: number, high: number];
+}
+
+export interface RealReport extends Pick<Finding, 'signature' | 'id'> {
+  readonly before: Measured;
+  readonly after: Measured | null;
+  /** Why the result is not smaller. */
+  readonly notes: readonly string[];
+  readonly attempts: number;
+  readonly wallMs: number;
+}
+
+type Runs = Pick<CandidateClusters, 'runs' | 'otherIds' | 'isClosed'>;
+
+export function realReportOf(
+  { signature, id }: Pick<Finding, 'signature' | 'id'>,
+  shrunk: RealShrunk,
+  clusters: Runs,
+  wallMs: number,
+): RealReport {
+  const { original, smallest, confirmation } = shrunk;
+  return {
+    signature,
+    ...(id !== undefined && { id }),
+    before: measured(original),
+    after: smallest && measured({ ...smallest, ...(confirmation.of > 0 && confirmation) }),
+    notes: notesOf(shrunk, clusters),
+    attempts: clusters.runs,
+    wallMs: Math.round(wallMs),
+  };
+}
+
+function notesOf(shrunk: RealShrunk, { otherIds, isClosed }: Runs): readonly string[] {
+  const { smallest, confirmation, isUnfinished } = shrunk;
+  return [
+    whyUnreduced(shrunk),
+    smallest && confirmation.of === 0 && 'The result was not confirmed, so its rate may be lower.',
+    isClosed
+      ? 'The search was stopped early.'
+      : isUnfinished && 'Some candidates were not tried for lack of time; --budget allows more.',
+    otherIds.size > 0 && `Some runs showed only other findings: ${[...otherIds].join(', ')}.`,
+  ].filter((note) => typeof note === 'string');
+}
+
+/** Null if the plan has shrunk. */
+function whyUnreduced({ original, smallest, tried }: RealShrunk): string | null {
+  const isSmaller = ({ spec }: { readonly spec: RunSpec }): boolean =>
+    injectionsOf(spec) < injectionsOf(original.spec) || stepsOf(spec) < stepsOf(original.spec);
+  if (smallest && isSmaller(smallest)) return null;
+  if (original.spec.plan?.length === 0) return 'The run has no fault to remove.';
+  const smaller = tried.filter(isSmaller);
+  if (smaller.length === 0) return 'No fault was removed, because no smaller plan could be run.';
+  const total = (field: keyof Proportion): number =>
+    smaller.reduce((sum, each) => sum + each[field], 0);
+  const rate = `${total('hits')} of ${count(total('of'), 'run')}`;
+  return `No fault was removed, because ${count(smaller.length, 'smaller plan')} showed the finding in ${rate}.`;
+}
+
+function stepsOf({ plan }: RunSpec): number {
+  return (plan ?? [])
+    .flatMap((fault) => scenarioOf(fault) ?? [])
+    .reduce((sum, each) => sum + stepCount(each), 0);
+}
+
+export function measured({ spec, hits, of }: Proportion & { readonly spec: RunSpec }): Measured {
+  const { plan, timeLimitMs, concurrency: threads, keys } = spec;
+  const steps = stepsOf(spec);
+  return {
+    faults: plan?.length ?? 0,
+    ...(steps > 0 && { steps }),
+    ...{ timeLimitMs, threads, keys },
+    ...{ failed: hits, runs: of, interval: intervalOf({ hits, of }) },
+  };
+}
+
+/** `fails 7 of 10 (95 %: 40–89 %), 1 fault, 12s, 2 clients, 1 key`. */
+export function measuredText(size: Measured): string {
+  const { failed: hits, runs: of, faults, steps, timeLimitMs, threads, keys } = size;
+  return [
+    ...(of === 0 ? [] : [`fails ${hits} of ${of} ${intervalText({ hits, of })}`]),
+    ...(steps === undefined
+      ? [count(faults, 'fault'), formatDuration(timeLimitMs)]
+      : [count(faults, 'scenario'), count(steps, 'step')]),
+    count(threads, 'client'),
+    count(keys, 'key'),
+  ].join(', ');
+}
+
+export function idLines({ id }: Pick<Finding, 'id'>): readonly Line[] {
+  return id === undefined ? [] : [['  id      ', id]];
+}
+
+function summaryLines(report: RealReport): readonly Line[] {
+  const { before, after, notes, attempts, wallMs } = report;
+  return [
+    ...idLines(report),
+    ['  before  ', measuredText(before)],
+    ...(after === null ? [] : [['  after   ', measuredText(after)]]),
+    [span('dim', `  ${count(attempts, 'run')} tried in ${formatElapsed(wallMs)}`)],
+    ...notes.map((note) => [`  ${note}`]),
+  ];
+}
+
+export function shrunkLines(report: RealReport, { plan }: RunSpec): readonly Line[] {
+  const texts = plan?.length ? plan.flatMap(faultTexts) : ['The finding needs no fault.'];
+  const shown = texts.length > PLAN_LINES_MAX ? ['See plan.json.'] : texts;
+  return [
+    [span('invalid', 'invalid'), `  ${report.signature}`],
+    ...summaryLines(report),
+    [],
+    [span('heading', 'Plan')],
+    ...shown.map((text) => [`  ${text}`]),
+  ];
+}
+
+function faultTexts(fault: PlannedFault): readonly string[] {
+  const scenario = scenarioOf(fault);
+  if (scenario === undefined) {
+    const { at, until, kind, targets = {}, params, moment } = fault;
+    const words = [kind, ...Object.values(targets).flat(), fieldsText({ ...params, moment })];
+    const [from, to] = [at, until].map((ms) => `${(ms / 1_000).toFixed(1)}s`);
+    return [`${from} to ${to}  ${words.join(' ').trimEnd()}`];
+  }
+  const { steps = [], ...trigger } = scenario.trigger ?? {};
+  return [...scenario.steps, trigger, ...steps].map(fieldsText).filter((text) => text !== '');
+}
+
+function fieldsText(fields: object): string {
+  return Object.entries(fields)
+    .filter(([, value]) => value !== undefined)
+    .map(([name, value]) => `${name}=${typeof value === 'string' ? value : JSON.stringify(value)}`)
+    .join(' ');
+}
+
+export function rareLines(report: RealReport): readonly Line[] {
+  return [
+    [span('unknown', 'unknown'), `  ${report.signature} reproduces too rarely to shrink the run`],
+    ...summaryLines(report),
+    ['  Raise the failure rate with a longer --time-limit, a higher --rate or more faults.'],
+    ['  Or search with --runtime sim --seeds 1000, where runs are deterministic.'],
+  ];
+}
+
+export function nextStepLines(
+  directory: string,
+  wanted: Finding,
+  config: string | null,
+): readonly Line[] {
+  const {
+    test: { spec },
+    results,
+  } = readStoredRun(directory);
+  const path = shownPath(directory);
+  const findings = results === null ? [] : findingsOfRun(results);
+  const own = counterpartOf(wanted, findings);
+  const id = own === undefined || own === findings[0] ? null : idOf(own);
+  const replay = replayCommand(spec, path, config) + (spec.runtime === 'sim' ? '' : ' --times 10');
+  return [
+    [],
+    [span('heading', 'Files'), `   ${path}`],
+    [span('heading', 'Repeat'), '  ', span('command', replay)],
+    [span('heading', 'Verify'), '  ', span('command', verifyCommand(spec, path, config, id))],
+  ];
+}

@@ -1,0 +1,83 @@
+// Runs the candidates of a search on real clusters, and removes the runs that are not needed.
+
+import { rmSync } from 'node:fs';
+import type { OrdealError } from '../../../base/errors.ts';
+import { idsOfRun, showsFinding } from '../../../run/findings.ts';
+import type { RunResults, RunSpec } from '../../../run/types.ts';
+import { wasOverloaded } from '../../../verdict/assess/causes.ts';
+import type { Finding } from '../../../verdict/outcome.ts';
+import { TrialRunner, type TrialRunnerOptions } from '../../trials/run-trials.ts';
+import type { Clusters, Shown } from './race.ts';
+import { isTimed } from './variants.ts';
+
+/** One start can fail by chance, but not two in a row that have the host to themselves. */
+const ERRORS_MAX = 2;
+
+export class CandidateClusters implements Clusters {
+  readonly #options: TrialRunnerOptions;
+  readonly #runner: TrialRunner;
+  readonly #finding: Finding;
+  readonly #storedMainMs: number;
+  readonly #failing: string[] = [];
+  /** The average time of a run outside its main phase. */
+  #overheadMs: number;
+  #errors = 0;
+  runs = 0;
+  /** The findings of the runs that did not show the wanted one. */
+  readonly otherIds = new Set<string>();
+  /** Set once runs can no longer be completed. */
+  error: OrdealError | null = null;
+
+  constructor(finding: Finding, stored: RunResults, options: TrialRunnerOptions) {
+    this.#options = options;
+    this.#runner = new TrialRunner(options);
+    this.#finding = finding;
+    this.#storedMainMs = stored.durationsMs.main ?? 0;
+    this.#overheadMs = overheadOf(stored);
+  }
+
+  get jobs(): number {
+    return this.#runner.jobs;
+  }
+
+  get isClosed(): boolean {
+    return this.#options.signal.aborted || this.error !== null;
+  }
+
+  /** The expected duration of a run. Scenarios and points end long before their time limit. */
+  runMs(spec: RunSpec): number {
+    return this.#overheadMs + (isTimed(spec) ? spec.timeLimitMs : this.#storedMainMs);
+  }
+
+  async run(next: () => RunSpec | null, cancel: AbortSignal): Promise<Shown | null> {
+    const isAlone = this.jobs === 1;
+    const trial = await this.#runner.run(next, cancel);
+    if (trial === null) return null;
+    if (trial.error !== undefined) {
+      this.#options.onWarning?.(`a run could not be completed: ${trial.error.message}`);
+      if (isAlone && ++this.#errors >= ERRORS_MAX) this.error = trial.error;
+      return null;
+    }
+    const { results, directory } = trial;
+    const isWhole = !cancel.aborted && !this.#options.signal.aborted;
+    const shows = isWhole && showsFinding(results, this.#finding) === 'yes';
+    if (shows) this.#failing.push(directory);
+    else rmSync(directory, { recursive: true, force: true });
+    if (!isWhole) return null;
+    this.#errors = 0;
+    this.runs++;
+    this.#overheadMs += (overheadOf(results) - this.#overheadMs) / (this.runs + 1);
+    if (shows) return { failing: directory };
+    for (const id of idsOfRun(results)) this.otherIds.add(id);
+    return wasOverloaded(results) && !isAlone ? null : { failing: null };
+  }
+
+  removeRunsExcept(kept: string | null): void {
+    for (const directory of this.#failing)
+      if (directory !== kept) rmSync(directory, { recursive: true, force: true });
+  }
+}
+
+function overheadOf({ durationsMs: { main, ...others } }: RunResults): number {
+  return Object.values(others).reduce((sum, ms) => sum + ms, 0);
+}

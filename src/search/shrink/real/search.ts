@@ -1,0 +1,240 @@
+// Shrinks a failing run of a real cluster, where the same spec fails only in some runs. The search
+// starts with the faults around the witness, and widens until a plan recurs. It then removes faults,
+// steps and load. Among many candidates, one may pass by luck, so the result is confirmed on fresh
+// clusters. If that fails, the search is repeated without it, and reuses all earlier runs.
+
+import type { Proportion } from '../../../base/proportion.ts';
+import type { FaultRecord, RunSpec } from '../../../run/types.ts';
+import type { FaultPlan } from '../../../runtime/faults.ts';
+import { type Bar, type Clusters, emptyTally, fails, race, type Tally } from './race.ts';
+import {
+  byRole,
+  Excerpts,
+  injectionsOf,
+  withFewerFaults,
+  withFewerSteps,
+  withLessLoad,
+} from './variants.ts';
+import { suspectsOf } from './witness.ts';
+
+export interface RealShrinkOptions {
+  /** With its stored plan. */
+  readonly spec: RunSpec;
+  readonly records: readonly FaultRecord[];
+  /** See `witnessTimes`. */
+  readonly witness: readonly number[];
+  /** By the id of each fault that hit a single node, the role of that node. */
+  readonly roles: ReadonlyMap<string, 'leader' | 'follower'>;
+  readonly clusters: Clusters;
+  readonly isPossible: (spec: RunSpec) => boolean;
+  /** The expected duration of a run. */
+  readonly runMs: (spec: RunSpec) => number;
+  readonly elapsedMs: () => number;
+  /** No run starts that would end later. */
+  readonly budgetMs: number;
+  /** After this time, a plan that has shrunk to a few faults is not reduced further. */
+  readonly settleAfterMs: number;
+  onStage?(stage: string): void;
+  onKept?(kept: Tally): void;
+}
+
+export interface RealShrunk {
+  /** It has no runs if a smaller plan recurred first. */
+  readonly original: Tally;
+  /** Null if no plan recurred often enough. */
+  readonly smallest: Tally | null;
+  /** The runs of `smallest` after it was chosen, which give an unbiased rate. */
+  readonly confirmation: Proportion;
+  /** Every candidate that ran. */
+  readonly tried: readonly Tally[];
+  /** Whether candidates were left untried for lack of time. */
+  readonly isUnfinished: boolean;
+}
+
+interface Standard {
+  readonly search: Bar;
+  readonly confirmation: Bar;
+}
+
+/** A plan with a rate of 90 % passes both bars 93 times in 100, and one with 33 % once. */
+const OFTEN: Standard = { search: { hits: 3, of: 4 }, confirmation: { hits: 4, of: 6 } };
+/** For findings that no plan shows often. Below one in five, comparing plans would take hours. */
+const RARER: readonly Standard[] = [
+  { search: { hits: 3, of: 7 }, confirmation: { hits: 3, of: 8 } },
+  { search: { hits: 2, of: 10 }, confirmation: { hits: 2, of: 10 } },
+];
+/** Less load or idle time is a small gain, which is not worth a lower rate. */
+const ALWAYS: Bar = { hits: 3, of: 3 };
+/** A person can easily follow a plan of this size. */
+const FEW_FAULTS = 3;
+/** The confirmation must leave most of a short budget to the search. */
+const CONFIRMATION_SHARE_MAX = 1 / 4;
+
+export function shrinkReal(options: RealShrinkOptions): Promise<RealShrunk> {
+  return new Search(options).run();
+}
+
+class Search {
+  readonly #options: RealShrinkOptions;
+  readonly #excerpts: Excerpts;
+  readonly #tallies = new Map<string, Tally>();
+  readonly #confirmations = new Map<Tally, Tally>();
+  #standard = OFTEN;
+  #isUnfinished = false;
+
+  constructor(options: RealShrinkOptions) {
+    this.#options = options;
+    this.#excerpts = new Excerpts(options.spec, options.records);
+  }
+
+  async run(): Promise<RealShrunk> {
+    const smallest = (await this.#search()) ?? this.#bestUndecided() ?? null;
+    const { hits = 0, of = 0 } = (smallest && this.#confirmations.get(smallest)) ?? {};
+    return {
+      original: this.#tallyOf(this.#options.spec),
+      smallest,
+      confirmation: { hits, of },
+      tried: [...this.#tallies.values()].filter((each) => each.of > 0),
+      isUnfinished: this.#isUnfinished,
+    };
+  }
+
+  async #search(): Promise<Tally | undefined> {
+    for (const standard of [OFTEN, ...RARER]) {
+      this.#standard = standard;
+      for (let start = await this.#findStart(); start; start = await this.#findStart()) {
+        const smallest = await this.#reduce(start);
+        await this.#confirm(smallest);
+        if (!this.#isRefuted(smallest)) return smallest;
+      }
+    }
+    return undefined;
+  }
+
+  /** The best guess of a search that ended early. */
+  #bestUndecided(): Tally | undefined {
+    return this.#shown.find(
+      (each) => !fails(each, this.#standard.search) && !this.#isRefuted(each),
+    );
+  }
+
+  /** The candidates that have shown the finding, by rate and then by size. */
+  get #shown(): readonly Tally[] {
+    return [...this.#tallies.values()]
+      .filter(({ hits }) => hits > 0)
+      .sort((a, b) => b.hits / b.of - a.hits / a.of || injectionsOf(a.spec) - injectionsOf(b.spec));
+  }
+
+  async #findStart(): Promise<Tally | undefined> {
+    const { spec, records, witness, roles } = this.#options;
+    const { near, wide } = suspectsOf(spec.plan ?? [], records, witness);
+    const asStored = (plan: FaultPlan): RunSpec => this.#excerpts.of(plan);
+    const aimed = (plan: FaultPlan): RunSpec =>
+      asStored(plan.map((fault) => byRole(fault, roles.get(fault.id))));
+    const shown = (): readonly RunSpec[] => this.#shown.map((each) => each.spec);
+    if (this.#standard !== OFTEN)
+      return this.#race('repeating a rare failure', [
+        ...shown(),
+        ...near.slice(0, 1).map(aimed),
+        spec,
+      ]);
+    const nearest = near.map(aimed).toSpliced(1, 0, asStored([]));
+    return (
+      (await this.#race('trying the faults around the witness', nearest)) ??
+      (await this.#race('trying more faults', [
+        ...shown().flatMap((each) => this.#excerpts.repeated(each)),
+        ...wide.map(aimed),
+        ...near.map(asStored),
+        spec,
+      ]))
+    );
+  }
+
+  async #reduce(start: Tally): Promise<Tally> {
+    const visited = new Set<Tally>();
+    for (let best = start; ; ) {
+      visited.add(best);
+      this.#options.onKept?.(best);
+      let smaller: Tally | undefined;
+      for (const [stage, specs, bar] of this.#reductionsOf(best.spec)) {
+        const others = specs.filter((spec) => !visited.has(this.#tallyOf(spec)));
+        smaller = await this.#race(stage, others, bar, best.spec);
+        if (smaller) break;
+      }
+      if (smaller === undefined) return best;
+      best = smaller;
+    }
+  }
+
+  *#reductionsOf(spec: RunSpec): Generator<[stage: string, specs: readonly RunSpec[], bar?: Bar]> {
+    const { concurrency, keys, plan } = spec;
+    const stored = this.#options.spec;
+    // The load is reduced last, so the plan of a spec with less load is final.
+    if (concurrency === stored.concurrency && keys === stored.keys) {
+      for (const plans of withFewerFaults(plan ?? [])) {
+        yield ['removing faults', plans.map((fewer) => this.#excerpts.of(fewer))];
+        // A bug may need the data that accumulates before its fault.
+        if (injectionsOf(spec) > 1 || spec.timeLimitMs === stored.timeLimitMs)
+          yield ['removing faults', plans.map((fewer) => ({ ...spec, plan: fewer }))];
+      }
+      yield ['removing steps', withFewerSteps(spec)];
+      const compact = this.#excerpts.of(plan ?? []);
+      if (compact.timeLimitMs < spec.timeLimitMs) yield ['removing idle time', [compact], ALWAYS];
+    }
+    yield ['reducing the load', withLessLoad(spec), ALWAYS];
+  }
+
+  #race(
+    stage: string,
+    specs: readonly RunSpec[],
+    bar: Bar = this.#standard.search,
+    best?: RunSpec,
+  ): Promise<Tally | undefined> {
+    const { clusters, isPossible, runMs, budgetMs, onStage } = this.#options;
+    const tallies = new Set(specs.filter(isPossible).map((spec) => this.#tallyOf(spec)));
+    const candidates = [...tallies].filter((each) => !this.#isRefuted(each));
+    onStage?.(stage);
+    return race(clusters, candidates, bar, ({ spec, hits }) => {
+      const turns = Math.ceil(this.#standard.confirmation.hits / clusters.jobs);
+      const reservedMs = best
+        ? Math.min(turns * runMs(best), budgetMs * CONFIRMATION_SHARE_MAX)
+        : 0;
+      const isPromising = hits > 0 && bar !== ALWAYS;
+      const isWanted = best === undefined || isPromising || !this.#settlesFor(best);
+      const mayStart = isWanted && this.#fits(spec, reservedMs);
+      this.#isUnfinished ||= !mayStart;
+      return mayStart;
+    });
+  }
+
+  #settlesFor(best: RunSpec): boolean {
+    const { spec, elapsedMs, settleAfterMs } = this.#options;
+    const faults = injectionsOf(best);
+    return faults <= FEW_FAULTS && faults < injectionsOf(spec) && elapsedMs() > settleAfterMs;
+  }
+
+  async #confirm(chosen: Tally): Promise<void> {
+    const { clusters, onStage } = this.#options;
+    const fresh = this.#confirmations.get(chosen) ?? emptyTally(chosen.spec);
+    this.#confirmations.set(chosen, fresh);
+    onStage?.('confirming the result');
+    await race(clusters, [fresh], this.#standard.confirmation, ({ spec }) => this.#fits(spec, 0));
+  }
+
+  #isRefuted(tally: Tally): boolean {
+    const fresh = this.#confirmations.get(tally);
+    return fresh !== undefined && fails(fresh, this.#standard.confirmation);
+  }
+
+  #fits(spec: RunSpec, reservedMs: number): boolean {
+    const { elapsedMs, runMs, budgetMs } = this.#options;
+    return elapsedMs() + runMs(spec) + reservedMs <= budgetMs;
+  }
+
+  #tallyOf(spec: RunSpec): Tally {
+    const key = JSON.stringify(spec);
+    const tally = this.#tallies.get(key) ?? emptyTally(spec);
+    this.#tallies.set(key, tally);
+    return tally;
+  }
+}

@@ -1,0 +1,123 @@
+// The smaller specs that shrinking tries on real clusters.
+
+import { nemesisOf, pointOf, scenarioOf } from '../../../../nemeses/index.ts';
+import { faultsIn } from '../../../../nemeses/scenario/step-faults.ts';
+import type { FaultRecord, RunSpec } from '../../../run/types.ts';
+import type { FaultPlan, PlannedFault } from '../../../runtime/faults.ts';
+
+/** The load before the first fault and after the last. It exceeds an operation's default timeout. */
+const MARGIN_MS = 3_000;
+/** Enough for a usual election between two faults. A slower recovery in the stored run replaces it. */
+const GAP_MS = 5_000;
+/** About a thousand operations at the default rate. It also limits the wait for the first fault. */
+const CALM_MS = 10_000;
+/** Three attempts turn a rate of one in three into more than two in three. */
+const REPETITIONS = 3;
+
+/** False if the faults wait for events, so that their times are only limits. */
+export function isTimed({ plan }: Pick<RunSpec, 'plan'>): boolean {
+  return !plan?.some((fault) => scenarioOf(fault) ?? pointOf(fault));
+}
+
+/** Counts each fault of a scenario. */
+export function injectionsOf({ plan }: RunSpec): number {
+  return (plan ?? []).reduce((sum, fault) => {
+    const scenario = scenarioOf(fault);
+    return sum + (scenario ? faultsIn(scenario).length : 1);
+  }, 0);
+}
+
+/** Aims a fault that hit one node at that node's role, because each cluster elects another leader. */
+export function byRole(fault: PlannedFault, role: 'leader' | 'follower' | undefined): PlannedFault {
+  const { targets, kind } = fault;
+  if (role === undefined) return fault;
+  if (targets === undefined)
+    return role === 'leader' ? { ...fault, ...nemesisOf(kind).failover } : fault;
+  const isArbitrary = ['one', 'minority', 'nodes'].includes(targets.select);
+  return isArbitrary ? { ...fault, targets: { select: role } } : fault;
+}
+
+/** Builds specs with some of the faults of a stored run, and without the idle time between them. */
+export class Excerpts {
+  readonly #spec: RunSpec;
+  readonly #leadMs: number;
+  readonly #gapMs: number;
+
+  constructor(spec: RunSpec, records: readonly FaultRecord[]) {
+    this.#spec = spec;
+    // The first fault of a generated plan waited until every node served.
+    this.#leadMs = Math.max(MARGIN_MS, Math.min(CALM_MS, spec.plan?.[0]?.at ?? 0));
+    this.#gapMs = records.reduce(
+      (longest, { recovery }) =>
+        recovery?.outcome === 'recovered'
+          ? Math.max(longest, Math.ceil(recovery.afterMs))
+          : longest,
+      GAP_MS,
+    );
+  }
+
+  /** Each fault keeps its length and its overlap with the others. */
+  of(faults: FaultPlan): RunSpec {
+    const spec = this.#spec;
+    if (!isTimed({ plan: faults })) return { ...spec, plan: faults };
+    let [skippedMs, endMs] = [0, 0];
+    const plan = faults.map((fault, index) => {
+      const latestMs = index === 0 ? this.#leadMs : endMs + this.#gapMs;
+      skippedMs = Math.max(skippedMs, fault.at - latestMs);
+      endMs = Math.max(endMs, fault.until - skippedMs);
+      return { ...fault, at: fault.at - skippedMs, until: fault.until - skippedMs };
+    });
+    const neededMs = plan.length === 0 ? CALM_MS : wholeSeconds(endMs + MARGIN_MS);
+    return { ...spec, plan, timeLimitMs: Math.max(endMs, Math.min(spec.timeLimitMs, neededMs)) };
+  }
+
+  /** Empty unless the result is still smaller than the stored run. */
+  repeated({ plan }: RunSpec): readonly RunSpec[] {
+    const [first] = plan ?? [];
+    if (plan === null || first === undefined || !isTimed({ plan })) return [];
+    const periodMs = Math.max(...plan.map(({ until }) => until)) - first.at + this.#gapMs;
+    const faults = Array.from({ length: REPETITIONS }, (_, turn) =>
+      plan.map((fault) => ({
+        ...fault,
+        id: turn === 0 ? fault.id : `${fault.id}r${turn}`,
+        at: fault.at + turn * periodMs,
+        until: fault.until + turn * periodMs,
+      })),
+    ).flat();
+    return faults.length < injectionsOf(this.#spec) ? [this.of(faults)] : [];
+  }
+}
+
+/** The plan without each half, then without each quarter, and so on down to single faults. */
+export function* withFewerFaults(plan: FaultPlan): Generator<readonly FaultPlan[]> {
+  for (let size = plan.length; size > 1; ) {
+    size = Math.ceil(size / 2);
+    const length = Math.ceil(plan.length / size);
+    yield Array.from({ length }, (_, piece) => plan.toSpliced(piece * size, size)).reverse();
+  }
+  if (plan.length > 0) yield [[]];
+}
+
+export function withFewerSteps(spec: RunSpec): readonly RunSpec[] {
+  const plan = spec.plan ?? [];
+  return plan.flatMap((fault, index) =>
+    ((scenarioOf(fault) && nemesisOf(fault.kind).narrower?.(fault)) ?? []).map((fields) => ({
+      ...spec,
+      plan: plan.with(index, { ...fault, ...fields }),
+    })),
+  );
+}
+
+/** Each node keeps a client, because otherwise a run no longer checks that every node serves. */
+export function withLessLoad(spec: RunSpec): readonly RunSpec[] {
+  const concurrency = Math.min(spec.concurrency, Math.max(2, spec.nodes));
+  return [
+    { ...spec, concurrency, keys: 1 },
+    { ...spec, keys: 1 },
+    { ...spec, concurrency },
+  ];
+}
+
+function wholeSeconds(ms: number): number {
+  return Math.ceil(ms / 1_000) * 1_000;
+}

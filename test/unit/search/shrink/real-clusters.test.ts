@@ -1,0 +1,51 @@
+// Which runs of a real cluster count for a candidate, and which of them are kept.
+
+import { existsSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { HarnessError } from '../../../../src/base/errors.ts';
+import { CandidateClusters } from '../../../../src/search/shrink/real/clusters.ts';
+import type { Perform } from '../../../../src/search/trials/run-trials.ts';
+import { raftKvSpec } from '../../../support/run-spec.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
+
+const { signal } = new AbortController();
+const durationsMs = { main: 1_000 };
+
+function clustersOf(perform: Perform): CandidateClusters {
+  const finding = { signature: 'set/lost', id: 'lost-write' };
+  return new CandidateClusters(finding, { durationsMs }, { perform, jobs: 4, signal });
+}
+
+it.each([
+  ['lost-write', true],
+  ['stale-read', false],
+  ['lost-write-or-stale-read', false],
+])('a run with %s counts for a lost write: %s', async (id, counts) => {
+  const directory = temporaryFolder('candidate');
+  const set = {
+    verdict: 'invalid',
+    anomalies: [{ kind: 'lost' }],
+    diagnoses: [{ id }],
+    unclassified: [],
+  };
+  const clusters = clustersOf(async () => ({
+    directory,
+    results: { checkers: { set }, doubts: [], durationsMs },
+  }));
+  expect(await clusters.run(() => raftKvSpec({}), signal)).toEqual({
+    failing: counts ? directory : null,
+  });
+  expect([existsSync(directory), clusters.otherIds.has(id)]).toEqual([counts, !counts]);
+  clusters.removeRunsExcept(null);
+  expect(existsSync(directory)).toBe(false);
+});
+
+it('gives up only if clusters cannot start even one at a time', async () => {
+  const clusters = clustersOf(() => Promise.reject(new HarnessError({ message: 'not ready' })));
+  const jobs = [];
+  while (!clusters.isClosed) {
+    jobs.push(clusters.jobs);
+    expect(await clusters.run(() => raftKvSpec({}), signal)).toBeNull();
+  }
+  expect([jobs, clusters.error.message]).toEqual([[4, 2, 1, 1], 'not ready']);
+});

@@ -1,0 +1,24 @@
+// Which simulated candidates count as the same bug.
+
+import { expect, it } from 'vitest';
+import { sameFindingAs } from '../../../../src/search/shrink/same-finding.ts';
+
+const signature = 'linearizable/nonlinearizable';
+const stale = { signature, id: 'stale-read' };
+
+it.each([
+  [{ id: 'stale-read' }, true],
+  [{ id: 'lost-write-or-stale-read' }, true],
+  [{ id: 'lost-write' }, false],
+  [{ id: 'lost-write', alsoFits: ['stale-read'] }, false],
+  [{}, false],
+])('a stale read may shrink to %j: %s', (found, expected) => {
+  expect(sameFindingAs(stale, [stale])(signature, [{ signature, ...found }])).toBe(expected);
+});
+
+it('only the first finding must stay the first', () => {
+  const panic = { signature: 'panic/boom' };
+  expect(sameFindingAs(stale, [stale])(panic.signature, [panic, stale])).toBe(false);
+  expect(sameFindingAs(stale, [panic, stale])(panic.signature, [panic, stale])).toBe(true);
+  expect(sameFindingAs(stale, [panic, stale])(panic.signature, [panic])).toBe(false);
+});

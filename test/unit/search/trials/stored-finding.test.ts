@@ -1,0 +1,44 @@
+// Finds the findings of runs and sweeps that earlier releases stored.
+
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { registryForRun } from '../../../../src/cli/run/repeatable-run.ts';
+import { readStoredFinding } from '../../../../src/search/trials/stored-finding.ts';
+import { slowTest } from '../../../support/tiers.ts';
+import { readJson, unpack } from '../../compatibility/released.ts';
+
+function read(name: string, id: string | null = null, config: string | null = null) {
+  return readStoredFinding({
+    out: name,
+    name,
+    id,
+    registryOf: (run) => registryForRun(run, run, config),
+  });
+}
+
+it('diagnoses a run without changing it, and selects by id or signature', async () => {
+  const { directory, results } = unpack('stored-1362ddd').runs.find(
+    ({ test, results }) => results.verdict === 'invalid' && test.spec.script !== null,
+  );
+  const { finding } = await read(directory);
+  expect(finding.id).toContain('stale-read');
+  expect(readJson(directory, 'results.json')).toEqual(results);
+  for (const id of [finding.id, finding.signature])
+    expect((await read(directory, id)).finding).toEqual(finding);
+  await expect(read(directory, 'other')).rejects.toMatchObject({
+    hint: expect.stringContaining(finding.id),
+  });
+});
+
+slowTest('takes the run of a sweep’s first violation', async () => {
+  const { folder, printed } = unpack('stored-da5d940');
+  const { directory, results } = printed('sweep-finished');
+  const [first] = results.violations;
+  const { run, finding, violation } = await read(
+    join(folder, directory),
+    null,
+    join(folder, 'ordeal.yaml'),
+  );
+  expect(run.directory).toContain(join(directory, first.run));
+  expect([finding.signature, violation]).toEqual([first.signature, first]);
+});
