@@ -4,7 +4,7 @@
 
 import type { Events } from '../../src/history/events.ts';
 import { acceptsEvents } from '../accepts-events.ts';
-import type { Checker } from '../checker.ts';
+import type { Checker, CheckResult } from '../checker.ts';
 import { type Classifier, withClassifier } from '../diagnosis/classifier.ts';
 import { withWindows } from '../windows/windowed-check.ts';
 import { appendExplainer } from './append-explain.ts';
@@ -14,7 +14,7 @@ import { appendOrders, sharedLengths } from './append-orders.ts';
 import { appendProblem, tornTransaction } from './append-problem.ts';
 import { checkAppendReads } from './append-reads.ts';
 import { checkDirtyUpdates, checkLostUpdates } from './append-updates.ts';
-import { checkBufferedLists, inEffectiveOrder } from './buffered-writes.ts';
+import { checkBufferedLists } from './buffered-writes.ts';
 import { canBeOrdered } from './components.ts';
 import { explained } from './contradiction.ts';
 import { findCycles } from './cycles.ts';
@@ -61,22 +61,36 @@ export function checkListAppend(
   recorded: Events,
   options: TransactionCheckOptions = {},
 ): TransactionReport {
+  return checkLists(recorded, options, readLists);
+}
+
+function readLists(history: Events): TransactionTable {
+  return readTransactions(history, 'list-append');
+}
+
+function checkLists(
+  recorded: Events,
+  options: TransactionCheckOptions,
+  read: typeof readLists,
+): TransactionReport {
   const pulse = pulseOf(options.budget);
-  const check = (history: Events): TransactionReport => judgeLists(history, options, pulse, false);
+  const check = (history: Events): TransactionReport =>
+    judgeLists(() => read(history), options, pulse, false);
   return options.bufferedWrites === true ? checkBufferedLists(recorded, check) : check(recorded);
 }
 
-const checkPart: CheckPart = (part, how, pulse) => judgeLists(part, how, pulse, true);
+const checkPart: CheckPart = (part, how, pulse) =>
+  judgeLists(() => readLists(part), how, pulse, true);
 
 function judgeLists(
-  history: Events,
+  read: () => TransactionTable,
   options: TransactionCheckOptions,
   pulse: Pulse,
   isPart: boolean,
 ): TransactionReport {
   const asked = demandsOf(options);
   return guarded(() => {
-    const table = readTransactions(history, 'list-append');
+    const table = read();
     pulse();
     const judges = judgesOf({ table, kind: 'list-append', pulse }, checkPart);
     const demands: Demands = isPart
@@ -176,14 +190,25 @@ function judgeTable(table: TransactionTable, check: Check): TransactionReport {
   return judge(findings, demanded, demanded.order, vacuous(table), statistics, verdicts);
 }
 
+/** The classifier reuses the table of the check, which saves a fifth of its time. */
+function diagnosableCheck(history: Events, options: TransactionCheckOptions): CheckResult {
+  let first: TransactionTable | undefined;
+  const report = checkLists(history, options, (events) => {
+    const table = readLists(events);
+    first ??= table;
+    return table;
+  });
+  const result = checkResult(report);
+  return first ? withClassifier(result, listClassifier(first, report, options)) : result;
+}
+
 function listClassifier(
-  history: Events,
+  table: TransactionTable,
   { anomalies, counts }: TransactionReport,
   options: TransactionCheckOptions,
 ): Classifier {
   return async (budget) => {
     const { classifyLists } = await import('../diagnosis/lists/classify.ts');
-    const table = readTransactions(inEffectiveOrder(history, options), 'list-append');
     const demands = demandsOf({ ...options, everyModel: false });
     const pulse = pulseOf({ ...budget, timeMsMax: budget.deadline - budget.now() });
     const check = (edited: TransactionTable): TransactionReport =>
@@ -198,10 +223,7 @@ export function listAppendChecker(options: TransactionCheckOptions = {}): Checke
   const checker: Checker = {
     name: 'list-append',
     promise: 'transactions are isolated as the consistency model requires',
-    check: acceptsEvents((history, budget) => {
-      const report = checkListAppend(history, { budget, ...options });
-      return withClassifier(checkResult(report), listClassifier(history, report, options));
-    }),
+    check: acceptsEvents((history, budget) => diagnosableCheck(history, { budget, ...options })),
     online: () => new OnlineListAppend(checkListAppend, options),
   };
   return withWindows(checker, listAppendWindows(checkListAppend, options));

@@ -6,7 +6,7 @@ import { listAppendChecker } from '../../../../../checkers/elle/list-append.ts';
 import type { TransactionCheckOptions } from '../../../../../checkers/elle/report.ts';
 import type { Json } from '../../../../../src/base/json.ts';
 import type { History, Op, OpType } from '../../../../../src/history/types.ts';
-import { scaled } from '../../../../support/tiers.ts';
+import { firstOrAll, scaled } from '../../../../support/tiers.ts';
 import { plantedHistory } from './planted.ts';
 
 const LIMITS = { now: () => 0, timeMsMax: 1_000, memoryBytesMax: Infinity };
@@ -175,6 +175,12 @@ describe('the diagnosis of lists', () => {
     ]);
   });
 
+  it('allows a read to miss a buffered write of its transaction', async () => {
+    const history = historyOf('n1 x+1 x=; n2 x=; n2 x=1');
+    expect(await findings(history, { bufferedWrites: true })).toEqual(['stale-read']);
+    expect(await findings(history)).toContain('internal');
+  });
+
   it('classifies thousands of anomalies within two passes, and none without a budget', async () => {
     const history = historyOf(`n1 x+1; ${'n2 x=; '.repeat(2_000)}n1 x+2; n1 x+3; n1 x=1,3`);
     const { occurrences, rest } = await classify(history, {}, 2 * history.length);
@@ -185,7 +191,7 @@ describe('the diagnosis of lists', () => {
   });
 });
 
-describe.each([1, 4])('generated transactions of up to %i operations', (size) => {
+describe.each(firstOrAll([1, 4]))('generated transactions of up to %i operations', (size) => {
   const PLANTED: readonly Hypothesis[] = [
     'diverged-nodes',
     'lost-write',
