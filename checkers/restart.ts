@@ -1,4 +1,4 @@
-// Checks that nodes start again after storage faults that every system must tolerate. Its input is
+// Checks that nodes start again after the faults that every system must tolerate. Its input is
 // not a history, but the attempts of the run to start them once all faults were healed.
 
 import type { Anomaly, CheckResult } from './checker.ts';
@@ -7,7 +7,7 @@ import { isCrashLoop } from './crash-loop.ts';
 export const RESTART = 'restart';
 
 export const restartPromise =
-  'After a power loss, a crash during a sync or a healed I/O error, a node starts on its own data.';
+  'After a crash, a power loss or a healed I/O error, a node starts on its own data.';
 
 /** A node that keeps data, at the end of the attempts. */
 export interface RestartedNode {

@@ -16,6 +16,8 @@ export class NodeExits {
   readonly all: NodeExit[] = [];
   /** Those that no fault calls for. */
   readonly unexpected: HandledExit[] = [];
+  /** When a node last exited unexpectedly, apart from repetitions during the restart check. */
+  lastAt = 0;
   /** The first exit after which the system cannot start. */
   fatal: NodeExit | null = null;
   /** Whether a fault calls for a node's exit. */
@@ -82,8 +84,10 @@ export class NodeExits {
     const { node, reason } = exit;
     const restart = this.#supervisor.handle(exit, this.#failures.hasServed);
     this.unexpected.push({ exit, time, restart });
+    const isNew = this.#notesRepeats || !this.#noted.has(node);
+    if (isNew) this.lastAt = time;
     if (restart === 'none') {
-      if (this.#notesRepeats || !this.#noted.has(node)) {
+      if (isNew) {
         this.#failures.note({
           code: 'node-exited',
           text: `${node} exited unexpectedly: ${reason}`,

@@ -131,7 +131,7 @@ function mayServeReads({ dependencies, work }: PreparedRun, live: LiveRun): bool
   const { recovery } = dependencies.system;
   if (recovery === undefined || work.probes !== undefined) return false;
   const { nodes, clients, faults, exits, recording } = live;
-  const since = Math.max(faults.at(-1)?.healedAt ?? 0, exits.unexpected.at(-1)?.time ?? 0);
+  const since = Math.max(faults.at(-1)?.healedAt ?? 0, exits.lastAt);
   if (nodes === null) {
     const served = lastEvent(recording.recorder.history, ({ type }) => type === 'ok');
     const isAlone = clients.renewal.clientNodes.length === 1;

@@ -1,5 +1,5 @@
-// After healing, restarts the nodes that exited after a storage fault, as a process supervisor
-// would, and passes the outcome to the restart checker.
+// After healing, restarts the nodes that exited after a storage fault or a kill, as a process
+// supervisor would, and passes the outcome to the restart checker.
 
 import type { CheckResult } from '../../../checkers/checker.ts';
 import { checkRestarts, type RestartedNode } from '../../../checkers/restart.ts';
@@ -9,6 +9,7 @@ import type { FaultController } from '../../faults/controller.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { Cluster, NodeExit } from '../../runtime/types.ts';
 import type { LiveRun } from '../live-run.ts';
+import { stoppedBy } from '../recovery/crashes.ts';
 
 /** Long, because a node may also exit until a lease of its previous incarnation has expired. */
 const RETRY_FOR_NS = 30e9;
@@ -19,11 +20,31 @@ const LAST_ATTEMPT_NS = 10e9;
 const STABLE_NS = 1e9;
 /** The same for a node that has exited before. */
 const STABLE_AGAIN_NS = 5e9;
+/** As in Docker, a node that has run for ten seconds has started. */
+const START_NS = 10e9;
 const POLL_MS = 100;
 
-export function needsSupervision({ cluster, roster }: LiveRun, faults: FaultController): boolean {
+export function needsSupervision(live: LiveRun, faults: FaultController): boolean {
+  const { cluster, roster } = live;
   const isAnyDamaged = roster.members.some((node) => !faults.undamaged().includes(node));
-  return faults.mustRestart().length > 0 || (cluster.servers !== undefined && isAnyDamaged);
+  return mustRestart(live, faults).length > 0 || (cluster.servers !== undefined && isAnyDamaged);
+}
+
+/** The nodes that had a storage fault, and the servers that exited while starting after a kill. */
+function mustRestart({ cluster, exits }: LiveRun, faults: FaultController): readonly NodeId[] {
+  if (cluster.servers === undefined || faults.hasFailedProcedure) return faults.mustRestart();
+  const failedStarts = exits.unexpected.filter(
+    ({ exit, time, restart }) =>
+      restart === 'none' &&
+      exit.code !== 0 &&
+      faults.records.some(
+        ({ resolved, injectedAt, healedAt }) =>
+          injectedAt < time &&
+          time < healedAt + START_NS &&
+          stoppedBy(resolved).includes(exit.node),
+      ),
+  );
+  return [...new Set([...faults.mustRestart(), ...failedStarts.map(({ exit }) => exit.node)])];
 }
 
 /** Null if no node had to restart, or the run ended meanwhile. */
@@ -44,9 +65,9 @@ export async function superviseRestarts(
     for (const node of members) if (!intact.includes(node)) await faults.retry(node);
   }
   const stateful = await filter(members, (node) => keepsData(cluster, node));
-  const suspects = faults
-    .mustRestart()
-    .filter((node) => stateful.includes(node) && intact.includes(node));
+  const suspects = mustRestart(live, faults).filter(
+    (node) => stateful.includes(node) && intact.includes(node),
+  );
   if (suspects.length === 0) return null;
   exits.noteEachNodeOnce();
   const states = await keepRestarting(live, faults, { suspects, intact });

@@ -97,6 +97,7 @@ export class SimNode {
     launches.started(this.id, launch);
     const number = ++this.#lives;
     this.#refusedAtNs = Number.NEGATIVE_INFINITY;
+    world.onOutput?.(this.id, world.scheduler.now, { kind: 'start' });
     const life = createLife(this.id, number, {
       world,
       launch,

@@ -41,10 +41,10 @@ it.each([
   expect(store.seconds).toBeGreaterThan(34);
 });
 
-it('a node that nothing restarts does not delay the final reads of the others', async () => {
-  exitUntil(Infinity, () => 'failed');
-  const { verdict, finalReads } = await store.test({}, KILL);
-  expect([verdict, finalReads.n2.outcome]).toEqual(['unknown', 'served']);
+it.each([KILL, POWER])('a node that cannot start does not delay the final reads', async (spec) => {
+  exitUntil(Infinity, () => 'corrupt');
+  const { verdict, finalReads } = await store.test({}, spec);
+  expect([verdict, finalReads.n2.outcome]).toEqual(['invalid', 'served']);
   expect(store.seconds).toBeLessThan(20);
 });
 

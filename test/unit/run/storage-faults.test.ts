@@ -153,6 +153,14 @@ describe('a node that exits at start-up', () => {
     });
   });
 
+  it.each([
+    [Number.POSITIVE_INFINITY, 'invalid'],
+    [5e9, 'unknown'],
+  ])('after a kill, until %d ns, is %s', async (until, verdict) => {
+    servers.exitsAtStart = () => servers.clock.now() < until;
+    expect((await run(fault('kill', 1, ['n1']))).verdict).toBe(verdict);
+  });
+
   it('is a violation after a healed write error', async () => {
     const results = await run(fault('disk', 1, ['n1'], { type: 'write-error', percent: 50 }));
     expect(signatureOf(results)).toBe('restart/exit-on-own-data');
