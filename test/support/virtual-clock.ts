@@ -1,6 +1,10 @@
 // Time that moves only when it is told to. For tests of code that is passed a `Clock`.
 
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Clock, ClockTimer } from '../../src/base/clock.ts';
+
+/** An action may load code on demand, as a diagnosis does, which takes real time. */
+const LOADING = { polls: 3_000, everyMs: 10 };
 
 export interface VirtualClock extends Clock {
   /** Fires timers in order, letting every promise settle in between, until `action` has settled. */
@@ -27,6 +31,8 @@ export function createVirtualClock(): VirtualClock {
       action.then(mark, mark);
       for (;;) {
         await settle();
+        for (let poll = 0; poll < LOADING.polls && !settled && timers.size === 0; poll++)
+          await sleep(LOADING.everyMs);
         if (settled) return action;
         const [next] = [...timers].sort(([a, x], [b, y]) => x.at - y.at || a - b);
         if (next === undefined)
