@@ -78,7 +78,7 @@ export interface SummaryHunts {
 
 export interface CampaignSummary {
   /** Set for the result of one of these commands, which has one cell and no plan. */
-  readonly command?: 'run' | 'sweep' | 'hunt';
+  readonly command?: 'run' | 'sweep' | 'hunt' | 'verify';
   readonly name: string;
   readonly version: string;
   readonly planHash: string;

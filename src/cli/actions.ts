@@ -27,6 +27,7 @@ export * as shrinkAction from './actions/shrink.ts';
 export * as submitAction from './actions/submit.ts';
 export * as sweepAction from './actions/sweep.ts';
 export * as validateAction from './actions/validate.ts';
+export * as verifyAction from './actions/verify.ts';
 export { planRunCheck } from './check/check-run.ts';
 export { modelHistory } from './check/report/model-history.ts';
 export { withReport } from './check/report/with-report.ts';

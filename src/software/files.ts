@@ -10,7 +10,7 @@ import { shortHash } from '../base/short-hash.ts';
 import { formatNumber } from '../base/text.ts';
 import { DigestCache, type FoundFile } from './digest-cache.ts';
 import type { Entry } from './listing.ts';
-import { KNOWN_FILE } from './own-output.ts';
+import { KNOWN_FILE, REGRESSIONS_DIRECTORY } from './own-output.ts';
 import { redirectionTest } from './redirection.ts';
 import { mayHoldSecret } from './secrets.ts';
 import { type FileWalk, isInaccessible, TooManyFilesError, visitRoot } from './walk.ts';
@@ -138,7 +138,8 @@ export class SoftwareFiles {
 
   #isOutput(path: string, stats: Stats): boolean {
     if (stats.isFile() && this.#isRedirected(path, stats)) this.#outputs.add(path);
-    return this.#outputs.has(path) || path === this.#cache || basename(path) === KNOWN_FILE;
+    const isForGate = [KNOWN_FILE, REGRESSIONS_DIRECTORY].includes(basename(path));
+    return this.#outputs.has(path) || path === this.#cache || isForGate;
   }
 
   /** The same in another checkout: relative, except for a path such as `/usr/bin/etcd`. */

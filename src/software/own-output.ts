@@ -6,6 +6,8 @@ import { isFile } from '../base/node-package.ts';
 
 /** Accepting a finding in this file does not change the software. */
 export const KNOWN_FILE = 'ordeal.known.yaml';
+/** Neither does saving a regression test in this directory. */
+export const REGRESSIONS_DIRECTORY = 'ordeal.regressions';
 
 /** Enough for each pattern below, including the security policy at the start of a page. */
 const HEAD_BYTES = 1_024;

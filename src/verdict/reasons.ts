@@ -9,6 +9,7 @@ type OutcomeCode =
   | 'sweep-unfinished'
   | 'sweep-inconclusive'
   | 'sweep-untested'
+  | 'fix-unverified'
   | 'hunt-unfinished';
 
 export type ReasonCode = Doubt['code'] | OutcomeCode;
@@ -51,6 +52,7 @@ export const reasons: Readonly<Record<ReasonCode, Reason>> = {
   'run-unfinished': reason('untested', { isAcceptable: false }),
   'sweep-untested': reason('untested', { isAcceptable: false }),
   'sweep-unfinished': reason('untested', { isAcceptable: false }),
+  'fix-unverified': reason('untested', { isAcceptable: false }),
   'hunt-unfinished': reason('untested', { isAcceptable: false }),
 
   'checker-undecided': reason('undecided', { isDerived: true, source: 'checker' }),

@@ -31,6 +31,7 @@ import { shrinkCommand } from './shrink.ts';
 import { submitCommand } from './submit.ts';
 import { sweepCommand } from './sweep.ts';
 import { validateCommand } from './validate.ts';
+import { verifyCommand } from './verify.ts';
 
 /** The workload names are added here, so that `ordeal check` can start without the workloads. */
 const completedCheckCommand: Command = {
@@ -46,7 +47,14 @@ export const commandGroups: readonly CommandGroup[] = [
   },
   {
     heading: 'Find and reproduce bugs',
-    commands: [sweepCommand, huntCommand, replayCommand, shrinkCommand, bisectCommand],
+    commands: [
+      sweepCommand,
+      huntCommand,
+      replayCommand,
+      shrinkCommand,
+      verifyCommand,
+      bisectCommand,
+    ],
   },
   {
     heading: 'Other tests',

@@ -1,0 +1,109 @@
+// Resolves the operand of `ordeal verify` to a reproduction for the current code and config.
+
+import { existsSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { UsageError } from '../../base/errors.ts';
+import { isFile } from '../../base/node-package.ts';
+import { RECORDED_CONFIG } from '../../record/file-names.ts';
+import { registryFor } from '../../registry/open.ts';
+import type { Registry } from '../../registry/registry.ts';
+import { shellQuote } from '../../report/repeat-command.ts';
+import type { RunSpec } from '../../run/types.ts';
+import { readStoredFinding } from '../../search/trials/stored-finding.ts';
+import { settingsOfSpec } from '../../spec/request-of-spec.ts';
+import { settingArguments } from '../../spec/settings.ts';
+import { idOf } from '../../verdict/outcome.ts';
+import { currentSpec, type Overrides } from '../../verify/current-spec.ts';
+import { inRegression, readRegression } from '../../verify/regression-file.ts';
+import { reproductionOf } from '../../verify/reproduction.ts';
+import type { Regression, Reproduction } from '../../verify/types.ts';
+import { NO_BUG, type VerifyOptions } from '../options/verify.ts';
+import { registryForRun } from '../run/repeatable-run.ts';
+import { requestOf } from '../run/request.ts';
+import { shownPath } from '../shown-path.ts';
+
+export interface Subject {
+  /** The directory of the failing run, or the file of the regression test. */
+  readonly path: string;
+  /** The content of that file. */
+  readonly regression?: Regression;
+  readonly registry: Registry;
+  readonly reproduction: Reproduction;
+  /** See `RepeatOptions`. */
+  readonly original?: RunSpec;
+  readonly overrides: Overrides;
+  /** The other findings of the run or sweep. */
+  readonly otherIds: readonly string[];
+}
+
+export function readSubject(name: string, options: VerifyOptions): Promise<Subject> {
+  return isFile(name) || name.endsWith('.json') ? ofFile(name, options) : ofRun(name, options);
+}
+
+async function ofFile(path: string, options: VerifyOptions): Promise<Subject> {
+  const regression = readRegression(path);
+  const { finding, spec: stored } = regression;
+  if (options.id !== null && ![finding.id, finding.signature].includes(options.id))
+    throw new UsageError({ message: `--id: ${path} tests ${idOf(finding)}, got ${options.id}` });
+  const registry = await registryFor([stored.system], options.config);
+  const overrides = overridesOf(stored, options);
+  // The file alone first, so that it is not blamed for a mistake in a flag.
+  inRegression(path, () => currentSpec(stored, registry, {}));
+  const reproduction = { ...regression, spec: currentSpec(stored, registry, overrides) };
+  return { path, regression, registry, reproduction, overrides, otherIds: [] };
+}
+
+async function ofRun(name: string, options: VerifyOptions): Promise<Subject> {
+  const { out, id, config } = options;
+  const registryOf = (directory: string): Promise<Registry> => {
+    const recorded = join(dirname(directory), RECORDED_CONFIG);
+    return registryForRun(out, directory, config ?? (existsSync(recorded) ? recorded : null));
+  };
+  const stored = await readStoredFinding({ out, name, id, registryOf });
+  const { run, registry, otherIds } = stored;
+  const written = reproductionOf(stored);
+  const overrides = overridesOf(written.spec, options);
+  const current = (spec: RunSpec): RunSpec => currentSpec(spec, registry, overrides);
+  return {
+    ...{ path: shownPath(run.directory), registry, overrides, otherIds },
+    reproduction: { ...written, spec: current(written.spec) },
+    ...(written.spec.runtime === 'sim' && { original: current(run.test.spec) }),
+  };
+}
+
+function overridesOf(stored: RunSpec, flags: VerifyOptions): Overrides {
+  const { option, image, binary, bug } = flags;
+  const runtime = ['auto', stored.runtime].includes(flags.runtime) ? undefined : flags.runtime;
+  const isLocal = (name: string): name is 'docker' | 'process' =>
+    name === 'docker' || name === 'process';
+  if (runtime !== undefined && !(isLocal(runtime) && isLocal(stored.runtime))) {
+    throw new UsageError({
+      message: `--runtime: a finding on ${stored.runtime} cannot be verified on ${runtime}`,
+      hint: 'omit --runtime; only docker and process can replace each other',
+    });
+  }
+  return {
+    runtime,
+    image: image ?? undefined,
+    binary: binary ?? undefined,
+    options: requestOf(stored.system, { option }).options,
+    bugs: bug.length === 0 ? undefined : bug.filter((name) => name !== NO_BUG),
+  };
+}
+
+/** The stored settings that select the software, and that could therefore hide a fix. */
+export function keptFlags({ reproduction, overrides }: Subject): string {
+  const { image, binary, bugs, options = {} } = settingsOfSpec(reproduction.spec);
+  const kept = Object.entries(options).filter(([name]) => overrides.options?.[name] === undefined);
+  const words = settingArguments({
+    ...((overrides.image ?? overrides.binary) === undefined && { image, binary }),
+    ...(overrides.bugs === undefined && { bugs }),
+    options: Object.fromEntries(kept),
+  });
+  return words.map(shellQuote).join(' ');
+}
+
+export function overrideArguments({ overrides }: Subject): readonly string[] {
+  const { bugs } = overrides;
+  return settingArguments({ ...overrides, bugs: bugs?.length === 0 ? [NO_BUG] : bugs });
+}

@@ -1,0 +1,45 @@
+// Adapts a stored spec to the current config, and to the software that a command selects.
+
+import type { Registry } from '../registry/registry.ts';
+import { partsOf } from '../run/parts.ts';
+import type { RunSpec } from '../run/types.ts';
+import { chooseParts } from '../spec/choose-parts.ts';
+import { checkPlan } from '../spec/plan-file.ts';
+import type { SpecSettings } from '../spec/request.ts';
+import { neededVariables } from '../system/variables.ts';
+
+/** Each replaces the stored value. Options are replaced one by one. */
+export interface Overrides extends Pick<SpecSettings, 'options' | 'bugs' | 'image' | 'binary'> {
+  readonly runtime?: RunSpec['runtime'] | undefined;
+}
+
+/** Throws an `OrdealError` if the config no longer has something that the spec names. */
+export function currentSpec(stored: RunSpec, registry: Registry, overrides: Overrides): RunSpec {
+  const { finding: _finding, variables: _variables, ...kept } = stored;
+  const { image, binary, bugs = stored.bugs, runtime = stored.runtime } = overrides;
+  const members = membersOf(stored, registry);
+  const { system, options, program } = chooseParts(
+    {
+      ...{ system: stored.system, workload: stored.workload, nodes: members.nodes, nemesis: [] },
+      ...{ image, binary, bugs, options: { ...stored.options, ...overrides.options } },
+    },
+    registry,
+  );
+  const variables = neededVariables(system.variables?.());
+  const spec: RunSpec = {
+    ...{ ...kept, ...members, runtime, bugs, options },
+    ...(program && { program }),
+    ...(variables.length > 0 && { variables }),
+  };
+  checkPlan('/spec/plan', spec.plan ?? [], { ...spec, system });
+  return spec;
+}
+
+/** A fix may add a service. Only the names of Maelstrom nodes do not come from the config. */
+function membersOf(stored: RunSpec, registry: Registry): Pick<RunSpec, 'nodes' | 'names'> {
+  const { nodes, implementation } = partsOf(stored, registry).system;
+  if (nodes.names === undefined || implementation.kind === 'speaker')
+    return { nodes: stored.nodes };
+  const names = nodes.names(Math.max(stored.nodes, nodes.minimum));
+  return { nodes: names.length, names };
+}

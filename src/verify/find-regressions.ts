@@ -1,0 +1,83 @@
+// Finds the regression tests of a project that apply to a sweep or a campaign.
+
+import { existsSync, readdirSync } from 'node:fs';
+import { basename, dirname, join, relative } from 'node:path';
+import { InputError, messageOf } from '../base/errors.ts';
+import { findSystem, isBundled, projectFolder, type Registry } from '../registry/registry.ts';
+import type { RunSpec } from '../run/types.ts';
+import { REGRESSIONS_DIRECTORY } from '../software/own-output.ts';
+import { currentSpec, type Overrides } from './current-spec.ts';
+import { inRegression, readRegression } from './regression-file.ts';
+import type { Regression } from './types.ts';
+
+/** Hidden files, notes, and the backups of editors. */
+const NOT_A_TEST = /^\.|\.(md|txt)$|~$/i;
+
+/** A system as a gate tests it. */
+export interface Target extends Overrides {
+  readonly system: string;
+  readonly runtime: RunSpec['runtime'];
+}
+
+export interface FoundRegressions {
+  /** Sorted by name, and adapted to their targets. */
+  readonly regressions: readonly Regression[];
+  /** The tests of these systems that need another kind of runtime. */
+  readonly skipped: readonly { readonly name: string; readonly text: string }[];
+}
+
+export function regressionsDirectory(registry: Registry): string {
+  return join(projectFolder(registry), REGRESSIONS_DIRECTORY);
+}
+
+/** Relative to the working directory. */
+export function regressionPath(registry: Registry, name: string): string {
+  return relative('.', join(regressionsDirectory(registry), `${name}.json`));
+}
+
+/** Throws an `InputError` if a file is broken, or no longer fits the config. */
+export function findRegressions(registry: Registry, targets: readonly Target[]): FoundRegressions {
+  const regressions: Regression[] = [];
+  const skipped: { name: string; text: string }[] = [];
+  for (const path of listFiles(relative('.', regressionsDirectory(registry)) || '.')) {
+    const regression = readRegression(path);
+    const { name, spec } = regression;
+    const own = targets.filter(({ system }) => system === spec.system);
+    // A plan's timing and rate carry over between containers and processes, but not to virtual time.
+    const target =
+      own.find(({ runtime }) => runtime === spec.runtime) ??
+      own.find(({ runtime }) => runtime !== 'sim' && spec.runtime !== 'sim');
+    if (target !== undefined) {
+      const current = inRegression(path, () => currentSpec(spec, registry, target));
+      regressions.push({ ...regression, spec: current });
+    } else if (own.length > 0) {
+      const text = `the regression test ${name} was not run: it needs the ${spec.runtime} runtime`;
+      skipped.push({ name, text });
+    } else {
+      inRegression(path, () => requireSystem(regression, registry));
+    }
+  }
+  return { regressions, skipped };
+}
+
+function listFiles(directory: string): readonly string[] {
+  if (!existsSync(directory)) return [];
+  try {
+    const names = readdirSync(directory).filter((name) => !NOT_A_TEST.test(name));
+    return names.sort().map((name) => join(directory, name));
+  } catch (cause) {
+    throw new InputError({ message: `${directory} cannot be read: ${messageOf(cause)}`, cause });
+  }
+}
+
+/** After a system is renamed, no gate would run its tests. Several configs can share a directory. */
+function requireSystem({ spec: { system }, config }: Regression, registry: Registry): void {
+  const current = registry.config?.path;
+  if (current === undefined || findSystem(system, registry)) return;
+  const isElsewhere =
+    config === undefined
+      ? isBundled(system)
+      : config !== basename(current) && existsSync(join(dirname(current), config));
+  if (isElsewhere) return;
+  throw new InputError({ message: `${basename(current)} has no system '${system}'` });
+}

@@ -1,0 +1,32 @@
+// Names what happened in a run, so that a trial can be compared with the run that failed.
+
+import { scenarioOf } from '../../nemeses/index.ts';
+import type { RunResults } from '../run/types.ts';
+import type { FaultPlan, PlannedFault } from '../runtime/faults.ts';
+
+/** These can be missing from a `valid` run. Any other fault without effect is a gap of its run. */
+export function premisesOf(plan: FaultPlan, results: RunResults): readonly string[] {
+  const ofFaults = plan.flatMap((fault) =>
+    scenarioOf(fault) ? ofScenario(fault, results) : ofFault(fault, results),
+  );
+  return [...new Set([...ofFaults, ...(results.failovers ? ['failover'] : [])])];
+}
+
+function ofFault({ id, kind, moment }: PlannedFault, { faults }: RunResults): readonly string[] {
+  if (!faults.some((fault) => fault.id === id && fault.evidence.effective)) return [];
+  return [moment === undefined ? `${kind} fault` : `${kind} fault at ${moment}`];
+}
+
+function ofScenario({ id }: PlannedFault, { scenarios = [] }: RunResults): readonly string[] {
+  const record = scenarios.find((each) => each.id === id);
+  if (record === undefined) return [];
+  const isPerformed = record.outcome === 'performed';
+  const parts = {
+    steps: isPerformed,
+    premises: isPerformed && record.unmet === undefined,
+    trigger: record.there !== undefined,
+    snapshot: record.install !== undefined,
+    promotion: record.isPromoted === true,
+  };
+  return Object.entries(parts).flatMap(([part, has]) => (has ? `${part} of scenario ${id}` : []));
+}

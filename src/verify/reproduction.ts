@@ -1,0 +1,43 @@
+// Takes the plan, the premises and the measured rates of a finding from its stored run.
+
+import { join } from 'node:path';
+import { partsOf } from '../run/parts.ts';
+import { RunFile } from '../run/stored-run.ts';
+import type { RunSpec } from '../run/types.ts';
+import { profileOf } from '../search/simulate.ts';
+import { readRecurrences } from '../search/trials/recurrence.ts';
+import type { StoredFinding } from '../search/trials/stored-finding.ts';
+import { readPlanFile } from '../spec/plan-file.ts';
+import { idOf } from '../verdict/outcome.ts';
+import { premisesOf } from './premises.ts';
+import type { Measurement, Reproduction } from './types.ts';
+
+export function reproductionOf(stored: StoredFinding): Reproduction {
+  const { run, finding } = stored;
+  const spec = writtenSpec(stored);
+  const recorded = readRecurrences(run.directory, idOf(finding));
+  return {
+    finding: { signature: finding.signature, ...(finding.id && { id: finding.id }) },
+    premises: premisesOf(spec.plan ?? [], run.results),
+    measurements: [
+      ...(recorded.some(({ source }) => source === 'sweep') ? [] : confirmationsOf(stored)),
+      ...recorded.map(({ source, hits, of }) => ({ source, hits, of })),
+    ],
+    spec,
+  };
+}
+
+/** Writes out what the seed has chosen, so that other seeds get the same faults and conditions. */
+function writtenSpec({ run, registry }: StoredFinding): RunSpec {
+  const { exploration: _exploration, ...spec } = run.test.spec;
+  const { system } = partsOf(spec, registry);
+  const plan = readPlanFile(join(run.directory, RunFile.plan), { ...spec, system });
+  return { ...spec, plan, profile: spec.profile && profileOf(spec), stopOnViolation: false };
+}
+
+/** A sweep reports the faults because they failed once, so that cluster does not count. */
+function confirmationsOf({ violation }: StoredFinding): readonly Measurement[] {
+  const { failed = 0, clusters = 0 } = violation?.recurrence ?? {};
+  if (failed === 0 || clusters < 2) return [];
+  return [{ source: 'sweep', hits: failed - 1, of: clusters - 1 }];
+}

@@ -1,0 +1,45 @@
+// A finding with the plan that triggers it, and the result of repeating that plan.
+
+import type { RunSpec } from '../run/types.ts';
+import type { Recurrence } from '../search/trials/recurrence.ts';
+import type { Outcome } from '../verdict/outcome.ts';
+
+export type Measurement = Omit<Recurrence, 'id'>;
+
+export interface Reproduction {
+  readonly finding: { readonly signature: string; readonly id?: string };
+  /** What happened in the failing run, such as `fault kill`. A trial without all of them is no pass. */
+  readonly premises: readonly string[];
+  /** The oldest first, and all of code that had the bug. */
+  readonly measurements: readonly Measurement[];
+  /** With its plan written out. */
+  readonly spec: RunSpec;
+}
+
+/** A saved reproduction. */
+export interface Regression extends Reproduction {
+  /** The name of its file, without `.json`. */
+  readonly name: string;
+  /** The number of passing trials that a gate requires. */
+  readonly trials: number;
+  /** The file name of the config that defined its system. */
+  readonly config?: string;
+}
+
+export interface AssessedTrial {
+  readonly result: 'failed' | 'passed' | 'inconclusive';
+  /** Why it is inconclusive. */
+  readonly reason: string | null;
+  /** Null if the run could not be completed. */
+  readonly directory: string | null;
+  /** Its findings, and the gaps that no other trial can close. */
+  readonly outcome: Outcome;
+}
+
+export interface Verification {
+  readonly answer: 'still-there' | 'gone' | 'could-not-tell';
+  readonly trials: readonly AssessedTrial[];
+  /** The rate of these trials. Null unless the finding is still there. */
+  readonly measurement: Measurement | null;
+  readonly outcome: Outcome;
+}
