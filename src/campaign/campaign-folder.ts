@@ -217,7 +217,7 @@ export interface StoredCampaign {
 
 /**
  * The newest campaign of the same plan and shard. If there is none: the newest campaign of the same
- * name and shard, provided that it is another version's.
+ * name and shard, provided that it is another version's, or differs only in its regression tests.
  */
 export function findResumable({
   out,
@@ -235,7 +235,21 @@ export function findResumable({
     newest ??= { path, header };
   }
   // Only the newest: results from before it could hide a failure that it has found.
-  return newest?.header.version === plan.version ? null : newest;
+  if (newest?.header.version !== plan.version) return newest;
+  return differsOnlyInRegressions(newest, plan) ? newest : null;
+}
+
+function differsOnlyInRegressions({ path, header }: StoredCampaign, plan: CampaignPlan): boolean {
+  const hashOfRest = (each: CampaignPlan): string =>
+    seal({ ...each, cells: each.cells.filter(({ regression }) => !regression) }).hash;
+  try {
+    const earlier = readPlan(join(path, CampaignFileName.plan), header.planHash);
+    return hashOfRest(earlier) === hashOfRest(plan);
+  } catch (error) {
+    // The damaged plan of another campaign does no harm to this one.
+    if (error instanceof InputError) return false;
+    throw error;
+  }
 }
 
 /** The paths to which the sessions of a campaign wrote, such as reports and redirected output. */

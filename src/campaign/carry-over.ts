@@ -38,7 +38,7 @@ export function carryOver(
  * counts, and the gate always takes them from the current plan.
  */
 function fingerprint(
-  { id, spec, hunt, sweep }: PlannedCell,
+  { id, spec, hunt, sweep, regression }: PlannedCell,
   { definitions }: CampaignPlan,
 ): string {
   // Older versions stored aliases of consistency models, such as `sequential`.
@@ -49,6 +49,7 @@ function fingerprint(
     spec: { ...spec, settings },
     hunt,
     sweep,
+    regression: regression && { ...regression, measurements: [] },
     definition: definitions?.[spec.system],
   });
 }

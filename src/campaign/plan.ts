@@ -15,6 +15,7 @@ import { type FileMatch, type FileSettings, listOf } from './file-types.ts';
 import { checkExpiryDates, knownFailureOf } from './known-entries.ts';
 import { CellNames, cellId, matches, type PlacedDraft, withoutTakenNames } from './matching.ts';
 import type { ReadCampaign } from './read-file.ts';
+import { draftOfRegression, regressionsOfCells } from './regressions.ts';
 import { SettingsTable } from './settings.ts';
 import {
   CAMPAIGN_FORMAT,
@@ -26,6 +27,8 @@ import {
 export interface PlanContext {
   readonly registry: Registry;
   readonly version: string;
+  /** Whether the project's regression tests become cells. */
+  readonly withRegressions?: boolean;
   readonly defaultNemesis: DraftContext['defaultNemesis'];
   /**
    * What `ordeal run` or `ordeal hunt` would make of it. Throws an `OrdealError` where it cannot
@@ -42,6 +45,8 @@ export interface PlannedCampaign {
   readonly budget: CampaignBudget;
   /** The ids of the cells with default nemeses, which may run without those that a machine lacks. */
   readonly defaulted: ReadonlySet<string>;
+  /** One sentence for each regression test that needs a runtime which no cell has. */
+  readonly notes: readonly string[];
 }
 
 /** The systems that a campaign names. */
@@ -55,7 +60,16 @@ export function planCampaign(read: ReadCampaign, context: PlanContext): PlannedC
   const { content } = read;
   const drafts = draftAll(read, context);
   checkIds(read, drafts);
-  const known = knownOf(read, drafts);
+  const found = context.withRegressions ? regressionsOfCells(drafts, context.registry) : null;
+  const { regressions = [], skipped = [] } = found ?? {};
+  const known = knownOf(read, [...regressions.map(draftOfRegression), ...drafts]);
+  const first = regressions.map((each): PlannedCell => {
+    const { id } = draftOfRegression(each);
+    const { spec, ...regression } = each;
+    // One plan cannot show that another finding is gone.
+    const entries = (known.get(id) ?? []).map((entry) => ({ ...entry, strict: false }));
+    return { id, spec, regression, expect: 'valid', known: entries };
+  });
   const cells = applyOverrides(read, drafts).map(({ id, draft }): PlannedCell => {
     const expect = draft.settings.expect ?? 'valid';
     return { id, ...workOf(read, draft, context), expect, known: known.get(id) ?? [] };
@@ -66,11 +80,11 @@ export function planCampaign(read: ReadCampaign, context: PlanContext): PlannedC
     format: CAMPAIGN_FORMAT,
     name: content.name,
     version,
-    cells,
+    cells: [...first, ...cells],
     ...(Object.keys(definitions).length === 0 ? {} : { definitions }),
   });
   const defaulted = new Set(drafts.flatMap(({ id, draft }) => (draft.hasDefaultNemesis ? id : [])));
-  return { plan, budget: budgetOf(read, plan), defaulted };
+  return { plan, budget: budgetOf(read, plan), defaulted, notes: skipped.map(({ text }) => text) };
 }
 
 /** Adds the hash. */
@@ -263,8 +277,10 @@ function budgetOf({ content, file }: ReadCampaign, { cells }: CampaignPlan): Cam
 
 function longestRealTime(cells: readonly PlannedCell[]) {
   return cells.reduce(
-    (longest, { id, spec, sweep }) =>
-      sweep === undefined && spec.runtime !== 'sim' && spec.timeLimitMs > longest.timeMs
+    (longest, { id, spec, sweep, regression }) =>
+      (sweep ?? regression) === undefined &&
+      spec.runtime !== 'sim' &&
+      spec.timeLimitMs > longest.timeMs
         ? { id, timeMs: spec.timeLimitMs }
         : longest,
     { id: '', timeMs: 0 },

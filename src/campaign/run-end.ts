@@ -124,6 +124,26 @@ export function endOfSweep(results: SweepResults): RunEnd & { readonly kind: 'ju
   };
 }
 
+/** For the merged trials of a regression test. */
+export function endOfOutcome(outcome: Outcome): RunEnd {
+  const [first] = outcome.violations;
+  const findings = findingsOf(outcome).map(clipped);
+  const telling = first ?? outcome.gaps[0] ?? findings[0];
+  const codes = new Set(outcome.gaps.map(({ code }) => code));
+  return {
+    kind: 'judged',
+    verdict: first ? 'invalid' : telling ? 'unknown' : 'valid',
+    signature: first?.signature ?? null,
+    ...(findings.length === 0 ? {} : { findings }),
+    text: clip(telling?.text ?? '', TEXT_MAX),
+    doubts: [...codes, ...(outcome.ending === 'interrupted' ? [outcome.ending] : [])],
+    ...storedGaps(outcome),
+    ...(!outcome.isWhole && { isPartial: true }),
+    operations: 0,
+    latencyMs: null,
+  };
+}
+
 export function outcomeOfEnd(end: RunEnd & { readonly kind: 'judged' }): Outcome {
   const { verdict, signature, text, others = [], findings = [], doubts, warnings = [] } = end;
   const first = { signature: signature ?? 'unnamed', summary: text };

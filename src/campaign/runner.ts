@@ -104,12 +104,17 @@ class Runner {
     const timer =
       timeMs === null ? null : createRealClock().setTimer(timeMs, () => this.#end('time-budget'));
     const isSim = ({ spec }: PlannedCell): boolean => spec.runtime === 'sim';
+    const ordinary = cells.filter(({ regression }) => regression === undefined);
     try {
+      await this.#runAll(
+        cells.filter(({ regression }) => regression !== undefined),
+        1,
+      );
       // One after the other: a cluster that simulations starve of processor time is a different
       // experiment.
-      await this.#runAll(cells.filter(isSim), jobs.sim);
+      await this.#runAll(ordinary.filter(isSim), jobs.sim);
       await this.#runAll(
-        cells.filter((cell) => !isSim(cell)),
+        ordinary.filter((cell) => !isSim(cell)),
         jobs.cluster,
       );
     } finally {
@@ -188,13 +193,13 @@ class Runner {
   }
 
   /** Why a cell may not start now, or null. */
-  #refuse({ spec, sweep }: PlannedCell): NotRunReason | null {
+  #refuse({ spec, sweep, regression }: PlannedCell): NotRunReason | null {
     const { budget, signal } = this.#options;
     if (signal.aborted) return 'interrupted';
     if (this.#stopped !== null) return this.#stopped;
     if (budget.runs !== null && this.#runs >= budget.runs) return 'run-budget';
     // What cannot come to its end in time is not begun.
-    const needsMs = spec.runtime === 'sim' || sweep !== undefined ? 0 : spec.timeLimitMs;
+    const needsMs = spec.runtime === 'sim' || (sweep ?? regression) ? 0 : spec.timeLimitMs;
     return hostMonotonicMs() + needsMs > this.#deadline ? 'time-budget' : null;
   }
 

@@ -13,11 +13,14 @@ export function cellsOfShard(
   let next = 0;
   for (const runtime of [...new Set(cells.map(({ spec }) => spec.runtime))].sort()) {
     for (const cell of cells) {
-      if (cell.spec.runtime !== runtime) continue;
+      if (cell.spec.runtime !== runtime || cell.regression) continue;
       if (next % shard.total === shard.index - 1) mine.add(cell);
       next++;
     }
   }
+  // Last, so that saving a test does not move the other cells.
+  for (const cell of cells.filter(({ regression }) => regression))
+    if (next++ % shard.total === shard.index - 1) mine.add(cell);
   return cells.filter((cell) => mine.has(cell));
 }
 

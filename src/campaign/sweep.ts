@@ -48,7 +48,7 @@ export async function sweepCell(
   try {
     signal.throwIfAborted();
     const chosen = chooseParts(request, registry);
-    const sweep = { chosen, runtime, settings, signal, directory, ignoredFiles };
+    const sweep = { chosen, runtime, settings, signal, directory, ignoredFiles, isCell: true };
     const { results } = await runSweep(sweep);
     return endOfSweep(results);
   } catch (error) {

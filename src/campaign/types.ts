@@ -15,6 +15,7 @@ import type { Gated } from '../verdict/gate.ts';
 import type { KnownFailure } from '../verdict/known.ts';
 import type { Limit } from '../verdict/limits.ts';
 import type { Finding, Gap } from '../verdict/outcome.ts';
+import type { Regression } from '../verify/types.ts';
 
 /** Raised when the meaning of a stored campaign file (journal, blob) changes. */
 export const CAMPAIGN_FORMAT = 1;
@@ -66,6 +67,8 @@ export interface PlannedCell {
   readonly hunt?: Hunt;
   /** If present, `spec` only describes the cell, and is never run. */
   readonly sweep?: Sweep;
+  /** Set if the cell is a regression test, which runs `spec` several times. */
+  readonly regression?: Omit<Regression, 'spec'>;
   /** What the gate wants: `invalid` for planted bugs. */
   readonly expect: 'valid' | 'invalid';
   readonly known: readonly KnownFailure[];

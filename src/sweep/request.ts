@@ -13,6 +13,8 @@ export interface SweepRequest {
   readonly ignoredFiles?: readonly string[] | undefined;
   /** An existing directory to use instead of a new one. */
   readonly directory?: string | undefined;
+  /** Set in a campaign, which runs the regression tests as cells of their own. */
+  readonly isCell?: boolean | undefined;
   /** The recorded write routes for which there is no action. */
   readonly untested?: readonly UntestedWrite[] | undefined;
   /** The writes of recorded reads that count as bookkeeping. */

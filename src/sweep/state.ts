@@ -25,7 +25,13 @@ import { isResumable } from './resumable.ts';
 import { OVERTIME_MS } from './run-limit.ts';
 import { SWEEP_FILE } from './stored-sweep.ts';
 import { type FinishedRun, SweepRuns } from './sweep-runs.ts';
-import type { SweepGap, SweepObserver, SweepResults, SweepViolation } from './types.ts';
+import type {
+  RegressionResult,
+  SweepGap,
+  SweepObserver,
+  SweepResults,
+  SweepViolation,
+} from './types.ts';
 import { unsweptParts } from './unswept.ts';
 import { Violations } from './violations.ts';
 import { Warnings } from './warnings.ts';
@@ -44,6 +50,7 @@ export class SweepState {
   readonly decisions: Decisions = new Decisions(this);
   readonly gaps: Gaps;
   readonly notes: Set<string>;
+  readonly regressions: Map<string, RegressionResult>;
   readonly warnings: Warnings;
   readonly jobs: number;
   /** Aborted by the user, by `bail` and by an error. */
@@ -78,6 +85,7 @@ export class SweepState {
     setMaxListeners(0, this.signal);
     this.learned = stored?.resume?.learned as Learned | undefined;
     this.cluster = stored ? resumedCluster(stored, selection) : undefined;
+    this.regressions = new Map(stored?.regressions?.map((each) => [each.name, each]));
     this.gaps = new Gaps(stored);
     this.notes = new Set([...notes, ...(stored?.notes ?? [])]);
     this.warnings = new Warnings(stored, this.notes);
@@ -157,6 +165,10 @@ export class SweepState {
   /** How long a new run may inject faults, if it must also start and end within the time limit. */
   get spareMs(): number {
     return this.#leftMs - this.#startMs - OVERTIME_MS;
+  }
+
+  get leftMs(): number {
+    return Math.max(0, this.#leftMs);
   }
 
   get isLate(): boolean {
@@ -368,6 +380,7 @@ export class SweepState {
       ...{ system, runtime, seed, selection, ending, reasons, gaps, violations },
       notes: [...new Set([...this.notes, ...unmatched])],
       ...(others.length > 0 && { otherViolations: others }),
+      ...(this.regressions.size > 0 && { regressions: [...this.regressions.values()] }),
       ...(nemesis && { nemesis }),
       ...(footprints && { footprints }),
       warnings: this.warnings.all,

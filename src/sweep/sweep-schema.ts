@@ -101,6 +101,7 @@ const violation = object(
     diagnosis: object({ title: text, summary: text }),
     damage,
     recurrence: object({ failed: positive, clusters: positive }),
+    regression: text,
     site: object({
       time,
       node: text,
@@ -220,6 +221,14 @@ export const sweepSchema: JsonObject = {
       otherViolations: list(object({ signature: text, text }, occurrences)),
       warnings: list(object({ code: text, text }, { subject: text })),
       footprints,
+      regressions: list(
+        object({
+          name: text,
+          digest: text,
+          result: { enum: ['passed', 'failed', 'inconclusive'] },
+          runs: list(run),
+        }),
+      ),
       opaqueLinks: list(text),
       suspects: list(text),
       resume: {

@@ -12,6 +12,7 @@ import { learnFromScenarios } from './events/learning.ts';
 import { GroupSweep } from './group-sweep.ts';
 import { lanesOf } from './lanes.ts';
 import { planSweep } from './plan-sweep.ts';
+import { regressionsOfSweep, runRegressions } from './regressions.ts';
 import type { SweepRequest } from './request.ts';
 import { SweepState } from './state.ts';
 import type { SweepObserver, SweepOutcome } from './types.ts';
@@ -21,9 +22,11 @@ export async function runSweep(
   request: SweepRequest,
   observer: SweepObserver = {},
 ): Promise<SweepOutcome> {
+  const regressions = regressionsOfSweep(request);
   const sweep = await planSweep(request, observer);
   const { directory } = sweep;
   const state = new SweepState(sweep, observer);
+  await runRegressions(state, regressions).catch((error) => state.fail(error));
   await performRuns(state);
   if (state.failure !== null) {
     const { error } = state.failure;

@@ -114,6 +114,8 @@ export interface SweepViolation extends Occurrences {
   readonly site?: CallSite;
   /** The run that shows it, relative to the sweep's directory. */
   readonly run: string;
+  /** The name of the regression test that found it. `faults` is then empty. */
+  readonly regression?: string;
   /** Since the start of the sweep. */
   readonly foundAfterMs: number;
 }
@@ -143,6 +145,15 @@ export interface SweepRun {
   readonly purpose: 'explore' | 'confirm' | 'control';
   readonly verdict: Verdict;
   readonly faults: number;
+}
+
+export interface RegressionResult {
+  readonly name: string;
+  /** A resumed sweep repeats a test whose file has changed. */
+  readonly digest: string;
+  readonly result: 'passed' | 'failed' | 'inconclusive';
+  /** Relative to the sweep's directory. */
+  readonly runs: readonly string[];
 }
 
 export interface LevelResult {
@@ -178,6 +189,7 @@ export interface SweepWarning extends Omit<RunWarning, 'code'> {
     | RunWarning['code']
     | 'scenario-skipped'
     | 'events-unseen'
+    | 'regression-skipped'
     | 'points-not-swept'
     | 'start-abandoned';
 }
@@ -210,6 +222,8 @@ export interface SweepResults {
   readonly violations: readonly SweepViolation[];
   /** One for each id and each signature of its runs that `violations` lacks. Absent if there are none. */
   readonly otherViolations?: readonly OtherViolation[];
+  /** Absent if it ran no regression test. */
+  readonly regressions?: readonly RegressionResult[];
   /** Only in a sweep without checks. */
   readonly footprints?: FootprintResults;
   readonly points: readonly SweptPoint[];

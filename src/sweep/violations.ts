@@ -88,11 +88,24 @@ export class Violations {
     return [...new Set(ids)];
   }
 
-  observe(run: FinishedRun): void {
+  /** Any run of the sweep itself describes a violation better. */
+  observeRegression(run: FinishedRun, regression: string): void {
+    this.#logFindings(run);
+    for (const found of this.#describe(run, [], `in the regression test ${regression}`)) {
+      const observed = { violation: { ...found, regression }, faults: Number.POSITIVE_INFINITY };
+      if (!this.#observed.has(idOf(found))) this.#observed.set(idOf(found), observed);
+    }
+  }
+
+  #logFindings(run: FinishedRun): void {
     for (const finding of findingsOfRun(run.results)) {
       const text = `\`${checkOf(finding.signature)}\` also reports: ${finding.text} (${run.name})`;
       this.#log.add({ ...finding, text });
     }
+  }
+
+  observe(run: FinishedRun): void {
+    this.#logFindings(run);
     const faults = faultsOf(run);
     const condition =
       faults.length === 0

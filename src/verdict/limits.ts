@@ -26,6 +26,7 @@ interface Label {
 /** Null if the warning does not mean that something was left untested. In order of importance. */
 export const limitLabels: Readonly<Record<LimitCode, Label | null>> = {
   'software-changed': { general: 'the current software in kept results' },
+  'regression-skipped': { general: 'regression tests' },
   'no-failover': { general: 'failover', of: (name) => `failover of ${name}` },
   'topology-unknown': { general: 'faults aimed at a leader' },
   'quorum-untested': { general: 'quorums' },

@@ -35,11 +35,12 @@ export function currentSpec(stored: RunSpec, registry: Registry, overrides: Over
   return spec;
 }
 
-/** A fix may add a service. Only the names of Maelstrom nodes do not come from the config. */
+/** A fix may add or remove a service. Only the names of Maelstrom nodes do not come from the config. */
 function membersOf(stored: RunSpec, registry: Registry): Pick<RunSpec, 'nodes' | 'names'> {
-  const { nodes, implementation } = partsOf(stored, registry).system;
+  const { nodes, implementation, recovery } = partsOf(stored, registry).system;
   if (nodes.names === undefined || implementation.kind === 'speaker')
     return { nodes: stored.nodes };
-  const names = nodes.names(Math.max(stored.nodes, nodes.minimum));
+  const isFixed = recovery?.isApplication === true && nodes.default === nodes.minimum;
+  const names = nodes.names(isFixed ? nodes.default : Math.max(stored.nodes, nodes.minimum));
   return { nodes: names.length, names };
 }

@@ -30,11 +30,6 @@ export function regressionsDirectory(registry: Registry): string {
   return join(projectFolder(registry), REGRESSIONS_DIRECTORY);
 }
 
-/** Relative to the working directory. */
-export function regressionPath(registry: Registry, name: string): string {
-  return relative('.', join(regressionsDirectory(registry), `${name}.json`));
-}
-
 /** Throws an `InputError` if a file is broken, or no longer fits the config. */
 export function findRegressions(registry: Registry, targets: readonly Target[]): FoundRegressions {
   const regressions: Regression[] = [];

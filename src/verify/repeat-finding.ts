@@ -40,8 +40,8 @@ export async function repeatFinding(
   const { spec } = reproduction;
   const { budgetMs, original = spec } = options;
   const late = new AbortController();
-  const timer =
-    budgetMs === undefined ? null : createRealClock().setTimer(budgetMs, () => late.abort());
+  if (budgetMs === 0) late.abort();
+  const timer = budgetMs ? createRealClock().setTimer(budgetMs, () => late.abort()) : null;
   const signal = AbortSignal.any([options.signal, late.signal]);
   const trials: AssessedTrial[] = [];
   const errors: OrdealError[] = [];

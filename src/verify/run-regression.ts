@@ -7,7 +7,7 @@ import type { Regression, Verification } from './types.ts';
 
 export async function runRegression(
   regression: Regression,
-  options: TrialPlace & Pick<RepeatOptions, 'signal' | 'jobs' | 'budgetMs'>,
+  options: TrialPlace & Pick<RepeatOptions, 'signal' | 'jobs' | 'budgetMs' | 'onTrial'>,
 ): Promise<Verification> {
   const { name, spec, trials: needed } = regression;
   const label = `regression test ${name}`;

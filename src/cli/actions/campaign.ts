@@ -37,7 +37,11 @@ export async function run(
   const project = options.submittedProject === null ? null : openProject(options.submittedProject);
   const config = project?.config ?? options.config;
   const registry = await registryFor(systemsIn(campaign), config, { areJudged: true });
-  const planned = planCampaign(campaign, planContext(version, planningRegistry(registry, project)));
+  const planned = planCampaign(campaign, {
+    ...planContext(version, planningRegistry(registry, project)),
+    withRegressions: options.submitted === null || project !== null,
+  });
+  for (const text of planned.notes) output.progress([span('unknown', 'note  '), ` ${text}`]);
   if (options.submitted !== null && options.submitted !== planned.plan.hash) {
     throw new UsageError({
       message: `plan mismatch: expected ${options.submitted.slice(0, 12)}, but the shard has Ordeal ${version}, which plans ${planned.plan.hash.slice(0, 12)}`,

@@ -34,6 +34,7 @@ import { interruptible } from '../signals.ts';
 
 interface ReplayOptions extends InspectFlags {
   readonly times: number;
+  readonly jobs: number;
   readonly config: string | null;
   readonly out: string;
   readonly messages: boolean;

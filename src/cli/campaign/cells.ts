@@ -4,6 +4,7 @@
 import pLimit from 'p-limit';
 import { InterruptedError } from '../../base/errors.ts';
 import { hunt } from '../../campaign/hunt.ts';
+import { regressionCell } from '../../campaign/regressions.ts';
 import { endOfError, endOfResults } from '../../campaign/run-end.ts';
 import type { RunnerOptions } from '../../campaign/runner.ts';
 import { SimPool } from '../../campaign/sim-pool.ts';
@@ -50,7 +51,9 @@ export async function createCellMaker(
   context: CellContext,
 ): Promise<CellMaker> {
   const { registry, version, corpus, note, clusterJobs = null } = context;
-  const clusterCells = cells.filter(({ spec }) => spec.runtime !== 'sim').length;
+  const clusterCells = cells.filter(
+    ({ spec, regression }) => spec.runtime !== 'sim' && !regression,
+  ).length;
   const chosen = new Map<RuntimeName, Runtime>();
   for (const name of new Set(cells.map(({ spec }) => spec.runtime))) {
     const kinds = cells
@@ -70,7 +73,12 @@ export async function createCellMaker(
   // Simulated sweeps run in this thread, where each would use up the others' time limits.
   const oneAtATime = pLimit(1);
   return {
-    async perform({ id, spec, hunt: planned, sweep }, directory, signal, keep) {
+    async perform({ id, spec, hunt: planned, sweep, regression }, directory, signal, keep) {
+      if (regression !== undefined) {
+        const runtime = chosen.get(spec.runtime) as Runtime;
+        const place = { registry, runtime, directory, signal, jobs: clusterJobs ?? 1 };
+        return regressionCell({ ...regression, spec }, place);
+      }
       const runtime = runtimes.get(spec.runtime);
       if (sweep !== undefined) {
         const place = { ...context.software, registry, directory, signal };

@@ -29,7 +29,7 @@ export async function keepFoundRuns(
 ): Promise<readonly CellResult[]> {
   const kept = new Set<string>();
   const simulated = plan.cells.filter(
-    ({ spec, hunt, sweep }) => spec.runtime === 'sim' && !hunt && !sweep,
+    ({ spec, hunt, sweep, regression }) => spec.runtime === 'sim' && !hunt && !sweep && !regression,
   );
   const cells = new Map(includeCells ? simulated.map((cell) => [cell.id, cell]) : []);
   const keep = async (attempt: Attempt, cell?: PlannedCell): Promise<Attempt> => {

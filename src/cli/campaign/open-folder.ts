@@ -49,11 +49,13 @@ export async function openFolder(
 ): Promise<CampaignFolder> {
   const { registry, note } = context;
   const { acceptChanges, ignoredFiles = [] } = context.software;
+  const ordinary = cells.filter(({ regression }) => regression === undefined);
   const earlier = resume ? findResumable({ out, plan, shard }) : null;
   const { software, difference, limit } = await compareSoftware(
     {
       registry,
-      setups: setupsOf(cells, context),
+      // Saving a regression test must not look like a change of the software.
+      setups: setupsOf(ordinary.length > 0 ? ordinary : cells, context),
       salt: plan.name,
       ignoredFiles: [...ignoredFiles, ...(earlier === null ? [] : outputsOf(earlier))],
       acceptChanges,

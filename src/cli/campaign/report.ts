@@ -12,6 +12,8 @@ import type { CampaignPlan, CellResult, PlannedCell } from '../../campaign/types
 import { terminalCampaign } from '../../report/campaign/terminal.ts';
 import { span } from '../../report/line.ts';
 import {
+  commandLine,
+  configArguments,
   huntCommand,
   repeatCommand,
   replayCommand,
@@ -83,7 +85,9 @@ export function reportCampaign(
     today: reporting.today,
     startedAt,
     wallMs,
-    repeatOf: ({ spec, hunt, sweep }, directory) => {
+    repeatOf: ({ spec, hunt, sweep, regression }, directory) => {
+      if (regression !== undefined)
+        return commandLine(['verify', regression.name, ...configArguments(config)]);
       if (sweep !== undefined) return sweepCommand(spec, sweep, config);
       if (hunt === undefined) return repeatCommand(spec, null, config);
       // What a hunt finds is in no command line, but in the run's folder.

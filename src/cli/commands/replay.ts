@@ -27,6 +27,13 @@ export const replayCommand = defineCommand({
       initial: 1,
       shown: '1',
     }),
+    jobs: valueRow({
+      placeholder: 'n',
+      summary: 'with --times: parallel clusters',
+      parse: wholeNumber(1, 64),
+      initial: 1,
+      shown: '1',
+    }),
     inspect: valueRow<string | null>({
       placeholder: 'node',
       summary: "sim: wait for a debugger in this node's Node.js program, or in clients",

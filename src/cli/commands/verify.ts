@@ -13,7 +13,7 @@ export const verifyCommand = defineCommand({
   operands: [
     {
       name: 'source',
-      summary: 'a failing run or sweep, `latest`, or the file of a regression test',
+      summary: 'a failing run or sweep, `latest`, or the name or file of a regression test',
       required: true,
     },
   ],

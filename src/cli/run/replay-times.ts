@@ -7,6 +7,9 @@ import { intervalOf, intervalText, type Proportion } from '../../base/proportion
 import { expectedError } from '../../base/system-error.ts';
 import { count } from '../../base/text.ts';
 import { type Line, span } from '../../report/line.ts';
+import { idsOfRun } from '../../run/findings.ts';
+import { recordRecurrence } from '../../search/trials/recurrence.ts';
+import { type Perform, runTrials, type Trial, trialJobs } from '../../search/trials/run-trials.ts';
 import { signatureOf, violationsOf } from '../../run/signature.ts';
 import type { StoredRun } from '../../run/stored-run.ts';
 import { type ExitCode, exitCodeOfStatus, exitCodes, worstExitCode } from '../exit-codes.ts';
@@ -19,37 +22,47 @@ import { startRunView } from './view.ts';
 
 interface TimesOptions {
   readonly times: number;
+  readonly jobs: number;
   readonly messages: boolean;
   readonly json: boolean;
 }
 
-/** What one of the runs came to. */
 interface Repetition {
   readonly verdict: Verdict | 'harness';
-  /** All the ways in which it failed. */
   readonly signatures: readonly string[];
-  /** Where it shows nothing, why. */
+  readonly ids: readonly string[];
+  /** Why it is inconclusive. */
   readonly reason: string | null;
-  /** As it is shown; null where the run could not be made. */
+  /** Null if the run could not be completed. */
   readonly directory: string | null;
 }
 
-/** Ends early only where it is interrupted, and then tells of the runs that there are. */
+/** After an interruption, it reports the runs so far. */
 export async function replayTimes(
   output: Output,
   run: StoredRun,
   again: Again,
-  { times, messages, json }: TimesOptions,
+  { times, jobs: requestedJobs, messages, json }: TimesOptions,
 ): Promise<ExitCode> {
   const runs: Repetition[] = [];
-  await interruptible(output, async (signal) => {
-    while (runs.length < times && !signal.aborted) {
-      const ended = await repeat(output, again, signal, messages);
-      if (ended === null) break;
-      runs.push(ended);
-      output.progress([span('dim', `${runs.length} of ${times}`), '  ', ...runLine(ended)]);
-    }
-  });
+  const jobs = trialJobs(again.spec, requestedJobs);
+  const perform: Perform = (spec, { observer, signal }) => {
+    // A terminal has room for the live view of one run.
+    const view = jobs === 1 ? startRunView(output, spec) : null;
+    const options = { observer: view?.observer ?? observer, signal, keepMessages: messages };
+    return again.perform(spec, options).finally(view?.close);
+  };
+  const onTrial = (trial: Trial): void => {
+    if (trial.directory !== undefined) storeReport(output, trial.directory);
+    const ended = repetitionOf(trial);
+    runs.push(ended);
+    output.progress([span('dim', `${runs.length} of ${times}`), '  ', ...runLine(ended)]);
+  };
+  const onWarning = (text: string): void => output.progress([span('dim', 'note  '), ` ${text}`]);
+  const trials = await interruptible(output, (signal) =>
+    runTrials(again.spec, { perform, jobs, times, signal, onTrial, onWarning }),
+  );
+  recordRates(run, trials, onWarning);
   const isWhole = runs.length === times;
   const exitCode = worstExitCode([
     ...runs.map(({ verdict }) => exitCodeOfStatus(verdict)),
@@ -78,33 +91,30 @@ export async function replayTimes(
   return exitCode;
 }
 
-/** Null where it was interrupted. */
-async function repeat(
-  output: Output,
-  again: Again,
-  signal: AbortSignal,
-  keepMessages: boolean,
-): Promise<Repetition | null> {
-  const view = startRunView(output, again.spec);
+function repetitionOf(trial: Trial): Repetition {
+  if (trial.error !== undefined) {
+    const reason = trial.error.message;
+    return { verdict: 'harness', signatures: [], ids: [], reason, directory: null };
+  }
+  const { results, directory } = trial;
+  const { verdict, doubts } = results;
+  const signatures = violationsOf(results).map((violation) => violation.signature);
+  const reason = verdict === 'unknown' ? (doubts[0]?.text ?? null) : null;
+  return { verdict, signatures, ids: idsOfRun(results), reason, directory: shownPath(directory) };
+}
+
+/** Only for the findings that recurred, because the others may have been fixed since. */
+function recordRates(run: StoredRun, trials: readonly Trial[], warn: (text: string) => void): void {
+  const ids = trials.flatMap(({ results }) => (results ? [idsOfRun(results)] : []));
   try {
-    const { observer } = view;
-    const { results, directory } = await again.perform(again.spec, {
-      observer,
-      signal,
-      keepMessages,
-    });
-    storeReport(output, directory);
-    const { verdict, doubts } = results;
-    const signatures = violationsOf(results).map((violation) => violation.signature);
-    const reason = verdict === 'unknown' ? (doubts[0]?.text ?? null) : null;
-    return { verdict, signatures, reason, directory: shownPath(directory) };
+    for (const id of new Set(ids.flat())) {
+      const hits = ids.filter((ofRun) => ofRun.includes(id)).length;
+      recordRecurrence(run.directory, { id, source: 'replay', hits, of: ids.length });
+    }
   } catch (thrown) {
-    if (signal.aborted) return null;
     const error = expectedError(thrown);
     if (error === null) throw thrown;
-    return { verdict: 'harness', signatures: [], reason: error.message, directory: null };
-  } finally {
-    view.close();
+    warn(`the measured rate was not saved: ${error.message}`);
   }
 }
 

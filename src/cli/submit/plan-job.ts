@@ -38,7 +38,8 @@ export async function planJob(
   const reports = reporter.flatMap((choice) => choice.path ?? []);
   const project = describeProject(registry, systems, [path, out, ...reports]);
   const context = planContext(version, planningRegistry(registry, project));
-  const { plan } = planCampaign(campaign, context);
+  // Only the image of a project has its regression tests.
+  const { plan } = planCampaign(campaign, { ...context, withRegressions: project !== null });
   if (project === null || project.variables.length === 0 || secret) return { plan, project };
   throw new UsageError({
     message: `${project.config} uses ${sentenceList(project.variables)}, and pods get variables only from a Secret`,

@@ -34,7 +34,7 @@ export function reportVerification(
   const gated = applyKnown({ ...outcome, isWhole: false }, { ...options.reporting, known });
   const answer = gated.status === 'unknown' ? 'could-not-tell' : verified.answer;
   const repeat = commandLine([
-    ...['verify', subject.path, '--id', idOf(finding)],
+    ...['verify', subject.sweep ?? subject.path, '--id', idOf(finding)],
     ...[...overrideArguments(subject), ...configArguments(options.config)],
   ]);
   const document = documentOf({ ...verified, answer }, options.confidence, repeat);

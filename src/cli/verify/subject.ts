@@ -1,15 +1,17 @@
 // Resolves the operand of `ordeal verify` to a reproduction for the current code and config.
 
 import { existsSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
 import { isFile } from '../../base/node-package.ts';
+import { findConfig } from '../../config/find-config.ts';
 import { RECORDED_CONFIG } from '../../record/file-names.ts';
 import { registryFor } from '../../registry/open.ts';
 import type { Registry } from '../../registry/registry.ts';
 import { shellQuote } from '../../report/repeat-command.ts';
 import type { RunSpec } from '../../run/types.ts';
 import { readStoredFinding } from '../../search/trials/stored-finding.ts';
+import { REGRESSIONS_DIRECTORY } from '../../software/own-output.ts';
 import { settingsOfSpec } from '../../spec/request-of-spec.ts';
 import { settingArguments } from '../../spec/settings.ts';
 import { idOf } from '../../verdict/outcome.ts';
@@ -25,7 +27,9 @@ import { shownPath } from '../shown-path.ts';
 export interface Subject {
   /** The directory of the failing run, or the file of the regression test. */
   readonly path: string;
-  /** The content of that file. */
+  /** Set if the run is from a sweep, which has measured its rate. */
+  readonly sweep?: string;
+  /** The content of the regression test. */
   readonly regression?: Regression;
   readonly registry: Registry;
   readonly reproduction: Reproduction;
@@ -37,7 +41,12 @@ export interface Subject {
 }
 
 export function readSubject(name: string, options: VerifyOptions): Promise<Subject> {
-  return isFile(name) || name.endsWith('.json') ? ofFile(name, options) : ofRun(name, options);
+  if (isFile(name) || name.endsWith('.json')) return ofFile(name, options);
+  const config = options.config ?? findConfig(process.cwd())?.path ?? '.';
+  const saved = [dirname(config), '.']
+    .map((folder) => resolve(folder, REGRESSIONS_DIRECTORY, `${name}.json`))
+    .find(isFile);
+  return saved === undefined ? ofRun(name, options) : ofFile(shownPath(saved), options);
 }
 
 async function ofFile(path: string, options: VerifyOptions): Promise<Subject> {
@@ -66,6 +75,7 @@ async function ofRun(name: string, options: VerifyOptions): Promise<Subject> {
   const current = (spec: RunSpec): RunSpec => currentSpec(spec, registry, overrides);
   return {
     ...{ path: shownPath(run.directory), registry, overrides, otherIds },
+    ...(stored.violation && { sweep: shownPath(dirname(run.directory)) }),
     reproduction: { ...written, spec: current(written.spec) },
     ...(written.spec.runtime === 'sim' && { original: current(run.test.spec) }),
   };

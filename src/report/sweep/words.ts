@@ -75,7 +75,9 @@ export function factTexts({
   ];
 }
 
-export function confirmationText({ isConfirmed, faults, recurrence }: SweepViolation): string {
+export function confirmationText(violation: SweepViolation): string {
+  const { isConfirmed, faults, recurrence, regression } = violation;
+  if (regression !== undefined) return 'occurred with the saved plan';
   if (recurrence)
     return `occurred on ${recurrence.failed} of ${count(recurrence.clusters, 'fresh cluster')}`;
   if (faults.length === 0) return 'observed without a fault';

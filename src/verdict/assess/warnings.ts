@@ -20,6 +20,7 @@ const scopes: Readonly<Partial<Record<SweepWarning['code'], Scope>>> = {
   'action-untested': 'workload',
   'rule-untested': 'workload',
   'check-warning': 'workload',
+  'regression-skipped': 'attempt',
   'scenario-not-reached': 'attempt',
   'scenario-skipped': 'attempt',
 };

@@ -341,6 +341,28 @@ export const layers: readonly Layer[] = [
     builtins: ['node:crypto', 'node:fs', 'node:path'],
   },
   {
+    // Repeats a finding to verify its fix, and as a regression test.
+    files: 'src/verify/',
+    values: [
+      ...base,
+      ...registries,
+      'checkers/diagnosis/hypotheses.ts',
+      'checkers/panic.ts',
+      'checkers/recovery.ts',
+      'checkers/restart.ts',
+      'src/faults/capabilities.ts',
+      'src/launch/execute.ts',
+      'src/run/',
+      'src/search/simulate.ts',
+      'src/search/trials/',
+      'src/software/own-output.ts',
+      'src/spec/',
+    ],
+    types: runtimeTypes,
+    packages: [],
+    builtins: ['node:fs', 'node:path'],
+  },
+  {
     // A series of runs that fails every step once.
     files: 'src/sweep/',
     values: [
@@ -362,6 +384,7 @@ export const layers: readonly Layer[] = [
       'src/software/',
       'src/record/file-names.ts',
       'src/system/variables.ts',
+      'src/verify/',
     ],
     types: ['checkers/checker.ts', 'src/node/types.ts', ...runtimeParts],
     packages: ['p-limit'],
@@ -705,6 +728,7 @@ export const layers: readonly Layer[] = [
       'src/history/text-lines.ts',
       'src/spec/choose-parts.ts',
       'src/sweep/',
+      'src/verify/',
     ],
     types: ['checkers/checker.ts', 'src/software/types.ts', 'src/spec/request.ts', ...runtimeTypes],
     packages: ['ajv', 'p-limit', 'yaml'],
