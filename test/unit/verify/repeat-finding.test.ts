@@ -1,0 +1,108 @@
+import { expect, it } from 'vitest';
+import { HarnessError } from '../../../src/base/errors.ts';
+import { gate } from '../../../src/verdict/gate.ts';
+import { premisesOf } from '../../../src/verify/premises.ts';
+import { repeatFinding } from '../../../src/verify/repeat-finding.ts';
+import { runSpec } from '../../support/run-spec.ts';
+
+const plan = [
+  { id: 'f1', kind: 'kill', at: 0, until: 1, moment: 'election' },
+  { id: 's1', kind: 'scenario', at: 0, until: 1, params: { steps: [] } },
+];
+const scenario = { id: 's1', outcome: 'performed', there: 'n1', isPromoted: true };
+const PASS = {
+  verdict: 'valid',
+  checkers: { linearizable: { verdict: 'valid' } },
+  doubts: [],
+  faults: [{ id: 'f1', kind: 'kill', evidence: { effective: true } }],
+  scenarios: [scenario],
+  failovers: 1,
+};
+const violated = (id, check = 'linearizable') => ({
+  verdict: 'invalid',
+  checkers: {
+    ...PASS.checkers,
+    [check]: {
+      verdict: 'invalid',
+      anomalies: [{ kind: 'bad', summary: 'bad' }],
+      ...(id && { diagnoses: [{ id, title: id, summary: id }], unclassified: [] }),
+    },
+  },
+});
+const doubted = (code) => ({ verdict: 'unknown', doubts: [{ code, text: code }] });
+const FAIL = violated('stale-read');
+
+/** The last of `runs` repeats. */
+async function verify(runs, { runtime = 'process', ...options } = {}) {
+  const seeds = [];
+  const perform = async (spec) => {
+    const run = runs[seeds.push(spec.seed) - 1] ?? runs.at(-1);
+    if (run instanceof Error) throw run;
+    return { spec, directory: 'run', results: { ...PASS, ...(await run) } };
+  };
+  const reproduction = {
+    finding: { signature: 'linearizable/bad', id: 'stale-read' },
+    premises: premisesOf(plan, PASS),
+    spec: runSpec({ runtime, plan, seed: 7 }),
+  };
+  const { signal } = new AbortController();
+  const settings = { perform, signal, jobs: 1, needed: 3, ...options };
+  const result = await repeatFinding(reproduction, settings);
+  return { ...result, seeds, status: gate(result.outcome).status };
+}
+
+it.each([
+  ['passes', [PASS], 'gone', 'valid', 3],
+  ['a late failure', [PASS, PASS, FAIL], 'still-there', 'invalid', 3],
+  ['a fault without effect', [doubted('fault-without-evidence'), PASS], 'gone', 'valid', 4],
+  ['one hang', [doubted('no-recovery'), PASS], 'gone', 'unknown', 4],
+  ['another diagnosis', [violated('lost-write'), PASS], 'gone', 'invalid', 3],
+])('decides after %s', async (_, runs, answer, status, length) => {
+  expect(await verify(runs)).toMatchObject({ answer, status, trials: { length } });
+});
+
+it.each([
+  ['may be stale-read', violated(null)],
+  ['panic/bad may mask', violated(null, 'panic')],
+  ['the check linearizable did not run', { checkers: {} }],
+  ['kill fault at election did not', { faults: [] }],
+  ['failover did not', { failovers: 0 }],
+  ['trigger of scenario s1 did not', { scenarios: [{ ...scenario, there: undefined }] }],
+  ['premises of scenario s1 did not', { scenarios: [{ ...scenario, unmet: {} }] }],
+  ['promotion of scenario s1 did not', { scenarios: [{ ...scenario, isPromoted: false }] }],
+])('counts no pass, whatever is accepted: %s', async (reason, run) => {
+  const { answer, outcome } = await verify([run]);
+  const known = [{ signature: null, expires: '9999-01-01', reasons: ['fix-unverified'] }];
+  const { status, text } = gate(outcome, { expect: 'valid', known, today: '' });
+  expect([answer, status]).toEqual(['could-not-tell', 'unknown']);
+  expect(text).toContain(reason);
+});
+
+it('does not let fast passes outrun a slow failure', async () => {
+  const slow = new Promise((resolve) => setImmediate(resolve, FAIL));
+  const result = await verify([slow, PASS], { jobs: 8 });
+  expect(result.answer).toBe('still-there');
+  expect(result.seeds.length).toBeLessThanOrEqual(3);
+});
+
+it('measures a simulation on other seeds than the one that failed', async () => {
+  expect(await verify([FAIL, PASS, FAIL], { runtime: 'sim', measures: true })).toMatchObject({
+    seeds: [7, 8, 9, 10, 11, 12],
+    measurement: { hits: 4, of: 5 },
+  });
+});
+
+it('takes no rate from fixed code', async () => {
+  expect((await verify([PASS], { measures: true })).measurement).toBeNull();
+});
+
+it.each([
+  ['time-limit', { budgetMs: 0 }],
+  ['interrupted', { signal: AbortSignal.abort() }],
+])('cannot tell after the ending %s', async (ending, options) => {
+  expect(await verify([PASS], options)).toMatchObject({ status: 'unknown', outcome: { ending } });
+});
+
+it('reports the error of a cluster that never starts', async () => {
+  await expect(verify([new HarnessError({ message: 'n1 exited' })])).rejects.toThrow('n1 exited');
+});
