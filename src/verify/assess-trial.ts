@@ -23,14 +23,15 @@ export function assessTrial(trial: Trial, reproduction: Reproduction): AssessedT
     return { result: 'inconclusive', reason, directory: null, outcome: PASSED };
   }
   const { results, directory } = trial;
+  const isCancelled = wasInterrupted(results);
   const whole = outcomeOfRun(results);
   // As in a sweep, another run replaces one that tested too little, but not one whose system misbehaved.
-  const isReplaceable = wasOverloaded(results) || wasInterrupted(results);
+  const isReplaceable = wasOverloaded(results) || isCancelled;
   const gaps = isReplaceable ? [] : mergeRepeated(whole, PASSED).gaps;
   const { violations, otherFindings, limits } = whole;
   const outcome = { ...PASSED, violations, otherFindings, limits, gaps };
   if (showsFinding(results, reproduction.finding) === 'yes')
-    return { result: 'failed', reason: null, directory, outcome };
+    return { result: 'failed', reason: null, directory, outcome, isCancelled };
   const reason = obstacleOf(results, whole, reproduction);
   return { result: reason === null ? 'passed' : 'inconclusive', reason, directory, outcome };
 }

@@ -92,7 +92,7 @@ function trialsLeft(
 
 /** The first simulation has the seed that is known to fail, so it says nothing about the rate. */
 function measurementOf(trials: readonly AssessedTrial[], { runtime }: RunSpec): Measurement {
-  const sample = runtime === 'sim' ? trials.slice(1) : trials;
+  const sample = trials.slice(runtime === 'sim' ? 1 : 0).filter(({ isCancelled }) => !isCancelled);
   const hits = countOf(sample, 'failed');
   return { source: 'verify', hits, of: hits + countOf(sample, 'passed') };
 }

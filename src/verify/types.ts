@@ -30,6 +30,8 @@ export interface AssessedTrial {
   readonly result: 'failed' | 'passed' | 'inconclusive';
   /** Why it is inconclusive. */
   readonly reason: string | null;
+  /** A cancelled run has a result only if it failed, so it would inflate a rate. */
+  readonly isCancelled?: boolean;
   /** Null if the run could not be completed. */
   readonly directory: string | null;
   /** Its findings, and the gaps that no other trial can close. */

@@ -10,7 +10,7 @@ const PLAN = [{ id: 'f1', kind: 'partition', at: 200, until: 2_800, params: { sh
 const SYSTEM = 'raft-kv --runtime sim --nodes 3 --invariants off --seed 1';
 const SWEEP = `sweep ${SYSTEM} --level scenarios --nemesis pause`;
 const origin = temporaryFolder('verify');
-let fixed;
+let fixed: { id: string; regression: string };
 
 async function ordeal(folder, line) {
   const { exitCode, stdout, stderr } = await startOrdeal(`${line} --json`.split(' '), {}, folder);

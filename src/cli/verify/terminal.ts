@@ -80,7 +80,9 @@ function details(document: VerifyDocument, { gaps, ending }: Gated): readonly st
   const reasons = trials.flatMap(({ reason }) => reason ?? []);
   const texts = answer === 'still-there' ? [] : [...gaps.map(({ text }) => text), rateText(rate)];
   if (excludedRate !== null)
-    texts.push(`a bug in less than ${Math.ceil(excludedRate * 100)} % of the runs could remain`);
+    texts.push(
+      `not ruled out: a rarer form, in less than ${Math.ceil(excludedRate * 100)} % of runs`,
+    );
   if (reasons.length > 0 && answer !== 'could-not-tell')
     texts.push(`${count(reasons.length, 'inconclusive trial')} did not count: ${reasons[0]}`);
   if (ending === 'time-limit')

@@ -92,6 +92,14 @@ it('measures a simulation on other seeds than the one that failed', async () => 
   });
 });
 
+it('takes no rate from a cancelled run', async () => {
+  const cancelled = { ...doubted('interrupted'), ...FAIL };
+  expect(await verify([cancelled])).toMatchObject({
+    answer: 'still-there',
+    measurement: { of: 0 },
+  });
+});
+
 it('takes no rate from fixed code', async () => {
   expect((await verify([PASS], { measures: true })).measurement).toBeNull();
 });
