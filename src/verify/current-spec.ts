@@ -1,5 +1,6 @@
 // Adapts a stored spec to the current config, and to the software that a command selects.
 
+import { nodeKindOf } from '../registry/node-kind.ts';
 import type { Registry } from '../registry/registry.ts';
 import { partsOf } from '../run/parts.ts';
 import type { RunSpec } from '../run/types.ts';
@@ -37,8 +38,9 @@ export function currentSpec(stored: RunSpec, registry: Registry, overrides: Over
 
 /** A fix may add or remove a service. Only the names of Maelstrom nodes do not come from the config. */
 function membersOf(stored: RunSpec, registry: Registry): Pick<RunSpec, 'nodes' | 'names'> {
-  const { nodes, implementation, recovery } = partsOf(stored, registry).system;
-  if (nodes.names === undefined || implementation.kind === 'speaker')
+  const { system } = partsOf(stored, registry);
+  const { nodes, recovery } = system;
+  if (nodes.names === undefined || nodeKindOf(system, stored).kind === 'speaker')
     return { nodes: stored.nodes };
   const isFixed = recovery?.isApplication === true && nodes.default === nodes.minimum;
   const names = nodes.names(isFixed ? nodes.default : Math.max(stored.nodes, nodes.minimum));
