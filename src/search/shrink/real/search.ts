@@ -138,7 +138,8 @@ class Search {
         ...near.slice(0, 1).map(aimed),
         spec,
       ]);
-    const nearest = near.map(aimed).toSpliced(1, 0, asStored([]));
+    const [first = asStored([]), ...others] = near.map(aimed);
+    const nearest = [first, ...this.#excerpts.withSlack(first), asStored([]), ...others];
     return (
       (await this.#race('trying the faults around the witness', nearest)) ??
       (await this.#race('trying more faults', [

@@ -71,6 +71,21 @@ export class Excerpts {
     return { ...spec, plan, timeLimitMs: Math.max(endMs, Math.min(spec.timeLimitMs, neededMs)) };
   }
 
+  /**
+   * A single fault, later and twice as long: another cluster may be slower to settle and to fail
+   * over. Empty unless the result is still shorter than the stored run.
+   */
+  withSlack(spec: RunSpec): readonly RunSpec[] {
+    const [fault, ...others] = spec.plan ?? [];
+    if (fault === undefined || others.length > 0 || !isTimed(spec)) return [];
+    const at = fault.at + GAP_MS;
+    const until = at + 2 * (fault.until - fault.at);
+    const timeLimitMs = wholeSeconds(until + MARGIN_MS);
+    return timeLimitMs < this.#spec.timeLimitMs
+      ? [{ ...spec, plan: [{ ...fault, at, until }], timeLimitMs }]
+      : [];
+  }
+
   /** Empty unless the result is still smaller than the stored run. */
   repeated({ plan }: RunSpec): readonly RunSpec[] {
     const [first] = plan ?? [];

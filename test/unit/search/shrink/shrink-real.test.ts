@@ -139,6 +139,14 @@ describe('the search', () => {
     expect(spec.plan).toEqual([plan[4]]);
   });
 
+  it('gives the likeliest fault more time before it tries other faults', async () => {
+    const { spec, begun } = await shrink((each) =>
+      each.plan.some(({ at, until }) => at > 5_000 && until - at > 3_000),
+    );
+    expect(spec.plan).toEqual([{ ...plan[4], at: 8_000, until: 12_000 }]);
+    expect(begun[1].plan).toEqual(spec.plan);
+  });
+
   it('aims a fault at the role that it hit', async () => {
     const faults = [{ id: 'f5', hit: { size: 'one', roles: ['primary'] } }];
     const { spec } = await shrink((each) => has(each, 'f5'), {
