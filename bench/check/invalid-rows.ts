@@ -35,6 +35,12 @@ function transactions(name: SimulatedLoad['kind']): InvalidRow {
 
 export const invalidRows: readonly InvalidRow[] = [
   row('register', stores.registers, anomalies.staleReads),
+  ...(['one', 'many'] as const).map((keys) =>
+    row(`register-${keys}`, (random) => stores.registers(random, keys), anomalies.staleReads, [
+      '--model',
+      'register',
+    ]),
+  ),
   row('cas-register', stores.casRegister, anomalies.staleZeros, ['--model', 'cas-register']),
   row('strict-cas', stores.casRegister, anomalies.forgottenWrites, ['--workload', 'register']),
   transactions('rw-register'),

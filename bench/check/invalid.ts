@@ -1,5 +1,6 @@
 // CPU time and peak memory of `ordeal check FILE` on invalid histories, as ratios to the same
-// command on the valid history. It fails on a wrong verdict, and lists the ratios over their target.
+// command on the valid history. This includes the diagnosis. It fails on a wrong verdict, and lists
+// the ratios over their target.
 //
 //   npx tsx bench/check/invalid.ts [--only REGEXP] [--sizes 10000,100000] [--repeats 1]
 //     [--tree DIRECTORY] [--inputs DIRECTORY] [--json FILE]
@@ -53,6 +54,13 @@ function isOverTarget({ name, unit, values }: Figure): boolean {
   return unit === '×' && quantile(values, 0.5) > target;
 }
 
+/** Shows whether the measured time includes a complete diagnosis. */
+function diagnosisIn(stdout: string): string {
+  if (!/(is valid|disappears) if /.test(stdout)) return 'not diagnosed';
+  const isPartial = /not classified|"unclassified":\s*\[\s*\{/i.test(stdout);
+  return isPartial ? 'partly diagnosed' : 'diagnosed';
+}
+
 function measure(row: InvalidRow, size: number, output: readonly string[]): Figure[] {
   const nameOf = (variant: string): string => [row.name, size, variant, ...output].join(' ');
   const selected = PLACEMENTS.filter((placement) => new RegExp(flags.only).test(nameOf(placement)));
@@ -68,6 +76,7 @@ function measure(row: InvalidRow, size: number, output: readonly string[]): Figu
     const words = ['check', file, ...row.flags, ...output];
     const verdict = variant === 'valid' ? 'valid' : 'invalid';
     const all = Array.from({ length: repeats }, () => usageOf(flags.tree, words, verdict));
+    if (variant !== 'valid') process.stderr.write(`  ${diagnosisIn(all[0]?.stdout ?? '')}\n`);
     return { cpu: all.map((each) => each.cpuSeconds), peak: all.map((each) => each.peakMiB) };
   };
   const reference = usages('valid');

@@ -18,13 +18,13 @@ export function usageOf(
   tree: string,
   words: readonly string[],
   verdict: 'valid' | 'invalid' = 'valid',
-): Usage {
+): Usage & { readonly stdout: string } {
   const command = [process.execPath, join(tree, 'bin/ordeal.mjs'), ...words];
   const { status, stdout, stderr, cpuSeconds, peakMiB } = timed(command);
   const failure = `expected ${verdict} from ${command.join(' ')}\n${stdout.slice(0, 2_000)}${stderr}`;
   assert.equal(status, verdict === 'valid' ? 0 : 1, failure);
   assert(new RegExp(`\\b${verdict}\\b`).test(stdout), failure);
-  return { cpuSeconds, peakMiB };
+  return { cpuSeconds, peakMiB, stdout };
 }
 
 export function ratio(

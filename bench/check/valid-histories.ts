@@ -53,12 +53,12 @@ function keyOf(id: number, lifetime: number, random: Random): string {
   return `k${Math.floor((id - 1) / lifetime / ACTIVE_KEYS) * ACTIVE_KEYS + random.int(ACTIVE_KEYS)}`;
 }
 
-/** Long-lived registers with unique values. */
-export function registers(random: Random): Store {
+/** Registers with unique values. By default, five keys last for the whole history. */
+export function registers(random: Random, keys: 'one' | 'five' | 'many' = 'five'): Store {
   const state = new Map<string, number>();
   return {
     request(id) {
-      const key = keyOf(id, Infinity, random);
+      const key = keys === 'one' ? 'k' : keyOf(id, keys === 'many' ? 100 : Infinity, random);
       return random.chance(1, 2)
         ? { f: 'read', key, value: null, apply: () => state.get(key) }
         : { f: 'write', key, value: id, apply: () => void state.set(key, id) };

@@ -8,6 +8,8 @@ import type { Hypothesis } from './hypotheses.ts';
 export interface Occurrence {
   /** Several if the history cannot distinguish them. */
   readonly hypotheses: readonly Hypothesis[];
+  /** Less likely hypotheses that also make the history valid. They are not part of the id. */
+  readonly alsoFits?: readonly Hypothesis[];
   /** The assumption and its evidence. It continues "The history is valid if ". */
   readonly assumption: string;
   readonly key?: string;

@@ -114,8 +114,8 @@ function diagnosisOf(
 ): Diagnosis {
   const { assumption, key, ops } = group[0] as Occurrence;
   const own = hypothesesOf(id);
-  const others = group.flatMap(({ hypotheses }) =>
-    hypotheses.filter((name) => !own.includes(name)),
+  const others = group.flatMap(({ hypotheses, alsoFits = [] }) =>
+    [...hypotheses, ...alsoFits].filter((name) => !own.includes(name)),
   );
   const faults = faultsOf && new Map(group.map(faultsOf).map((kinds) => [kinds.join(), kinds]));
   return {

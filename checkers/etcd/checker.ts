@@ -4,6 +4,7 @@ import { columnsOf } from '../../src/history/event-columns.ts';
 import type { Checker } from '../checker.ts';
 import { checkAsync } from '../linearizable/check.ts';
 import { checkResultOf } from '../linearizable/checker.ts';
+import { withDiagnosis } from '../linearizable/diagnosable.ts';
 import { failingRowOf } from '../linearizable/explain/explain.ts';
 import { anomalyAt } from './anomaly.ts';
 import { answeredIn } from './exchanges.ts';
@@ -44,7 +45,8 @@ export function etcdChecker({ missing, isPartial }: Coverage): Checker {
       const limits = { ...budget, timeMsMax: budget.timeMsMax / Math.log2(columns.size + 1) };
       const failing = failingRowOf(columns, model, { ...result, failingRow: -1 }, limits);
       const statistics = { ...result.statistics };
-      return { verdict: 'invalid', anomalies: [anomalyAt(columns, failing)], statistics };
+      const anomalies = [anomalyAt(columns, failing)];
+      return withDiagnosis({ verdict: 'invalid', anomalies, statistics }, { columns, model });
     },
   };
 }

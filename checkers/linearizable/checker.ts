@@ -13,7 +13,7 @@ import type {
   OnlineCheck,
   OnlineViolation,
 } from '../checker.ts';
-import { withClassifier } from '../diagnosis/classifier.ts';
+import { originsOf } from '../diagnosis/registers/origins.ts';
 import { timeLeft } from '../time-left.ts';
 import { IDLE_EVENTS } from '../windows/recent-keys.ts';
 import { withWindows } from '../windows/windowed-check.ts';
@@ -27,6 +27,7 @@ import {
 } from './check.ts';
 import { unlessNothingCompleted } from './completed.ts';
 import { undecidedText } from './decision.ts';
+import { withDiagnosis } from './diagnosable.ts';
 import { type Explanation, explain } from './explain/explain.ts';
 import { explanationText } from './explain/text.ts';
 import { type Model, withArticle } from './model.ts';
@@ -79,16 +80,8 @@ export function linearizable<State>(options: LinearizableOptions<State>): Checke
         const decided = await check(columns, options.model, limits);
         const result = unlessNothingCompleted(decided, columns, options.model, options);
         const checked = checkResultOf(columns, options.model, result, { ...budget, deadline });
-        if (checked.verdict !== 'invalid') return checked;
-        return withClassifier(checked, async (diagnosisBudget) => {
-          const { classifyLinearizable } = await import('../diagnosis/registers/classify.ts');
-          const { originsOf } = await import('../diagnosis/registers/origins.ts');
-          const originAt = isColumns(history) ? undefined : originsOf(history);
-          return classifyLinearizable(
-            { columns, model: options.model, anomalies: checked.anomalies, originAt },
-            diagnosisBudget,
-          );
-        });
+        const originAt = isColumns(history) ? undefined : originsOf(history);
+        return withDiagnosis(checked, { columns, model: options.model, originAt });
       } catch (error) {
         if (!(error instanceof Error) || !('code' in error)) throw error;
         const place =

@@ -1,6 +1,7 @@
 // Checks a report of etcd's robustness tests: its key-value requests and its watches.
 
 import type { Anomaly, CheckBudget, Checker, CheckResult } from '../../checkers/checker.ts';
+import { diagnoseResults } from '../../checkers/diagnosis/diagnose.ts';
 import { etcdChecker } from '../../checkers/etcd/checker.ts';
 import { etcdWatchChecker } from '../../checkers/etcd/watches.ts';
 import { InputError } from '../base/errors.ts';
@@ -13,7 +14,7 @@ import { runCheckers } from '../run/run-checkers.ts';
 import type { EtcdReport } from './etcd-reports.ts';
 import { resultsOfHistory } from './history-results.ts';
 import type { HistoryFileJudgement } from './judge-history-file.ts';
-import { type CheckObserver, USUAL_EFFORT } from './watched-source.ts';
+import { type CheckObserver, type Checkpoints, USUAL_EFFORT } from './watched-source.ts';
 
 const NOT_CHECKED = "lease expiry, the errors of failed requests, and the servers' data";
 
@@ -22,20 +23,28 @@ export async function judgeEtcdReport(
   report: EtcdReport,
   budget: CheckBudget,
   observer?: CheckObserver,
+  checkpoints?: Checkpoints<HistoryFileJudgement>,
 ): Promise<HistoryFileJudgement> {
   const { name: file, files } = report;
   try {
     const { history, places } = await readEtcdHistory(files);
     observer?.judging(Math.ceil(history.length / 2), USUAL_EFFORT);
     const checkers = [etcdChecker(report), ...(await watchCheckers(report))];
-    const checked = Object.entries(await runCheckers(checkers, history, budget));
-    const placed = checked.map(([name, result]) => [name, withPlaces(result, places)]);
-    const results = resultsOfHistory(Object.fromEntries(placed), history, []);
+    const checked = await runCheckers(checkers, history, budget);
     const warnings = [
       `${file}: checking the key-value requests of ${count(files.length, 'client')} against a model of etcd`,
       `not checked: ${report.watches.length === 0 ? 'watches (no watch.json was found), ' : ''}${NOT_CHECKED}`,
     ];
-    return { file, workload: 'etcd', history, results, warnings, processNames: new Map() };
+    const judged = (all: Readonly<Record<string, CheckResult>>): HistoryFileJudgement => {
+      const placed = Object.entries(all).map(([name, result]) => [
+        name,
+        withPlaces(result, places),
+      ]);
+      const results = resultsOfHistory(Object.fromEntries(placed), history, []);
+      return { file, workload: 'etcd', history, results, warnings, processNames: new Map() };
+    };
+    if (checked['linearizable']?.verdict === 'invalid') await checkpoints?.save(judged(checked));
+    return judged(await diagnoseResults(checked, budget));
   } catch (error) {
     if (error instanceof InputError) return { file, error };
     throw error;

@@ -23,6 +23,7 @@ import type { Json } from '../base/json.ts';
 import { formatNumber } from '../base/text.ts';
 import type { OperationColumns } from '../history/columns.ts';
 import { HistoryError } from '../history/history-error.ts';
+import type { ImportedEvent } from '../history/import/event.ts';
 import type { FormatName } from '../history/import/formats.ts';
 import { withProcessNames } from '../history/import/process-names.ts';
 import { type ImportedColumns, readColumns } from '../history/import/read-history.ts';
@@ -31,6 +32,7 @@ import { badInput } from '../history/place.ts';
 import { ReplyCheck } from '../history/replies.ts';
 import { reportsFailure } from '../history/result-shapes.ts';
 import type { RunWarning } from '../run/types.ts';
+import { type DiagnosedFile, diagnoseFile } from './diagnose-file.ts';
 import { initialHintOfColumns } from './initial-hint.ts';
 import {
   compareTransactions,
@@ -70,7 +72,7 @@ export interface JudgeTools {
   readonly onRead?: (history: ImportedColumns) => void;
 }
 
-export interface JudgedFile {
+export interface JudgedFile extends Partial<DiagnosedFile> {
   readonly outcome: 'judged';
   readonly file: string;
   readonly verdict: LinearizabilityResult['verdict'];
@@ -127,7 +129,9 @@ async function judge(
   const source = watchedSource(path, file, tools.observer);
   const replies = new ReplyCheck(MODEL_CONTRACT, 'line');
   const casFailures = new Map<number, Json | undefined>();
-  const push: ReplyCheck['push'] = (event, line) => {
+  const nodes: string[] = [];
+  const push = (event: ImportedEvent, line: number): void => {
+    if (event.node !== undefined) nodes[line] = event.node;
     replies.push(event, line);
     if (event.f === 'cas' && event.type === 'ok' && reportsFailure('cas', event.value))
       casFailures.set(line, event.value);
@@ -165,6 +169,12 @@ async function judge(
   const model = modelFor(settings.model, summary.format);
   const limits = { ...budget, deadline: read + timeLeft(budget) };
   const save = (decided: Decided) => checkpoints?.save(judged(decided));
+  const diagnosed = async (checked: OperationColumns, violation: Decided): Promise<JudgedFile> => {
+    const result = judged(violation);
+    await checkpoints?.save(result);
+    const invalid = { columns: checked, model, detail: result.detail, nodes };
+    return { ...result, ...(await diagnoseFile(invalid, budget)), checkMs: budget.now() - read };
+  };
   const decided = await decide(columns, model, settings, limits, file, (violation) =>
     malformed === null ? save(violation) : undefined,
   );
@@ -173,9 +183,10 @@ async function judge(
     const rest = withIndeterminateRows(columns, malformed.positions);
     const remaining = await decide(rest, model, settings, limits, file, save);
     if (remaining.verdict !== 'invalid') throw malformed.error;
-    return judged(remaining);
+    return diagnosed(rest, remaining);
   }
-  if (decided.verdict !== 'valid') return judged(decided);
+  if (decided.verdict === 'invalid') return diagnosed(columns, decided);
+  if (decided.verdict === 'unknown') return judged(decided);
   const detail =
     replies.mismatch ??
     (settings.allowEmpty ? null : (failedReads(columns, model) ?? failedWrites(columns)));

@@ -56,7 +56,7 @@ export function unclassifiedOf({ checkers }: Checked): readonly Violation[] {
 }
 
 /** `3 occurrences; some also fit lost-write`. */
-export function occurrencesText({ count: times, alsoFits = [] }: Diagnosis): string {
+export function occurrencesText({ count: times, alsoFits = [] }: Omit<Diagnosis, 'ops'>): string {
   const others = alsoFits.length === 0 ? '' : `; some also fit ${sentenceList(alsoFits)}`;
   return count(times, 'occurrence') + others;
 }

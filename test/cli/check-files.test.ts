@@ -65,7 +65,7 @@ describe('one history', () => {
     const { exitCode, stdout } = await ordeal(['check', stale, '--model', 'register']);
     expect(exitCode).toBe(1);
     expect(stdout).toMatch(
-      /^invalid {2}.*stale\.jsonl {2}3 operations; key "k": .*; lines? [\d, ]*3\n$/,
+      /^invalid {2}.*stale\.jsonl {2}3 operations; lost-write-or-stale-read; key "k": .*; lines? [\d, ]*3\n {2}lost-write-or-stale-read: .*\n {4}The history is valid if .* lines 1, 2, 3\.\n$/,
     );
   });
 

@@ -59,7 +59,14 @@ export function writeCandidates(site: Site, wasEarlierState: boolean): Candidate
       ...losses(site, others.filter(isOk), wasEarlierState),
     ];
   }
-  if (!isFailed(failure)) return waysToValue(site, failure.sees);
+  if (!isFailed(failure)) {
+    // The value may also come from an outstanding compare-and-set that saw an impossible one.
+    const outstanding = sourcesOf(history, failure.sees, failure).filter(
+      ({ sees, end }) => sees !== ABSENT && end >= failure.end,
+    );
+    const values = new Set([failure, ...outstanding].map(({ sees }) => sees));
+    return [...values].flatMap((value) => waysToValue(site, value));
+  }
   // A refusal does not say which value it saw, but the next read may.
   const seen = [...before, ...after].filter(
     (step) => isOk(step) && step.sees !== ABSENT && step.end > failure.end,
@@ -163,7 +170,7 @@ function losses(site: Site, writes: readonly Step[], wasEarlierState: boolean): 
  */
 function repeated({ history, failure }: Site, write: Step): Candidate {
   const { columns, family } = history.semantics;
-  const accumulates = write.sets === ABSENT && family !== 'lock';
+  const accumulates = write.sets === ABSENT && family !== 'lock' && family !== 'etcd';
   const latest = accumulates ? Infinity : (columns.return[write.row] as number);
   const copy = { ...applied(write, Math.min(latest, failure.end)), output: ABSENT };
   return { hypothesis: 'write-applied-twice', subjects: [write], remove: [], add: [copy] };

@@ -2,12 +2,14 @@
 
 import type { Json } from '../../../src/base/json.ts';
 import type { OperationColumns } from '../../../src/history/columns.ts';
+import { groupBy } from '../../group-by.ts';
 import { eventLoopTurn } from '../../linearizable/check.ts';
 import { selectRows } from '../../linearizable/explain/prefix.ts';
 import { atOnce } from '../../linearizable/in-turns.ts';
 import type { Model } from '../../linearizable/model.ts';
 import { partitionsInSteps } from '../../linearizable/tables/partitions.ts';
 import type { Classification, DiagnosisBudget, Occurrence } from '../classifier.ts';
+import { type Divergence, divergences } from './divergence.ts';
 import { Evidence } from './evidence.ts';
 import { KeyHistory } from './key-history.ts';
 import type { OriginAt } from './origins.ts';
@@ -37,6 +39,7 @@ export async function classifyLinearizable(
   const rechecker = new Rechecker(semantics, budget);
   const evidence = new Evidence(semantics, originAt);
   const found: Repair[] = [];
+  const diverged: Divergence[] = [];
   let isComplete = false;
   try {
     const search = repairKeys(semantics, rechecker, found);
@@ -46,20 +49,25 @@ export async function classifyLinearizable(
       await eventLoopTurn();
       turned = budget.now();
     }
+    for (const [history, ofKey] of groupBy(found, (repair) => repair.history))
+      diverged.push(...divergences(history, ofKey, evidence, rechecker));
     isComplete = step.value;
   } catch (error) {
     if (!(error instanceof OutOfBudget)) throw error;
   }
   found.sort((a, b) => a.failure.end - b.failure.end);
-  const explained = found.filter(({ fits }) => fits.length > 0);
+  const replaced = new Set(diverged.flatMap(({ replaces }) => replaces));
+  const explained = found.filter((repair) => repair.fits.length > 0 && !replaced.has(repair));
   const occurrences = weighed(explained, evidence).map(
     (repair): Occurrence => ({
       hypotheses: repair.fits.map(({ hypothesis }) => hypothesis),
-      assumption: evidence.assumption(repair, repair.fits),
+      ...(repair.alsoFits && { alsoFits: repair.alsoFits }),
+      assumption: `${evidence.assumption(repair, repair.fits)}.`,
       ...keyOf(columns, repair.failure),
       ops: evidence.witness(repair, repair.fits),
     }),
   );
+  occurrences.push(...diverged.map((each) => divergedOccurrence(each, columns, evidence)));
   const unexplained = found.find(({ fits }) => fits.length === 0)?.failure;
   if (unexplained === undefined) return { occurrences, rest: isComplete ? [] : anomalies };
   const { key } = keyOf(columns, unexplained);
@@ -106,6 +114,22 @@ function* repairKey(
     yield;
   }
   return rechecker.isValid(history.window(0, history.steps.length)(NO_EDIT));
+}
+
+function divergedOccurrence(
+  { sides }: Divergence,
+  columns: OperationColumns,
+  evidence: Evidence,
+): Occurrence {
+  const groups = sides.map(({ nodes }) => `{${nodes.join(', ')}}`).join(' and ');
+  const reads = sides.map(({ read }) => evidence.text(read.step)).join(' and ');
+  const steps = sides.flatMap(({ read }) => [read.source as Step, read.step]);
+  return {
+    hypotheses: ['diverged-nodes'],
+    assumption: `the nodes ${groups} served separate copies: ${reads} each saw only their own group's writes.`,
+    ...keyOf(columns, steps[0] as Step),
+    ops: evidence.eventsOf(steps),
+  };
 }
 
 function keyOf({ keys, key }: OperationColumns, { row }: Step): { readonly key?: string } {

@@ -1,5 +1,6 @@
 // Describes steps and assumptions for the user.
 
+import { formatMoment } from '../../../src/base/duration.ts';
 import { OUTCOME_INFO } from '../../../src/history/columns.ts';
 import { ABSENT } from '../../../src/history/value-pool.ts';
 import { describeOperation } from '../../linearizable/model.ts';
@@ -24,14 +25,14 @@ export class Evidence {
     return this.#originOf(step).node;
   }
 
-  /** For example `read → 3 (n2, 9.8 s)`. */
+  /** For example `read → 3 (n2, 9.812s)`. */
   text(step: Step): string {
     const { columns, model } = this.#semantics;
     const operation = operationOf(columns, step.row);
     const output = step.isRead ? operation.output : undefined;
     const text = describeOperation(model, { ...operation, output, outcome: 'ok' });
     const { node, time } = this.#originOf(step);
-    const place = [node, time && `${(time / 1e9).toFixed(1)} s`].filter(Boolean).join(', ');
+    const place = [node, time && formatMoment(time)].filter(Boolean).join(', ');
     const short = text.length > TEXT_MAX ? `${text.slice(0, TEXT_MAX)}…` : text;
     return place === '' ? short : `${short} (${place})`;
   }

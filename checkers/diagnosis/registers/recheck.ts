@@ -36,7 +36,10 @@ export class Rechecker {
     const columns = this.#columnsOf(sorted);
     const result = this.check(columns);
     if (result.verdict !== 'invalid') return undefined;
-    const row = failingRowOf(columns, this.#semantics.model, result, this.#budget);
+    const { model, family } = this.#semantics;
+    // etcd's search looks ahead, so it can stop before the step that is to blame.
+    const located = family === 'etcd' ? { ...result, failingRow: -1 } : result;
+    const row = failingRowOf(columns, model, located, this.#budget);
     // After the deadline, the row is only an upper bound.
     if (!this.#budget.spend(columns.size)) throw new OutOfBudget();
     return sorted[row];
@@ -91,9 +94,12 @@ function byCall(a: Step, b: Step): number {
   return a.call - b.call;
 }
 
-/** The steps as they were known at `time`. */
-export function upTo(steps: readonly Step[], time: number): Step[] {
-  return steps
-    .filter((step) => step.end <= time || (step.call <= time && !step.isRead && !isFailed(step)))
-    .map((step) => (step.end <= time ? step : optional(step)));
+/** The steps as they were known when `last` ended. Steps that end together end in call order. */
+export function upTo(steps: readonly Step[], last: Step): Step[] {
+  const known: Step[] = [];
+  for (const step of steps) {
+    if (step.end < last.end || (step.end === last.end && step.row <= last.row)) known.push(step);
+    else if (step.call <= last.end && !step.isRead && !isFailed(step)) known.push(optional(step));
+  }
+  return known;
 }

@@ -1,8 +1,10 @@
 // Makes the history of one key valid, one anomaly at a time. At the first impossible step, it checks
 // each candidate edit, and keeps those under which the history stays valid for longest.
 
+import { OUTCOME_REFUSED } from '../../../src/history/columns.ts';
+import { ABSENT } from '../../../src/history/value-pool.ts';
 import { groupBy } from '../../group-by.ts';
-import { type Candidate, type Site, staleReads, writeCandidates } from './candidates.ts';
+import { type Candidate, type Site, sourcesOf, staleReads, writeCandidates } from './candidates.ts';
 import { type KeyHistory, NEARBY } from './key-history.ts';
 import { type Rechecker, upTo } from './recheck.ts';
 import { bothEdits, type Edit, isFailed, isOk, NO_EDIT, type Step } from './steps.ts';
@@ -25,7 +27,8 @@ export function* repairs(history: KeyHistory, rechecker: Rechecker): Generator<R
   let stride = 2 * NEARBY;
   for (;;) {
     const to = Math.min(steps.length, history.positionAfter(validUntil) + stride);
-    const window = history.window(history.nearby(history.firstOpenAt(validUntil), -1), to);
+    const from = history.nearby(history.firstOpenAt(validUntil), -1);
+    const window = history.window(from, to);
     const failure = rechecker.firstFailure(window(NO_EDIT));
     if (failure === undefined) {
       if (to === steps.length) return;
@@ -35,33 +38,40 @@ export function* repairs(history: KeyHistory, rechecker: Rechecker): Generator<R
     }
     // An assumed step that turns out to be impossible must not be explained by further assumptions.
     if (steps[history.positionOf(failure)] !== failure) return;
-    const repair = repairAt(history, failure, rechecker);
+    const repair = repairAt(history, failure, from, rechecker);
     yield repair;
-    const edit = repair.fits[0] ?? withoutObservation(history, failure);
+    const edit = repair.fits[0] ?? withoutObservation(history, repair.failure);
     if (edit === undefined) return;
-    history.apply(edit, failure);
+    history.apply(edit, repair.failure);
     validUntil = failure.end;
     stride = 2 * NEARBY;
   }
 }
 
-function repairAt(history: KeyHistory, failure: Step, rechecker: Rechecker): Repair {
-  const from = history.nearby(history.positionOf(failure), -1);
-  const middle = history.positionAfter(failure.end);
-  const streakEnd = Math.max(failure.end, (streakFrom(history, failure).at(-1) as Step).end);
+/** `first` is impossible in a window that starts at the position `searchedFrom`. */
+function repairAt(
+  history: KeyHistory,
+  first: Step,
+  searchedFrom: number,
+  rechecker: Rechecker,
+): Repair {
+  const middle = history.positionAfter(first.end);
+  const near = history.nearby(history.firstOpenAt(first.call), -1);
+  const streakEnd = (streakFrom(history, first).at(-1) as Step).end;
   const to = history.nearby(history.positionAfter(streakEnd), 1);
-  const before = history.between(from, middle);
-  const site = { history, failure, before, after: history.between(middle, to) };
-  const window = history.window(from, to);
+  let window = history.window(near, to);
   const probe: Probe = (edit) => rechecker.firstFailure(window(edit));
-  const prefix = history.window(from, middle);
   // Most candidates fail this test, which is much cheaper than locating their first failure.
-  const helps = (edit: Edit): boolean => rechecker.isValid(upTo(prefix(edit), failure.end));
+  const helps = (edit: Edit): boolean => rechecker.isValid(upTo(window(edit), first));
+  if (helps(NO_EDIT)) window = history.window(searchedFrom, to);
+  const failure = culpritOf(history, first, helps);
+  const before = history.between(near, middle);
+  const site = { history, failure, before, after: history.between(middle, to) };
   if (helps(NO_EDIT)) return { ...site, fits: [] };
 
   const stale = staleCandidates(site).filter(helps);
   const wasEarlierState = stale.some(({ subjects }) => subjects.includes(failure));
-  let reach = failure.end;
+  let reach = first.end;
   let fits: Candidate[] = [];
   for (const candidate of writeCandidates(site, wasEarlierState)) {
     const isKnown = fits.some(({ hypothesis }) => hypothesis === candidate.hypothesis);
@@ -83,16 +93,35 @@ function repairAt(history: KeyHistory, failure: Step, rechecker: Rechecker): Rep
   return { ...site, fits: isIsolated ? [] : fits };
 }
 
-/** A stale read can be possible by itself, and make a later, correct step impossible. */
+/** A read can return the value of an impossible compare-and-set before that itself returns. */
+function culpritOf(history: KeyHistory, first: Step, helps: (edit: Edit) => boolean): Step {
+  const chain = [first];
+  for (const step of chain) {
+    const [source, other] = isOk(step) ? sourcesOf(history, step.sees, step) : [];
+    if (source?.f !== 'cas' || other !== undefined || chain.includes(source)) break;
+    const edit = withoutObservation(history, source);
+    if (isOk(source) && source.end >= first.end && edit && history.has(source) && helps(edit))
+      chain.push(source);
+  }
+  return chain.at(-1) as Step;
+}
+
+/** A stale read or refusal can be possible by itself, and make a later, correct step impossible. */
 function staleCandidates({ history, failure, before }: Site): Candidate[] {
-  const earlier = before.filter(
-    (step) => step.isRead && step.end <= failure.end && step !== failure,
+  const suspects = [streakFrom(history, failure)];
+  const earlier = before.filter((step) => step.end <= failure.end && step !== failure).reverse();
+  const reads = earlier.filter(
+    ({ isRead, sees }) => isRead && (sees !== failure.sees || !isOk(failure)),
   );
-  const groups = [...groupBy(earlier, ({ sees }) => sees).values()];
-  const suspects = history.isOverwritten ? groups.slice(-SUSPECT_VALUES) : [];
-  return [streakFrom(history, failure), ...suspects].flatMap(
-    (reads) => staleReads(history, reads) ?? [],
+  for (const group of [...groupBy(reads, ({ sees }) => sees).values()].slice(0, SUSPECT_VALUES)) {
+    suspects.push(group.slice(0, 1));
+    if (group.length > 1) suspects.push(group.reverse());
+  }
+  const refusals = earlier.filter(
+    ({ outcome, sees }) => outcome === OUTCOME_REFUSED && sees === failure.sees && sees !== ABSENT,
   );
+  if (refusals.length > 0 && history.semantics.model.strict === true) suspects.push(refusals);
+  return suspects.flatMap((steps) => staleReads(history, steps) ?? []);
 }
 
 /** Reads of older values precede several overwrites, so they no longer constrain the state. */

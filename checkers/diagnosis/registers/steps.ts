@@ -10,6 +10,7 @@ import {
 } from '../../../src/history/columns.ts';
 import { ABSENT } from '../../../src/history/value-pool.ts';
 import type { Model } from '../../linearizable/model.ts';
+import { operationOf } from '../../linearizable/tables/classes.ts';
 
 export interface Step {
   /** Its row in the history. An assumed step has the row of the step that it derives from. */
@@ -48,7 +49,7 @@ export function isFailed({ outcome }: Step): boolean {
   return outcome === OUTCOME_FAIL || outcome === OUTCOME_REFUSED;
 }
 
-type Family = 'register' | 'kv' | 'set' | 'counter' | 'log' | 'lock';
+type Family = 'register' | 'kv' | 'set' | 'counter' | 'log' | 'lock' | 'etcd';
 
 /** The hypotheses do not describe the anomalies of other models, such as a queue's wrong order. */
 const FAMILIES: ReadonlyMap<string, Family> = new Map([
@@ -59,6 +60,7 @@ const FAMILIES: ReadonlyMap<string, Family> = new Map([
   ['set', 'set'],
   ['counter', 'counter'],
   ['append-log', 'log'],
+  ['etcd store', 'etcd'],
   ['mutex', 'lock'],
   ['semaphore', 'lock'],
   ['owned-lock', 'lock'],
@@ -94,7 +96,10 @@ export class Semantics {
     const input = columns.input[row] as number;
     const input2 = columns.input2[row] as number;
     const output = columns.output[row] as number;
-    const isRead = READS.has(f);
+    const isRead =
+      this.family === 'etcd'
+        ? this.model.observes?.(operationOf(columns, row)) === true
+        : READS.has(f);
     return {
       row,
       f,

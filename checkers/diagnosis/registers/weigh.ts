@@ -1,6 +1,7 @@
 // Chooses among the hypotheses that fit an anomaly. Stale reads can explain any old value, so they are
 // ruled out where one assumption about a write replaces many about reads.
 
+import type { Occurrence } from '../classifier.ts';
 import { type Candidate, sourcesOf } from './candidates.ts';
 import type { Evidence } from './evidence.ts';
 import type { Repair } from './repair.ts';
@@ -12,14 +13,23 @@ import { isOk, type Step } from './steps.ts';
  */
 const STREAK_ODDS = 4;
 
+/** Tests usually give each node two clients, so three clients use more than one node. */
+const CLIENTS_MIN = 3;
+
 /** Returns the repairs of a whole history, each with only its smallest assumptions. */
-export function weighed(repairs: readonly Repair[], evidence: Evidence): Repair[] {
+export function weighed(
+  repairs: readonly Repair[],
+  evidence: Evidence,
+): (Repair & Pick<Occurrence, 'alsoFits'>)[] {
   const staleCount = repairs
     .filter(({ fits }) => fits.length === 1)
     .reduce((sum, repair) => sum + (fitOf(repair, 'stale-read')?.subjects.length ?? 0), 0);
   const streakMin = 2 + Math.floor(Math.log2(Math.max(1, staleCount)) / Math.log2(STREAK_ODDS));
+  const outdated = heldByStaleCopies(repairs);
   const narrowed = repairs.map((repair) =>
-    isStateChange(repair, streakMin, evidence) ? without(repair, 'stale-read') : repair,
+    !outdated.has(repair) && isStateChange(repair, streakMin, evidence)
+      ? without(repair, 'stale-read')
+      : repair,
   );
   // Any bug sometimes restores the value of a write that timed out, but only a retry always does.
   const others = narrowed.filter((repair) => !isRetry(repair) && isOk(repair.failure));
@@ -29,23 +39,43 @@ export function weighed(repairs: readonly Repair[], evidence: Evidence): Repair[
   );
   return narrowed.map((repair) => {
     if (mayBeLost || !isRetry(repair)) return repair;
-    const isPermanent = !mayBeStale && lastsToEnd(repair);
-    if (isPermanent) return without(without(repair, 'stale-read'), 'lost-write');
-    const isLarger = fitOf(repair, 'lost-write')?.subjects.length !== 1;
-    return isLarger && !fitOf(repair, 'stale-read') ? without(repair, 'lost-write') : repair;
+    if (fitOf(repair, 'stale-read') && (mayBeStale || !lastsToEnd(repair))) return repair;
+    const retry = without(without(repair, 'stale-read'), 'lost-write');
+    const unlikely = repair.fits.filter((fit) => !retry.fits.includes(fit));
+    return { ...retry, alsoFits: unlikely.map(({ hypothesis }) => hypothesis) };
   });
+}
+
+/** The repairs whose value a stale copy still served later. `repairs` are in order of time. */
+function heldByStaleCopies(repairs: readonly Repair[]): ReadonlySet<Repair> {
+  const held = new Set<Repair>();
+  const staleSources = new Set<Step>();
+  for (const repair of repairs.toReversed()) {
+    const { history, failure, fits } = repair;
+    const source = sourcesOf(history, failure.sees, failure).at(-1);
+    if (source === undefined) continue;
+    if (staleSources.has(source)) held.add(repair);
+    if (fits.length === 1 && fitOf(repair, 'stale-read')) staleSources.add(source);
+  }
+  return held;
 }
 
 /** Whether too many reads, on too many nodes, agree for a stale copy to explain them. */
 function isStateChange(repair: Repair, streakMin: number, evidence: Evidence): boolean {
   const reads = fitOf(repair, 'stale-read')?.subjects.filter(({ isRead }) => isRead) ?? [];
   if (repair.fits.length < 2 || reads.length < 2) return false;
+  // If the history names no nodes, each client may have its own.
+  const { process } = repair.history.semantics.columns;
   const nodesOf = (steps: readonly Step[]): number =>
-    new Set(steps.map((step) => evidence.nodeOf(step))).size;
+    new Set(steps.map((step) => evidence.nodeOf(step) ?? process[step.row])).size;
   const serving = nodesOf([...repair.before, ...repair.after].filter(isOk));
   const agreeing = nodesOf(reads);
   if (serving > 1 && agreeing >= serving && lastsToEnd(repair)) return true;
-  return reads.length >= streakMin && agreeing > serving / 2;
+  if (reads.length < streakMin) return false;
+  if (agreeing > serving / 2) return true;
+  return (
+    evidence.nodeOf(repair.failure) === undefined && (agreeing >= CLIENTS_MIN || lastsToEnd(repair))
+  );
 }
 
 /** Whether the value that came back has one write, which a client or proxy can have sent again. */

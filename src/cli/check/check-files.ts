@@ -10,6 +10,7 @@ import {
 } from '../../check/judge-file.ts';
 import { checkModelChoice } from '../../check/model-names.ts';
 import type { ImportedColumns } from '../../history/import/read-history.ts';
+import { occurrencesText } from '../../report/diagnoses.ts';
 import { type Line, span } from '../../report/line.ts';
 import { type ExitCode, exitCodeOfStatus, exitCodes, worstExitCode } from '../exit-codes.ts';
 import { printNotes, warningLines } from './notes.ts';
@@ -53,7 +54,7 @@ export function planFiles(
         if (result.outcome === 'refused' && paths.length === 1) {
           throw errorOf(result.message, result.hint);
         }
-        if (!asJson) output.result(linesOf(result));
+        if (!asJson) output.result(linesOf(result, paths.length === 1 || settings.explains));
       }
       const exitCode = worstExitCode(all.map(exitCodeOf));
       if (asJson) output.json({ exitCode, files: all.map(documentOf) });
@@ -88,7 +89,7 @@ function errorOf(message: string, hint: string | null): InputError {
   return new InputError(hint === null ? { message } : { message, hint });
 }
 
-function linesOf(judgement: FileResult): readonly Line[] {
+function linesOf(judgement: FileResult, isDetailed: boolean): readonly Line[] {
   if (judgement.outcome === 'abandoned') {
     return [[span('unknown', 'unknown'), `  ${judgement.file}  `, span('dim', judgement.detail)]];
   }
@@ -96,15 +97,41 @@ function linesOf(judgement: FileResult): readonly Line[] {
     return [[span('invalid', 'error'.padEnd(7)), `  ${judgement.message}`]];
   }
   const { verdict, file, detail, explanationText } = judgement;
-  const facts = [countsOf(judgement), detail, placesOf(judgement)].filter((fact) => fact !== '');
+  const facts = [countsOf(judgement), idsOf(judgement), detail, placesOf(judgement)].filter(
+    (fact) => fact !== '',
+  );
   const first: Line = [
     span(verdict, verdict.padEnd(7)),
     `  ${file}  `,
     span('dim', facts.join('; ')),
   ];
-  const head = [first, ...warningLines(judgement.warnings)];
+  const head = [
+    first,
+    ...(isDetailed ? diagnosisLines(judgement) : []),
+    ...warningLines(judgement.warnings),
+  ];
   if (explanationText === null) return head;
   return [...head, [], ...explanationText.split('\n').map((line) => [line]), []];
+}
+
+function idsOf({ diagnoses = [], unclassified = [] }: JudgedFile): string {
+  const others = unclassified.map(({ kind }) => `linearizable/${kind}`);
+  return [...diagnoses.map(({ id }) => id), ...others].join(', ');
+}
+
+function diagnosisLines({ diagnoses = [], unclassified = [] }: JudgedFile): Line[] {
+  const diagnosed = diagnoses.flatMap((diagnosis): Line[] => {
+    const { id, title, summary, key } = diagnosis;
+    const where = `${key === undefined ? '' : `key ${JSON.stringify(key)}, `}${placesOf(diagnosis)}`;
+    return [
+      ['  ', span('invalid', id), `: ${title} `, span('dim', `(${occurrencesText(diagnosis)})`)],
+      [`    ${summary} `, span('dim', `See ${where}.`)],
+    ];
+  });
+  return [
+    ...diagnosed,
+    ...unclassified.map(({ summary }): Line => [`  not classified: ${summary}`]),
+  ];
 }
 
 function countsOf({ summary }: JudgedFile): string {
@@ -114,7 +141,7 @@ function countsOf({ summary }: JudgedFile): string {
 }
 
 /** At most eight, so that it stays one line: those from either end. */
-function placesOf({ lines }: JudgedFile): string {
+function placesOf({ lines }: Pick<JudgedFile, 'lines'>): string {
   if (lines.length === 0) return '';
   if (lines.length <= 8) return `${lines.length === 1 ? 'line' : 'lines'} ${lines.join(', ')}`;
   return `lines ${[...lines.slice(0, 3), '…', ...lines.slice(-5)].join(', ')}`;
@@ -135,12 +162,14 @@ function documentOf(judgement: FileResult): object {
     };
   }
   const { verdict, detail, summary, statistics, lines, explanation, readMs, checkMs } = judgement;
+  const { diagnoses, unclassified = [] } = judgement;
   return {
     file,
     verdict,
     exitCode,
     ...(detail === '' ? {} : { detail }),
     ...(lines.length === 0 ? {} : { lines }),
+    ...(diagnoses && { diagnoses, unclassified }),
     ...(explanation === null ? {} : { explanation }),
     ...(judgement.warnings.length === 0 ? {} : { warnings: judgement.warnings }),
     history: summary,

@@ -38,7 +38,8 @@ export function planEtcdReports(reports: readonly EtcdReport[], options: CheckOp
     (report): HistoryCheck => ({
       name: report.name,
       paths: report.files,
-      run: ({ budget, observer }) => judgeEtcdReport(report, budget, observer),
+      run: ({ budget, observer, checkpoints }) =>
+        judgeEtcdReport(report, budget, observer, checkpoints),
     }),
   );
   return planHistories(checks, options);

@@ -27,6 +27,8 @@ export interface ImportedEvent {
   /** Replaces `value`: the handle of a transaction in the sink's `transactions`. */
   readonly transaction?: number | undefined;
   readonly error: OpError | undefined;
+  /** The node that served the operation. Only the diagnosis of `check --model` uses it. */
+  readonly node?: string | undefined;
   /** Of a causal register alone. */
   readonly position?: Json | undefined;
   readonly link?: Json | undefined;

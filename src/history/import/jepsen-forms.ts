@@ -36,7 +36,7 @@ export class JepsenJsonLines extends ObjectLines {
   readonly #transactions: TransactionScanner;
 
   constructor(file: string, sink: EventSink) {
-    super([...COMMON_FIELDS, ...RARE_FIELDS]);
+    super([...COMMON_FIELDS, ...RARE_FIELDS, 'node']);
     this.#file = file;
     this.#sink = sink;
     this.#transactions = new TransactionScanner('json', sink);
@@ -52,7 +52,7 @@ export class JepsenJsonLines extends ObjectLines {
     if (type !== 'invoke' && type !== 'ok' && type !== 'fail' && type !== 'info') return false;
     // An extra field may be the process under another name, which is an error.
     if (this.hasExtraFields && (process === undefined || process === null)) return false;
-    const { 7: error, 8: position, 9: link, 10: final, 11: isFinal } = values;
+    const { 7: error, 8: position, 9: link, 10: final, 11: isFinal, 12: node } = values;
     const map = {
       index,
       time,
@@ -66,6 +66,7 @@ export class JepsenJsonLines extends ObjectLines {
       link,
       final,
       'final?': isFinal,
+      node,
     };
     this.read(map as JsonObject, { file: this.#file, line });
     return true;

@@ -35,7 +35,7 @@ export function isReadOfJepsen(field: string): boolean {
 export function eventOfJepsen(form: Json, place: Place): ImportedEvent {
   const map = Array.isArray(form) ? mapOfVector(form) : form;
   if (!isObject(map)) throw badInput(place, `expected an operation {…}, found ${quoted(form)}`);
-  const { type, value, key, time, index, position, link } = map;
+  const { type, value, key, time, index, position, link, node } = map;
   if (!TYPES.has(type)) {
     if (isEtcdOperation(map)) throw etcdRefusal(place);
     throw badInput(place, `"type" must be invoke, ok, fail or info, got ${quoted(type)}`);
@@ -55,6 +55,7 @@ export function eventOfJepsen(form: Json, place: Place): ImportedEvent {
     wideTime: wideTimeOf(time),
     index: isWhole(index) ? index : undefined,
     line: place.line,
+    ...(typeof node === 'string' ? { node } : {}),
     ...(position === undefined ? {} : { position }),
     ...(link === undefined ? {} : { link }),
     ...(map['final?'] === true || map['final'] === true ? { final: true } : {}),

@@ -21,7 +21,7 @@ export class OrdealLines extends ObjectLines {
   #position = 0;
 
   constructor(sink: EventSink) {
-    super(COMMON_FIELDS, RARE_FIELDS);
+    super([...COMMON_FIELDS, 'node'], RARE_FIELDS);
     this.#sink = sink;
     this.#transactions = new TransactionScanner('json', sink);
   }
@@ -46,7 +46,7 @@ export class OrdealLines extends ObjectLines {
   }
 
   protected override accept(values: FieldValues, line: number): boolean {
-    const { 0: index, 1: time, 2: type, 3: process, 4: f, 5: key, 6: value } = values;
+    const { 0: index, 1: time, 2: type, 3: process, 4: f, 5: key, 6: value, 7: node } = values;
     if (index !== this.#position || typeof time !== 'number' || time < 0) return false;
     if (type !== 'invoke' && type !== 'ok' && type !== 'fail' && type !== 'info') return false;
     if (typeof f !== 'string' || f === '') return false;
@@ -62,6 +62,7 @@ export class OrdealLines extends ObjectLines {
       key,
       value,
       error: undefined,
+      node: typeof node === 'string' ? node : undefined,
       isRefused,
       time,
       index,
@@ -79,6 +80,7 @@ export class OrdealLines extends ObjectLines {
       key: op.key,
       value: op.value,
       error: op.error,
+      node: op.node,
       isRefused: isRefusal(op.type, op.error),
       time: op.time,
       wideTime,

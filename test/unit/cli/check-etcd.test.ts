@@ -213,6 +213,21 @@ describe('the model', () => {
     expect(ops).toEqual([0, 1, 2, 3, 4, 5]);
   });
 
+  it.each([
+    ['stale-read', [overwrite, [get('a'), found(2, [a])], [put('b', '2'), done(4)]]],
+    ['lost-write', [overwrite, putB, [get('a'), found(3, [a])]]],
+    [
+      'write-applied-twice',
+      [
+        [put('a', '2'), timeout],
+        [get('a'), found(4, [kv('a', '2', 4)])],
+      ],
+    ],
+  ])('diagnoses %s', async (id, rows) => {
+    const { results } = await check(writeReport([putA, ...rows]));
+    expect(results.checkers.linearizable).toMatchObject({ diagnoses: [{ id }], unclassified: [] });
+  });
+
   it('blames the second write of a revision, by file and line', async () => {
     const report = writeReport([
       putA,

@@ -15,17 +15,24 @@ import type { CheckedHistory } from './history-page.ts';
 
 /** An invalid file must have been checked with `explains`. */
 export function modelHistory(
-  { file, verdict, detail, explanation, lines, summary, warnings }: JudgedFile,
+  judged: JudgedFile,
   { columns, processNames }: ImportedColumns,
   model: string,
 ): CheckedHistory {
+  const { file, verdict, detail, explanation, lines, summary, warnings } = judged;
   const events = { [Symbol.iterator]: () => eventsOfColumns(columns) };
-  const anomalies = explanation === null ? [] : [anomalyOf(withIndexes(explanation, events))];
+  const indexes = indexesOf(explanation === null ? [] : events);
+  const anomalies = explanation === null ? [] : [anomalyOf(withIndexes(explanation, indexes))];
+  const diagnoses = judged.diagnoses?.map(({ rows, lines: _, ...diagnosis }) => {
+    const ops = rows.flatMap((row) => [indexes.calls[row] ?? -1, indexes.returns[row] ?? -1]);
+    return { ...diagnosis, ops: ops.filter((index) => index >= 0).sort((a, b) => a - b) };
+  });
+  const diagnosed = diagnoses && { diagnoses, unclassified: judged.unclassified ?? [] };
   const result: CheckResult =
     verdict === 'valid'
       ? { verdict }
       : verdict === 'invalid'
-        ? { verdict, anomalies }
+        ? { verdict, anomalies, ...diagnosed }
         : { verdict, reason: detail };
   const places = `Source lines of the conflicting operations: ${[...new Set(lines)].join(', ')}. On this page, # counts calls and responses from 0.`;
   return {
@@ -36,8 +43,10 @@ export function modelHistory(
   };
 }
 
-/** Replaces source lines, which several events may share, with event indexes. */
-function withIndexes(explanation: Explanation, events: Iterable<Op>): Explanation {
+/** Event indexes by row; -1 for an operation that never returned. */
+type Indexes = Readonly<Record<'calls' | 'returns', readonly number[]>>;
+
+function indexesOf(events: Iterable<Op>): Indexes {
   const calls: number[] = [];
   const returns: number[] = [];
   const openRows = new Map<Op['process'], number>();
@@ -48,6 +57,11 @@ function withIndexes(explanation: Explanation, events: Iterable<Op>): Explanatio
       returns.push(-1);
     } else returns[openRows.get(process) as number] = index;
   }
+  return { calls, returns };
+}
+
+/** Replaces source lines, which several events may share, with event indexes. */
+function withIndexes(explanation: Explanation, { calls, returns }: Indexes): Explanation {
   const indexed = (note: OperationNote): OperationNote => ({
     ...note,
     line: calls[note.row] as number,
