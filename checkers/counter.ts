@@ -7,6 +7,7 @@
 import type { History, Op } from '../src/history/types.ts';
 import { type Anomaly, type Checker, type CheckResult, MALFORMED_OPERATION } from './checker.ts';
 import { OnlineCounter } from './counter-online.ts';
+import { diagnosable } from './diagnosis/recheck.ts';
 import { failedCalls } from './failed-calls.ts';
 import { opNames } from './op-names.ts';
 
@@ -20,7 +21,10 @@ export const counterChecker: Checker = {
   name: 'counter',
   promise:
     'every read of the counter lies between the sums of acknowledged and attempted additions',
-  check: checkCounter,
+  check: diagnosable(checkCounter, async (history, budget) => {
+    const { proposeForCounter } = await import('./diagnosis/counters/propose.ts');
+    return proposeForCounter(history, budget);
+  }),
   online: () => new OnlineCounter(),
 };
 

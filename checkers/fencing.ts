@@ -18,8 +18,9 @@
 import type { Json, JsonObject } from '../src/base/json.ts';
 import type { History, Op } from '../src/history/types.ts';
 import type { Anomaly, Checker, CheckResult } from './checker.ts';
-import { groupBy } from './group-by.ts';
-import { type Grant, readLockHistory } from './lock-grants.ts';
+import { diagnosable } from './diagnosis/recheck.ts';
+import { tokenAnomalies } from './fencing-tokens.ts';
+import { readLockHistory } from './lock-grants.ts';
 import { type OpNames, opNames } from './op-names.ts';
 
 /**
@@ -35,97 +36,33 @@ export const fencingChecker: Checker = {
   needsCompleteRun: false,
   promise:
     'fencing tokens increase with every grant, and no write with an older token follows one with a newer token',
-  check(history): CheckResult {
-    const nameOf = opNames(history);
-    const locks = readLockHistory(history);
-    if (typeof locks === 'string') return { verdict: 'unknown', reason: locks };
-    const told = locks.grants.filter(({ token }) => token !== null);
-    const { byKey, problem } = readStore(history, nameOf);
-    if (problem !== null) return { verdict: 'unknown', reason: problem };
-    const stores = [...byKey.values()];
-    const anomalies = [
-      ...judgeTokens(told),
-      ...stores.flatMap(({ accesses, strange }) => [...strange, ...judgeStore(accesses, nameOf)]),
-    ];
-    const all = stores.flatMap(({ accesses }) => accesses);
-    const statistics: Json = {
-      grants: told.length,
-      writes: all.filter(({ isWrite }) => isWrite).length,
-      reads: all.filter(({ isWrite }) => !isWrite).length,
-    };
-    return anomalies.length > 0
-      ? { verdict: 'invalid', anomalies, statistics }
-      : { verdict: 'valid', statistics };
-  },
+  check: diagnosable(checkFencing, async (history, budget) => {
+    const { proposeForLocks } = await import('./diagnosis/locks/propose.ts');
+    return proposeForLocks(history, 'fencing', budget);
+  }),
 };
 
-function judgeTokens(grants: readonly Grant[]): Anomaly[] {
-  const byKey = groupBy(grants, ({ key }) => key);
-  return [...byKey.values()].flatMap((ofKey) => [
-    ...reusedTokens(ofKey),
-    ...fallenTokens(
-      ofKey.map((grant) => ({ grant, from: grant.asked.from, until: grant.told?.until ?? 0 })),
-    ),
-    ...fallenTokens(
-      ofKey
-        .filter(({ release }) => release?.completion?.type === 'ok')
-        .map((grant) => ({ grant, from: grant.told?.until ?? 0, until: grant.release?.from ?? 0 })),
-    ),
-  ]);
-}
-
-function reusedTokens(grants: readonly Grant[]): Anomaly[] {
-  const byToken = groupBy(grants, ({ token }) => token as number);
-  return [...byToken].flatMap(([token, [first, second]]) =>
-    first === undefined || second === undefined
-      ? []
-      : [
-          {
-            kind: 'token-reused',
-            key: first.key,
-            summary: `${first.owner} and ${second.owner} were both granted ${first.key} with token ${token}.`,
-            ops: endsOf(first, second),
-          },
-        ],
-  );
-}
-
-interface Timed {
-  readonly grant: Grant;
-  readonly from: number;
-  readonly until: number;
-}
-
-/**
- * Of those that end before another begins, the token must be smaller. The first that is not, for
- * each.
- */
-function fallenTokens(timed: readonly Timed[]): Anomaly[] {
-  const byEnd = [...timed].sort((a, b) => a.until - b.until);
-  const found: Anomaly[] = [];
-  let ended = 0;
-  let largest: Grant | null = null;
-  for (const { grant, from } of [...timed].sort((a, b) => a.from - b.from)) {
-    for (; (byEnd[ended]?.until ?? Number.POSITIVE_INFINITY) < from; ended++) {
-      const candidate = byEnd[ended]?.grant as Grant;
-      if (largest === null || (candidate.token ?? 0) > (largest.token ?? 0)) largest = candidate;
-    }
-    if (largest === null || (grant.token ?? 0) > (largest.token ?? 0)) continue;
-    // Equal tokens are named as such.
-    if (grant.token === largest.token) continue;
-    found.push({
-      kind: 'token-not-grown',
-      key: grant.key,
-      summary: `${grant.owner} was granted ${grant.key} with token ${grant.token}, after ${largest.owner} with token ${largest.token}.`,
-      ops: endsOf(largest, grant),
-    });
-  }
-  return found.slice(0, 1);
-}
-
-function endsOf(...grants: readonly Grant[]): readonly number[] {
-  const indexes = grants.map(({ told, asked }) => told?.completion?.index ?? asked.invoke.index);
-  return [...new Set(indexes)].sort((a, b) => a - b);
+function checkFencing(history: History): CheckResult {
+  const nameOf = opNames(history);
+  const locks = readLockHistory(history);
+  if (typeof locks === 'string') return { verdict: 'unknown', reason: locks };
+  const told = locks.grants.filter(({ token }) => token !== null);
+  const { byKey, problem } = readStore(history, nameOf);
+  if (problem !== null) return { verdict: 'unknown', reason: problem };
+  const stores = [...byKey.values()];
+  const anomalies = [
+    ...tokenAnomalies(told),
+    ...stores.flatMap(({ accesses, strange }) => [...strange, ...judgeStore(accesses, nameOf)]),
+  ];
+  const all = stores.flatMap(({ accesses }) => accesses);
+  const statistics: Json = {
+    grants: told.length,
+    writes: all.filter(({ isWrite }) => isWrite).length,
+    reads: all.filter(({ isWrite }) => !isWrite).length,
+  };
+  return anomalies.length > 0
+    ? { verdict: 'invalid', anomalies, statistics }
+    : { verdict: 'valid', statistics };
 }
 
 /** A read, or a write that took effect. */

@@ -2,7 +2,9 @@
 // lease-bounds.ts. It needs no model and no search, and it says by how much leases overlap.
 
 import type { Json } from '../src/base/json.ts';
+import type { History } from '../src/history/types.ts';
 import type { Anomaly, Checker, CheckResult } from './checker.ts';
+import { diagnosable } from './diagnosis/recheck.ts';
 import { leaseEndNs } from './lease-bounds.ts';
 import { type Grant, leaseNsOf, readLockHistory, type Span } from './lock-grants.ts';
 
@@ -20,24 +22,29 @@ export const leaseExclusionChecker: Checker = {
   name: 'lease-exclusion',
   needsCompleteRun: false,
   promise: 'no two clients hold a valid lease on a lock at once, by their own clocks',
-  check(history): CheckResult {
-    const locks = readLockHistory(history);
-    if (typeof locks === 'string') return { verdict: 'unknown', reason: locks };
-    const claims = locks.grants.flatMap(claimsOf);
-    if (claims.length === 0) {
-      return { verdict: 'unknown', reason: 'no client is known to have held a valid lease' };
-    }
-    const overlaps = findOverlaps(claims);
-    const provenNs = claims.reduce((sum, { from, until }) => sum + until - from, 0);
-    const statistics: Json = {
-      claims: claims.length,
-      'proven-ms': Math.round(provenNs / 1e6),
-      overlaps: overlaps.length,
-    };
-    if (overlaps.length === 0) return { verdict: 'valid', statistics };
-    return { verdict: 'invalid', anomalies: overlaps.slice(0, SHOWN_MAX), statistics };
-  },
+  check: diagnosable(checkLeases, async (history, budget) => {
+    const { proposeForLocks } = await import('./diagnosis/locks/propose.ts');
+    return proposeForLocks(history, 'lease-exclusion', budget);
+  }),
 };
+
+function checkLeases(history: History): CheckResult {
+  const locks = readLockHistory(history);
+  if (typeof locks === 'string') return { verdict: 'unknown', reason: locks };
+  const claims = locks.grants.flatMap(claimsOf);
+  if (claims.length === 0) {
+    return { verdict: 'unknown', reason: 'no client is known to have held a valid lease' };
+  }
+  const overlaps = findOverlaps(claims);
+  const provenNs = claims.reduce((sum, { from, until }) => sum + until - from, 0);
+  const statistics: Json = {
+    claims: claims.length,
+    'proven-ms': Math.round(provenNs / 1e6),
+    overlaps: overlaps.length,
+  };
+  if (overlaps.length === 0) return { verdict: 'valid', statistics };
+  return { verdict: 'invalid', anomalies: overlaps.slice(0, SHOWN_MAX), statistics };
+}
 
 /** From `from` to `until` (nanoseconds) the lock was certainly its owner's. */
 export interface Claim {

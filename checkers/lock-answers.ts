@@ -10,7 +10,9 @@
 
 import type { Json } from '../src/base/json.ts';
 import { isRefusal } from '../src/history/refusal.ts';
+import type { History } from '../src/history/types.ts';
 import type { Anomaly, Checker, CheckResult } from './checker.ts';
+import { diagnosable } from './diagnosis/recheck.ts';
 import { groupBy } from './group-by.ts';
 import { leaseEndNs } from './lease-bounds.ts';
 import {
@@ -37,28 +39,33 @@ export const lockAnswersChecker: Checker = {
   needsCompleteRun: false,
   promise:
     'a lock is not refused to its holder or while it is free, and all clients see the same token for a grant',
-  check(history): CheckResult {
-    const locks = readLockHistory(history);
-    if (typeof locks === 'string') return { verdict: 'unknown', reason: locks };
-    const { grants, holders } = locks;
-    const anomalies = [
-      ...grants.flatMap(refusedToHolder),
-      ...[...groupBy(grants, ({ key }) => key).values()].flatMap(refusedThoughFree),
-      ...otherTokens(grants, holders),
-    ];
-    const refusals = grants.reduce(
-      (count, { asked, refusals }) => count + refusals.length + Number(isRefused(asked)),
-      0,
-    );
-    const statistics: Json = { refusals, wrong: anomalies.length };
-    const shown = [...groupBy(anomalies, ({ kind }) => kind).values()].flatMap((ofKind) =>
-      ofKind.slice(0, SHOWN_MAX),
-    );
-    return anomalies.length > 0
-      ? { verdict: 'invalid', anomalies: shown, statistics }
-      : { verdict: 'valid', statistics };
-  },
+  check: diagnosable(checkAnswers, async (history, budget) => {
+    const { proposeForLocks } = await import('./diagnosis/locks/propose.ts');
+    return proposeForLocks(history, 'lock-answers', budget);
+  }),
 };
+
+function checkAnswers(history: History): CheckResult {
+  const locks = readLockHistory(history);
+  if (typeof locks === 'string') return { verdict: 'unknown', reason: locks };
+  const { grants, holders } = locks;
+  const anomalies = [
+    ...grants.flatMap(refusedToHolder),
+    ...[...groupBy(grants, ({ key }) => key).values()].flatMap(refusedThoughFree),
+    ...otherTokens(grants, holders),
+  ];
+  const refusals = grants.reduce(
+    (count, { asked, refusals }) => count + refusals.length + Number(isRefused(asked)),
+    0,
+  );
+  const statistics: Json = { refusals, wrong: anomalies.length };
+  const shown = [...groupBy(anomalies, ({ kind }) => kind).values()].flatMap((ofKind) =>
+    ofKind.slice(0, SHOWN_MAX),
+  );
+  return anomalies.length > 0
+    ? { verdict: 'invalid', anomalies: shown, statistics }
+    : { verdict: 'valid', statistics };
+}
 
 function isRefused({ completion }: Span): boolean {
   return completion !== null && isRefusal(completion.type, completion.error);

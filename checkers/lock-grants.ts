@@ -41,6 +41,8 @@ export interface Grant {
    */
   readonly extensions: readonly Span[];
   readonly release: Span | null;
+  /** The first release that was sent and failed. */
+  readonly failedRelease: Span | null;
   /** Refused extensions and releases, as far as no release may have happened before them. */
   readonly refusals: readonly Span[];
 }
@@ -72,6 +74,7 @@ interface Building {
   token: number | null;
   extensions: Span[];
   release: Span | null;
+  failedRelease: Span | null;
   refusals: Span[];
 }
 
@@ -135,6 +138,7 @@ function begin(span: Span, owner: string): Building {
     token: tokenOf(told),
     extensions: [],
     release: null,
+    failedRelease: null,
     refusals: [],
   };
 }
@@ -158,6 +162,8 @@ function proceed(grant: Building, span: Span): void {
     case 'release':
       // The last one counts: a release that certainly failed may be tried again.
       grant.release = span;
+      if (completion?.type === 'fail' && completion.error?.code !== 'not-sent')
+        grant.failedRelease ??= span;
       break;
   }
 }

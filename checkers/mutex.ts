@@ -10,7 +10,8 @@
 
 import type { Json } from '../src/base/json.ts';
 import type { History, Op } from '../src/history/types.ts';
-import type { Anomaly, Checker, CheckResult } from './checker.ts';
+import type { Anomaly, CheckBudget, Checker, CheckResult } from './checker.ts';
+import { diagnosable } from './diagnosis/recheck.ts';
 import { linearizable } from './linearizable/checker.ts';
 import { ownedLock } from './linearizable/models/locks.ts';
 import {
@@ -34,26 +35,31 @@ export const mutexChecker: Checker = {
   needsCompleteRun: false,
   promise:
     'a lock has at most one holder, only the holder releases it, and queries return the current holder',
-  async check(history, budget): Promise<CheckResult> {
-    const locks = readLockHistory(history);
-    if (typeof locks === 'string') return { verdict: 'unknown', reason: locks };
-    const operations = lockOperations(locks);
-    const { ops, origins } = asHistory(operations);
-    const model = linearizable({ model: ownedLock(), allowEmpty: true });
-    const result = await model.check(ops, budget);
-    if (result.verdict !== 'invalid') return result;
-    return {
-      ...result,
-      anomalies: result.anomalies.map(
-        (anomaly): Anomaly => ({
-          ...anomaly,
-          kind: 'mutual-exclusion',
-          ops: placesIn(anomaly.ops, origins),
-        }),
-      ),
-    };
-  },
+  check: diagnosable(checkMutex, async (history, budget) => {
+    const { proposeForLocks } = await import('./diagnosis/locks/propose.ts');
+    return proposeForLocks(history, 'mutex', budget);
+  }),
 };
+
+async function checkMutex(history: History, budget: CheckBudget): Promise<CheckResult> {
+  const locks = readLockHistory(history);
+  if (typeof locks === 'string') return { verdict: 'unknown', reason: locks };
+  const operations = lockOperations(locks);
+  const { ops, origins } = asHistory(operations);
+  const model = linearizable({ model: ownedLock(), allowEmpty: true });
+  const result = await model.check(ops, budget);
+  if (result.verdict !== 'invalid') return result;
+  return {
+    ...result,
+    anomalies: result.anomalies.map(
+      (anomaly): Anomaly => ({
+        ...anomaly,
+        kind: 'mutual-exclusion',
+        ops: placesIn(anomaly.ops, origins),
+      }),
+    ),
+  };
+}
 
 /** One operation on a lock, as the model is to see it. */
 export interface LockOperation {

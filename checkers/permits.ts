@@ -10,21 +10,12 @@
 // Counting finds what is certain, and needs neither a model nor a search.
 
 import type { Json } from '../src/base/json.ts';
-import type { History, Op } from '../src/history/types.ts';
+import type { History } from '../src/history/types.ts';
 import type { Anomaly, Checker, CheckResult } from './checker.ts';
+import { diagnosable } from './diagnosis/recheck.ts';
 import { groupBy } from './group-by.ts';
-import { type Grant, mayEndNs, readLockHistory } from './lock-grants.ts';
-
-/** From `from` to `until` (nanoseconds) the owner certainly held a permit. */
-interface Hold {
-  readonly key: string;
-  readonly owner: string;
-  readonly permits: number;
-  readonly from: number;
-  readonly until: number;
-  /** The event that told the owner. */
-  readonly told: Op;
-}
+import { readLockHistory } from './lock-grants.ts';
+import { type PermitHold, permitHoldOf } from './permit-holds.ts';
 
 /**
  * Checks that a semaphore never has more holders than permits.
@@ -36,41 +27,34 @@ interface Hold {
 export const permitsChecker: Checker = {
   name: 'permits',
   promise: 'a semaphore never has more holders than permits',
-  check(history: History): CheckResult {
-    const locks = readLockHistory(history);
-    if (typeof locks === 'string') return { verdict: 'unknown', reason: locks };
-    const holds = locks.grants.flatMap(holdOf);
-    if (holds.length === 0) {
-      return { verdict: 'unknown', reason: 'no client is known to have held a permit' };
-    }
-    const crowds = [...groupBy(holds, ({ key }) => key).values()].map(largestCrowd);
-    const statistics: Json = {
-      holds: holds.length,
-      'most-at-once': Math.max(...crowds.map(({ length }) => length)),
-    };
-    const anomalies = crowds.flatMap((crowd) => anomalyOf(crowd));
-    return anomalies.length > 0
-      ? { verdict: 'invalid', anomalies, statistics }
-      : { verdict: 'valid', statistics };
-  },
+  check: diagnosable(checkPermits, async (history, budget) => {
+    const { proposeForLocks } = await import('./diagnosis/locks/propose.ts');
+    return proposeForLocks(history, 'permits', budget);
+  }),
 };
 
-function holdOf(grant: Grant): readonly Hold[] {
-  const { key, owner, asked, told, release } = grant;
-  if (told?.completion == null) return [];
-  const { permits } = asked.invoke.value as { readonly permits?: Json };
-  const released = release?.from ?? Number.POSITIVE_INFINITY;
-  const wasHeld = release?.completion?.type === 'ok';
-  const until = wasHeld ? released : Math.min(released, mayEndNs(grant));
-  if (until <= told.until) return [];
-  const size = typeof permits === 'number' ? permits : 1;
-  return [{ key, owner, permits: size, from: told.until, until, told: told.completion }];
+function checkPermits(history: History): CheckResult {
+  const locks = readLockHistory(history);
+  if (typeof locks === 'string') return { verdict: 'unknown', reason: locks };
+  const holds = locks.grants.flatMap(permitHoldOf);
+  if (holds.length === 0) {
+    return { verdict: 'unknown', reason: 'no client is known to have held a permit' };
+  }
+  const crowds = [...groupBy(holds, ({ key }) => key).values()].map(largestCrowd);
+  const statistics: Json = {
+    holds: holds.length,
+    'most-at-once': Math.max(...crowds.map(({ length }) => length)),
+  };
+  const anomalies = crowds.flatMap((crowd) => anomalyOf(crowd));
+  return anomalies.length > 0
+    ? { verdict: 'invalid', anomalies, statistics }
+    : { verdict: 'valid', statistics };
 }
 
 /** Those who held one of a semaphore's permits at the moment at which most did. */
-function largestCrowd(holds: readonly Hold[]): readonly Hold[] {
-  let largest: readonly Hold[] = [];
-  let present: readonly Hold[] = [];
+function largestCrowd(holds: readonly PermitHold[]): readonly PermitHold[] {
+  let largest: readonly PermitHold[] = [];
+  let present: readonly PermitHold[] = [];
   for (const hold of [...holds].sort((a, b) => a.from - b.from)) {
     present = [...present.filter(({ until }) => until > hold.from), hold];
     if (present.length > largest.length) largest = present;
@@ -78,8 +62,8 @@ function largestCrowd(holds: readonly Hold[]): readonly Hold[] {
   return largest;
 }
 
-function anomalyOf(crowd: readonly Hold[]): readonly Anomaly[] {
-  const [{ key, permits }] = crowd as [Hold];
+function anomalyOf(crowd: readonly PermitHold[]): readonly Anomaly[] {
+  const [{ key, permits }] = crowd as [PermitHold];
   if (crowd.length <= permits) return [];
   const from = Math.max(...crowd.map((hold) => hold.from));
   const until = Math.min(...crowd.map((hold) => hold.until));

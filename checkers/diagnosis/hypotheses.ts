@@ -7,6 +7,13 @@ export const HYPOTHESES = {
   'lost-write': 'Acknowledged writes are lost',
   'write-applied-twice': 'A write takes effect twice',
   'refused-write-applied': 'A refused write takes effect',
+  'lost-grant': 'A granted lock is lost, ignored or ended early',
+  'non-holder-accepted': 'A client releases or extends a lock that it does not hold',
+  'token-regressed': 'Fencing tokens repeat or decrease',
+  'release-applied-twice': 'A release takes effect twice',
+  'refused-release-applied': 'A refused release takes effect',
+  'refused-acquire-applied': 'A refused lock request takes effect',
+  'lost-release': 'An acknowledged release is lost',
   'stale-read': 'Reads are stale',
 } as const;
 

@@ -1,0 +1,186 @@
+// The assumptions that make the history of a counter valid. A stale read affects only itself, and is
+// left out. A lost, repeated or refused addition moves all later reads, and is offset by a correction
+// of the smallest possible size, so that a second anomaly stays visible.
+
+import type { History, Op } from '../../../src/history/types.ts';
+import type { Operation } from '../../operations.ts';
+import type { DiagnosisBudget, Occurrence } from '../classifier.ts';
+import { type Alternatives, occurrenceOf } from '../occurrence.ts';
+import type { Proposal } from '../recheck.ts';
+import { isMarkedFinal } from '../replica-reads.ts';
+import { additionsOf, correction, type Difference, extraEffects, lossOf } from './additions.ts';
+import {
+  allows,
+  type Count,
+  countsOf,
+  describeCount,
+  excessOf,
+  mayLackAdds,
+  needs,
+} from './counts.ts';
+import { divergences } from './divergence.ts';
+
+/** This many later reads narrow down a difference. The limit keeps the search linear. */
+const FOLLOWING_MAX = 100;
+/** A lagging replica is unlikely to be behind by exactly the same amount at this many values. */
+const STEADY_VALUES = 5;
+/** Checking an event takes about as long as looking at this many amounts. */
+const AMOUNTS_PER_EVENT = 20;
+
+interface Explanation {
+  readonly alternatives: Alternatives;
+  /** What the later reads show. */
+  readonly sequel: string;
+  /** By how much all later reads move; 0 if only this read is wrong. */
+  readonly shift: number;
+}
+
+export function proposeForCounter(history: History, budget: DiagnosisBudget): Proposal | null {
+  const all = countsOf(history);
+  const diverging = divergences(all);
+  const occurrences: Occurrence[] = diverging.map(({ occurrence }) => occurrence);
+  const dropped = new Set(diverging.flatMap(({ reads }) => reads.map(({ ended }) => ended)));
+  const counts = all.filter(({ ended }) => !dropped.has(ended));
+  const timeline = new Timeline(counts, additionsOf(history), budget);
+  const shifts = new Map<Op, number>();
+  let lastRight: Op | undefined;
+  for (const count of counts.toSorted((a, b) => a.ended.index - b.ended.index)) {
+    if (timeline.admits(count)) {
+      lastRight = count.ended;
+      continue;
+    }
+    if (!budget.spend(FOLLOWING_MAX / AMOUNTS_PER_EVENT)) return null;
+    const found = timeline.explain(count);
+    if (found === null) continue;
+    const evidence = `${describeCount(count, timeline.offset)}, and ${found.sequel}`;
+    const since = found.shift === 0 ? count.began : (lastRight ?? count.began);
+    occurrences.push(occurrenceOf(found.alternatives, evidence, [since, count.ended]));
+    if (found.shift === 0) dropped.add(count.ended);
+    else {
+      shifts.set(count.ended, found.shift);
+      timeline.shift(count, found.shift);
+    }
+  }
+  const edited = history.flatMap((op): Op | Op[] => {
+    const shift = shifts.get(op);
+    if (shift === undefined) return dropped.has(op) ? { ...op, type: 'fail' } : op;
+    return [...correction(op, shift), op];
+  });
+  return { occurrences, edited };
+}
+
+/** The counts under the corrections so far. It takes them in the order in which they ended. */
+class Timeline {
+  offset = 0;
+  readonly #counts: readonly Count[];
+  readonly #adds: readonly Operation[];
+  readonly #budget: DiagnosisBudget;
+  readonly #shifts: { readonly index: number; readonly amount: number }[] = [];
+  /** By sign and position: the largest difference that all reads from there on allow. */
+  readonly #lasting = new Map<number, readonly number[]>();
+  /** The position of the first read that began after the current one ended. */
+  #next = 0;
+
+  constructor(counts: readonly Count[], adds: readonly Operation[], budget: DiagnosisBudget) {
+    this.#counts = counts;
+    this.#adds = adds;
+    this.#budget = budget;
+    for (const sign of [-1, 1]) {
+      const limits = [Infinity];
+      for (const count of counts.toReversed())
+        limits.push(Math.min(limits.at(-1) as number, allows(count, sign)));
+      this.#lasting.set(sign, limits.reverse());
+    }
+  }
+
+  shift({ ended }: Count, amount: number): void {
+    this.#shifts.push({ index: ended.index, amount });
+    this.offset += amount;
+  }
+
+  /** A read may or may not include the corrections that were made while it ran. */
+  admits(count: Count): boolean {
+    const excess = excessOf(count, this.offset);
+    const from = this.#shifts.findLastIndex(({ index }) => index < count.began.index) + 1;
+    const slack = this.#shifts
+      .slice(from)
+      .reduce((sum, { amount }) => sum + (amount * excess < 0 ? Math.abs(amount) : 0), 0);
+    return Math.abs(excess) <= slack;
+  }
+
+  explain(count: Count): Explanation | null {
+    while ((this.#counts[this.#next]?.began.index ?? Infinity) < count.ended.index) this.#next++;
+    const sign = Math.sign(excessOf(count, this.offset));
+    return mayLackAdds(count, sign) ? this.#missing(count, sign) : this.#extra(count, sign);
+  }
+
+  #missing(count: Count, sign: number): Explanation {
+    const base = sign * this.offset;
+    const last = this.#counts.at(-1) as Count;
+    const size = needs(count, sign) - base;
+    const lasting = (this.#lasting.get(sign)?.[this.#next] as number) - base;
+    const atEnd = needs(last, sign) - base;
+    const { difference, values } = this.#following(count, sign);
+    const isSteady = difference.least === difference.most && values >= STEADY_VALUES;
+    const stale = { 'stale-read': 'a read was stale' };
+    if (size > lasting && !isSteady)
+      return { alternatives: stale, sequel: 'a later read includes what it lacked', shift: 0 };
+    const least = isSteady
+      ? difference.least
+      : Math.max(size, Math.min(difference.least, lasting, atEnd));
+    const lost = {
+      'lost-write': lossOf({ ...difference, least }),
+      ...(count.possible[sign < 0 ? 'down' : 'up'] !== 0 && this.#effects(count, difference)),
+    };
+    const isConfirmed = size <= atEnd && (count !== last || isMarkedFinal(last));
+    if (isConfirmed || (isSteady && atEnd > 0))
+      return { alternatives: lost, sequel: 'the count stayed wrong', shift: sign * least };
+    return {
+      alternatives: { ...lost, ...stale },
+      sequel: 'no later read decides between them',
+      shift: isSteady ? sign * least : 0,
+    };
+  }
+
+  #extra(count: Count, sign: number): Explanation | null {
+    const { difference, reads } = this.#following(count, sign);
+    // An extra effect stays, so it does not explain a value that no later read agrees with.
+    if (reads === 1 && this.#next < this.#counts.length) return null;
+    const alternatives = {
+      ...this.#effects(count, difference),
+      ...(excessOf(count) * sign <= 0 && { 'stale-read': 'the reads before were stale' }),
+    };
+    if (Object.keys(alternatives).length === 0) return null;
+    const sequel = reads === 1 ? 'no read followed' : 'later reads agree with it';
+    return { alternatives, sequel, shift: sign * difference.least };
+  }
+
+  #effects({ ended }: Count, difference: Difference): Alternatives {
+    this.#budget.spend(this.#adds.length / AMOUNTS_PER_EVENT);
+    return extraEffects(
+      this.#adds.filter(({ began }) => began.index < ended.index),
+      difference,
+    );
+  }
+
+  /** The difference that this read shares with the next ones, and how many reads and values show it. */
+  #following(
+    count: Count,
+    sign: number,
+  ): { readonly difference: Difference; readonly reads: number; readonly values: number } {
+    const base = sign * this.offset;
+    let [least, most, reads] = [0, Infinity, 0];
+    const values = new Set<number>();
+    for (const each of [count, ...this.#counts.slice(this.#next, this.#next + FOLLOWING_MAX)]) {
+      const [needed, allowed] = [needs(each, sign) - base, allows(each, sign) - base];
+      // A stale read does not contradict an extra effect.
+      if (allowed < least && !mayLackAdds(count, sign)) continue;
+      if (allowed < least) break;
+      reads++;
+      if (needed > most) break;
+      [least, most] = [Math.max(least, needed), Math.min(most, allowed)];
+      if (needed > 0) values.add(each.value);
+    }
+    return { difference: { sign, least, most }, reads, values: values.size };
+  }
+}
