@@ -72,10 +72,8 @@ function checkReads(reads: readonly Op[], history: History, options: BankOptions
   const total = options.total ?? sum(Object.values(first.value as Balances));
   const nameOf = opNames(history);
   const anomalies: Anomaly[] = [];
-  for (const op of reads) {
-    const anomaly = judgeRead(op, accounts, total, options.allowNegative === true, nameOf);
-    if (anomaly !== undefined) anomalies.push(anomaly);
-  }
+  for (const op of reads)
+    anomalies.push(...judgeRead(op, accounts, total, options.allowNegative === true, nameOf));
   for (const anomaly of wronglyRefused(history)) anomalies.push(anomaly);
   const counts: { [kind: string]: number } = {};
   for (const { kind } of anomalies) counts[kind] = (counts[kind] ?? 0) + 1;
@@ -105,20 +103,22 @@ function decimalPlaces(value: number): number {
   return (digits.split('.')[1]?.length ?? 0) - Number(exponent);
 }
 
-/** The first thing that is wrong with a read, in Jepsen's order. */
+/** In Jepsen's order. A wrong total usually stays, so it must not hide a negative balance. */
 function judgeRead(
   op: Op,
   accounts: ReadonlySet<string>,
   total: number,
   allowNegative: boolean,
   nameOf: OpNames,
-): Anomaly | undefined {
-  const found = (kind: string, what: string): Anomaly => ({
-    kind,
-    summary: `${nameOf(op.index)} ${what}.`,
-    ops: [op.index],
-    details: { balances: op.value ?? null },
-  });
+): readonly Anomaly[] {
+  const found = (kind: string, what: string): Anomaly[] => [
+    {
+      kind,
+      summary: `${nameOf(op.index)} ${what}.`,
+      ops: [op.index],
+      details: { balances: op.value ?? null },
+    },
+  ];
   if (!isBalances(op.value)) return found('malformed-read', 'did not return balances by account');
   const entries = Object.entries(op.value);
   const strange = entries.find(([account]) => !accounts.has(account));
@@ -130,13 +130,13 @@ function judgeRead(
   const empty = entries.find(([, balance]) => typeof balance !== 'number');
   if (empty !== undefined) return found('no-balance', `read no balance for account ${empty[0]}`);
   const read = sum(Object.values(op.value));
+  const anomalies: Anomaly[] = [];
   if (read !== total) {
     const difference = `${Math.abs(sum([read, -total]))} too ${read > total ? 'much' : 'little'}`;
-    return found('wrong-total', `read balances that add up to ${read}: ${difference}`);
+    anomalies.push(...found('wrong-total', `read balances that add up to ${read}: ${difference}`));
   }
   const negative = entries.find(([, balance]) => (balance as number) < 0);
-  if (negative !== undefined && !allowNegative) {
-    return found('negative-balance', `read ${negative[1]} in account ${negative[0]}`);
-  }
-  return undefined;
+  if (negative !== undefined && !allowNegative)
+    anomalies.push(...found('negative-balance', `read ${negative[1]} in account ${negative[0]}`));
+  return anomalies;
 }

@@ -11,6 +11,7 @@
 import { type Json, objectIn } from '../src/base/json.ts';
 import type { History, Op } from '../src/history/types.ts';
 import { type Anomaly, type Checker, type CheckResult, MALFORMED_OPERATION } from './checker.ts';
+import { firstOfEachKind } from './first-of-each-kind.ts';
 import { type OpNames, opNames } from './op-names.ts';
 import { operationsOf } from './operations.ts';
 
@@ -66,7 +67,7 @@ export const filesChecker: Checker = {
         const later = reads.filter((read) => isLater(read, append));
         statistics.acknowledged++;
         if (later.length === 0) statistics['never-read']++;
-        anomalies.push(...judgeAppend(key, append, later, nameOf).slice(0, 1));
+        anomalies.push(...firstOfEachKind(judgeAppend(key, append, later, nameOf)));
       }
       anomalies.push(...reads.flatMap((read) => phantoms(key, read, appends, nameOf)));
     }

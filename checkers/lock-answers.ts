@@ -13,6 +13,7 @@ import { isRefusal } from '../src/history/refusal.ts';
 import type { History } from '../src/history/types.ts';
 import type { Anomaly, Checker, CheckResult } from './checker.ts';
 import { diagnosable } from './diagnosis/recheck.ts';
+import { firstOfEachKind } from './first-of-each-kind.ts';
 import { groupBy } from './group-by.ts';
 import { leaseEndNs } from './lease-bounds.ts';
 import {
@@ -59,9 +60,7 @@ function checkAnswers(history: History): CheckResult {
     0,
   );
   const statistics: Json = { refusals, wrong: anomalies.length };
-  const shown = [...groupBy(anomalies, ({ kind }) => kind).values()].flatMap((ofKind) =>
-    ofKind.slice(0, SHOWN_MAX),
-  );
+  const shown = firstOfEachKind(anomalies, SHOWN_MAX);
   return anomalies.length > 0
     ? { verdict: 'invalid', anomalies: shown, statistics }
     : { verdict: 'valid', statistics };

@@ -101,12 +101,10 @@ function judgeLook({ place, left, taken, op }: Look, opening: number, nameOf: Op
   const found = (kind: string, what: string): Anomaly[] => [
     { kind, key: place, summary: `${nameOf(op.index)} found ${what}.`, ops: [op.index] },
   ];
-  if (left < 0) return found('overdrawn', `${left} left at ${place}`);
-  if (left + sum === opening) return [];
-  return found(
-    'wrong-rest',
-    `${left} left at ${place}, expected ${opening - sum} (${opening} initially, ${sum} taken)`,
-  );
+  const overdrawn = left < 0 ? found('overdrawn', `${left} left at ${place}`) : [];
+  if (left + sum === opening) return overdrawn;
+  const rest = `${left} left at ${place}, expected ${opening - sum} (${opening} initially, ${sum} taken)`;
+  return [...overdrawn, ...found('wrong-rest', rest)];
 }
 
 function changedOutcomes(outcomes: Events['outcomes'], nameOf: OpNames): Anomaly[] {

@@ -13,6 +13,7 @@
 import { canonicalJson, type Json, type JsonObject } from '../src/base/json.ts';
 import type { Op } from '../src/history/types.ts';
 import { type Anomaly, type Checker, type CheckResult, MALFORMED_OPERATION } from './checker.ts';
+import { firstOfEachKind } from './first-of-each-kind.ts';
 import { type OpNames, opNames } from './op-names.ts';
 
 interface Write {
@@ -67,7 +68,7 @@ export const watchChecker: Checker = {
       }
     }
     const all = [...logs.values()];
-    const anomalies = all.flatMap((log) => log.anomaly ?? disorder(log) ?? []);
+    const anomalies = all.flatMap((log) => log.anomaly ?? disorder(log));
     const events = all.reduce((sum, log) => sum + log.events.length, 0);
     const writes = all.reduce((sum, log) => sum + log.writes.size, 0);
     const statistics: Json = { writes, events };
@@ -153,7 +154,8 @@ function wrongEvent(
 }
 
 /** Where the log and the order of the writes in time disagree. */
-function disorder({ key, writes, events }: Log): Anomaly | null {
+function disorder({ key, writes, events }: Log): readonly Anomaly[] {
+  const found: Anomaly[] = [];
   const isTold = new Set(events.map(({ value }) => value));
   /** Of the events so far, the one whose write began last. */
   let latest: { readonly value: string; readonly write: Write } | null = null;
@@ -162,12 +164,13 @@ function disorder({ key, writes, events }: Log): Anomaly | null {
     const { invoked, completed } = write;
     if (completed?.type === 'fail') {
       const summary = `A watcher of ${key} received ${value}, although that write had failed.`;
-      return { kind: 'unwritten-event', key, summary, ops: inOrder(completed, by) };
+      found.push({ kind: 'unwritten-event', key, summary, ops: inOrder(completed, by) });
+      continue;
     }
     if (latest !== null && completed !== null && completed.index < latest.write.invoked.index) {
       const summary = `A watcher of ${key} received ${latest.value} before ${value}, whose write completed before the write of ${latest.value} began.`;
       const ops = inOrder(completed, latest.write.invoked, by);
-      return { kind: 'reordered-event', key, summary, ops };
+      found.push({ kind: 'reordered-event', key, summary, ops });
     }
     if (latest === null || invoked.index > latest.write.invoked.index) latest = { value, write };
   }
@@ -175,9 +178,9 @@ function disorder({ key, writes, events }: Log): Anomaly | null {
     if (latest === null || isTold.has(value) || completed?.type !== 'ok') continue;
     if (completed.index > latest.write.invoked.index) continue;
     const summary = `A watcher of ${key} received ${latest.value} but never ${value}, whose write completed before the write of ${latest.value} began.`;
-    return { kind: 'lost-event', key, summary, ops: inOrder(completed, latest.write.invoked) };
+    found.push({ kind: 'lost-event', key, summary, ops: inOrder(completed, latest.write.invoked) });
   }
-  return null;
+  return firstOfEachKind(found);
 }
 
 function inOrder(...ops: readonly Op[]): readonly number[] {

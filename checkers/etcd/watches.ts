@@ -3,6 +3,7 @@
 import type { EtcdChange, EtcdRequest, EtcdWatch } from '../../src/history/etcd-types.ts';
 import type { History } from '../../src/history/types.ts';
 import type { Anomaly, Checker } from '../checker.ts';
+import { firstOfEachKind } from '../first-of-each-kind.ts';
 import { ChangeLog, eventsOf, watchesAllKeys } from './change-log.ts';
 import type { Coverage } from './checker.ts';
 import { answeredIn, type Exchange, stepsOf } from './exchanges.ts';
@@ -21,13 +22,19 @@ export function etcdWatchChecker(watches: readonly EtcdWatch[], { missing }: Cov
       // Older reports do not record this flag, and newer ones omit it if it is false.
       const hasCreates = events.some(({ isCreate }) => isCreate);
       const anomalies = watches.flatMap((watch): Anomaly[] => {
-        const found =
-          wrongOrder(watch) ??
-          wrongEvent(watch, log, isExplained) ??
-          missedEvent(watch, log) ??
-          wrongPrevious(watch, log, hasCreates);
-        if (found === null) return [];
-        return [{ kind: found[0], summary: `${watch.source}: the watch ${found[1]}.`, ops: [] }];
+        const found = [
+          ...wrongOrder(watch),
+          wrongEvent(watch, log, isExplained),
+          missedEvent(watch, log),
+          wrongPrevious(watch, log, hasCreates),
+        ].filter((violation) => violation !== null);
+        return firstOfEachKind(
+          found.map(([kind, text]) => ({
+            kind,
+            summary: `${watch.source}: the watch ${text}.`,
+            ops: [],
+          })),
+        );
       });
       const statistics = { watches: watches.length, events: events.length };
       if (anomalies.length > 0) return { verdict: 'invalid', anomalies, statistics };
@@ -42,7 +49,7 @@ export function etcdWatchChecker(watches: readonly EtcdWatch[], { missing }: Cov
   };
 }
 
-function wrongOrder(watch: EtcdWatch): Violation | null {
+function* wrongOrder(watch: EtcdWatch): Generator<Violation> {
   const seen = new Set<string>();
   let [latest, notified] = [0, 0];
   for (const { events, progress } of watch.responses) {
@@ -50,19 +57,20 @@ function wrongOrder(watch: EtcdWatch): Violation | null {
     for (const event of events) {
       const { revision } = event;
       const got = `delivered ${describe(event)}`;
-      if (seen.has(got)) return ['watch-duplicate', `${got} twice`];
-      if (revision < latest) return ['watch-out-of-order', `${got} after revision ${latest}`];
-      if (revision <= notified) return ['watch-progress', `${got} after progress to ${notified}`];
-      if (revision === earlier) return ['watch-split-revision', `${got} in a separate response`];
+      if (seen.has(got)) yield ['watch-duplicate', `${got} twice`];
+      else if (revision < latest) yield ['watch-out-of-order', `${got} after revision ${latest}`];
+      else if (revision <= notified)
+        yield ['watch-progress', `${got} after progress to ${notified}`];
+      else if (revision === earlier)
+        yield ['watch-split-revision', `${got} in a separate response`];
       seen.add(got);
-      latest = revision;
+      latest = Math.max(latest, revision);
     }
     if (progress !== null && progress < latest) {
-      return ['watch-progress', `reported progress to ${progress} after revision ${latest}`];
+      yield ['watch-progress', `reported progress to ${progress} after revision ${latest}`];
     }
     notified = Math.max(notified, progress ?? 0);
   }
-  return null;
 }
 
 function wrongEvent(

@@ -5,6 +5,7 @@ import { formatDuration } from '../../src/base/duration.ts';
 import { objectIn } from '../../src/base/json.ts';
 import type { Checker, CheckResult } from '../checker.ts';
 import { type RecordedFault, recordedFaults } from '../fault-windows.ts';
+import { firstOfEachKind } from '../first-of-each-kind.ts';
 import { checkEffects, showsEffect } from './effects.ts';
 import { withEvidence } from './evidence.ts';
 import { checkNoRows } from './no-rows.ts';
@@ -55,7 +56,7 @@ export function checkRule(rule: Rule, log: RuleLog, faults: readonly RecordedFau
       const result = checkObservation(rule, log, observation, faults, heldAt);
       if (result.verdict !== 'invalid') continue;
       const violation = withEvidence(result, rule, log, observation);
-      if (violation.verdict === 'invalid') return violation;
+      if (violation.verdict === 'invalid') return withLaterKinds(violation, rule, log, faults);
       doubted ??= violation;
     }
     if (doubted !== null) return doubted;
@@ -79,6 +80,19 @@ export function checkRule(rule: Rule, log: RuleLog, faults: readonly RecordedFau
     verdict: 'unknown',
     reason: `the run ended before the watch of ${formatDuration(watchMs)} did`,
   };
+}
+
+/** Adds the other kinds of anomaly in the last observation, so that the first cannot hide them. */
+function withLaterKinds(
+  first: CheckResult & { readonly verdict: 'invalid' },
+  rule: Rule,
+  log: RuleLog,
+  faults: readonly RecordedFault[],
+): CheckResult {
+  const last = log.observed(rule.name).observations.at(-1) as Observation;
+  const later = withEvidence(checkObservation(rule, log, last, faults), rule, log, last);
+  if (later.verdict !== 'invalid') return first;
+  return { ...first, anomalies: firstOfEachKind([...first.anomalies, ...later.anomalies]) };
 }
 
 export function scanOf({ name, condition }: Rule, log: RuleLog): Scan {

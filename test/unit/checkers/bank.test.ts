@@ -32,6 +32,10 @@ describe('every read must show the whole bank at one moment', () => {
     expect(await judge([start, read])).toEqual([kind]);
   });
 
+  test('a wrong total does not hide a negative balance', async () => {
+    expect(await judge([start, { a: 4, b: -1 }])).toEqual(['wrong-total', 'negative-balance']);
+  });
+
   test('fractions are added as decimals', async () => {
     const cents = { a: 0.3, b: 0 };
     expect(await judge([cents, { a: 0.1, b: 0.2 }])).toBe('valid');

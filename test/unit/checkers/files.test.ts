@@ -59,6 +59,11 @@ describe('what a file holds', () => {
     expect(await kindsIn([...before, wrong, after])).toEqual([kind]);
   });
 
+  it('reports a record that moved and was then lost as both', async () => {
+    const steps = [append(5, 1, 0), read(1, [1, 5]), read(1), read(1)];
+    expect(await kindsIn(steps)).toEqual(['moved-record', 'lost-record']);
+  });
+
   it('is unknown where nobody looked, or told what it must', async () => {
     expect(await kindsIn([append(5, 1, 0), read(2)])).toBe('no appended record was read');
     const silent: Step = ['read', a, { file: 1 }];

@@ -132,3 +132,9 @@ it.each([
     verdict,
   );
 });
+
+it('an early duplicate does not hide a later loss', () => {
+  const { history } = record([order(1), observe([1, 1]), order(2), observe([1, 1])]);
+  const { anomalies } = ruleChecker(ONCE).check(history);
+  expect(anomalies.map(({ kind }) => kind)).toEqual(['duplicate-effect', 'lost-effect']);
+});

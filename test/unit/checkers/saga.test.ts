@@ -141,3 +141,7 @@ describe('the end of an order', () => {
     expect(verdicts).toEqual(new Set(['valid', 'invalid']));
   });
 });
+
+it('an overdraft does not hide a wrong remainder', async () => {
+  expect(await kindsIn(new Told().look('a', {}, -1))).toEqual(['overdrawn', 'wrong-rest']);
+});

@@ -275,6 +275,7 @@ describe('watches', () => {
     ['watch-missed-event', 'early progress', { Key: 'a' }, [[a2], 4]],
     ['watch-missed-event', 'an empty revision', all, [[a2, b3, c3, a4], 5]],
     ['watch-duplicate', 'a repeated event', all, [[a2], [a2]]],
+    ['watch-duplicate,watch-missed-event', 'both', all, [[a2], [a2], [b3, a4]]],
     ['watch-out-of-order', 'an older event', all, [[b3, c3, a2]]],
     ['watch-split-revision', 'a revision in two responses', all, [[a2, b3], [c3]]],
     ['watch-progress', 'an event behind the progress', all, [2, [a2]]],
@@ -293,9 +294,8 @@ describe('watches', () => {
     writeFileSync(join(report, 'client-2/watch.json'), textOf([{ Request, Responses }]));
     const { verdict, results } = await check(report);
     expect(results.checkers.linearizable.verdict).toBe('valid');
-    expect(verdict === 'invalid' ? results.checkers.watch.anomalies[0].kind : verdict).toBe(
-      expected,
-    );
+    const kinds = results.checkers.watch?.anomalies?.map(({ kind }) => kind).join();
+    expect(verdict === 'invalid' ? kinds : verdict).toBe(expected);
   });
 
   it.each([
