@@ -10,6 +10,7 @@ export const HYPOTHESES = {
   'lost-grant': 'A granted lock is lost, ignored or ended early',
   'non-holder-accepted': 'A client releases or extends a lock that it does not hold',
   'token-regressed': 'Fencing tokens repeat or decrease',
+  'outdated-token-accepted': 'A store accepts a write with an outdated fencing token',
   'release-applied-twice': 'A release takes effect twice',
   'refused-release-applied': 'A refused release takes effect',
   'refused-acquire-applied': 'A refused lock request takes effect',

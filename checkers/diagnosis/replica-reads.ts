@@ -54,7 +54,9 @@ export function coexisted(deviating: readonly Read[], other: Read): boolean {
 
 /** The last reads before a key was retired are not final, although no update follows them. */
 function finalPhaseStart(history: History): number {
-  const calls = history.filter(({ type, process }) => type === 'invoke' && process !== 'nemesis');
+  const calls = history.filter(
+    ({ type, f, process }) => (type === 'invoke' || f !== 'read') && process !== 'nemesis',
+  );
   const position = calls.findLastIndex(({ f }) => f !== 'read');
   let previous = calls[position];
   if (previous === undefined) return 0;

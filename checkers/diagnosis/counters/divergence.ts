@@ -1,35 +1,47 @@
-// Finds the nodes whose final count is wrong and differs from that of another node.
+// Finds the nodes whose final count differs from that of the others.
 
 import { groupBy } from '../../group-by.ts';
 import type { Occurrence } from '../classifier.ts';
 import { occurrenceOf } from '../occurrence.ts';
 import { coexisted, finalStates, isMarkedFinal } from '../replica-reads.ts';
-import { allows, type Count, describeCount, excessOf, mayLackAdds, needs } from './counts.ts';
+import { type Count, excessOf, mayLackAdds } from './counts.ts';
 
 export interface Divergence {
   readonly occurrence: Occurrence;
-  /** The node's reads since it last agreed with the others. */
-  readonly reads: readonly Count[];
+  /** The node's final count minus that of the others. */
+  readonly distance: number;
 }
 
-export function divergences(counts: readonly Count[]): readonly Divergence[] {
+/** By replica. Indeterminate additions can keep both final counts within their bounds. */
+export function divergences(counts: readonly Count[]): ReadonlyMap<string, Divergence> {
   const states = finalStates(counts);
-  const best = nearestToBounds(states);
-  if (best === undefined) return [];
+  const best = mostCredible(states);
   const byReplica = groupBy(counts, ({ replica }) => replica);
-  return states.flatMap((last) => {
-    const sign = Math.sign(excessOf(last));
-    if (sign === 0 || last.value === best.value) return [];
+  const found = new Map<string, Divergence>();
+  for (const last of states) {
+    if (best === undefined || last.value === best.value) continue;
     const own = byReplica.get(last.replica) as readonly Count[];
-    const shared = Math.max(0, needs(best, sign));
-    const reads = own.slice(own.findLastIndex((read) => allows(read, sign) <= shared) + 1);
-    const wrong = reads.filter((read) => needs(read, sign) > shared);
-    return wrong.length === 0 ? [] : { occurrence: diverged(wrong, best), reads };
-  });
+    const same = own.slice(own.findLastIndex(({ value }) => value !== last.value) + 1);
+    // An indeterminate addition may have taken effect after this read.
+    if (same.length === 1 && last.began.index < best.ended.index && excessOf(last) === 0) continue;
+    found.set(last.replica, {
+      occurrence: diverged(same, best),
+      distance: last.value - best.value,
+    });
+  }
+  return found;
 }
 
-export function nearestToBounds(counts: readonly Count[]): Count | undefined {
-  return counts.toSorted((a, b) => Math.abs(excessOf(b)) - Math.abs(excessOf(a))).at(-1);
+/** An exactly right count, or else that of most replicas, or else the nearest to its bounds. */
+export function mostCredible(counts: readonly Count[]): Count | undefined {
+  const byValue = groupBy(counts, ({ value }) => value);
+  const votes = ({ value }: Count): number => byValue.get(value)?.length ?? 0;
+  const error = (count: Count): number => Math.abs(excessOf(count));
+  const isCorrect = (count: Count): number =>
+    Number(error(count) === 0 && count.lower === count.upper);
+  return counts
+    .toSorted((a, b) => isCorrect(a) - isCorrect(b) || votes(a) - votes(b) || error(b) - error(a))
+    .at(-1);
 }
 
 /** `wrong` are the last reads of one replica. */
@@ -44,7 +56,7 @@ export function diverged(wrong: readonly Count[], other: Count): Occurrence {
       'write-applied-twice': mayHaveChanged && !isBehind && 'additions were repeated at the end',
       'stale-read': isBehind && wrong.length === 1 && !isMarkedFinal(last) && 'a read was stale',
     },
-    `${describeCount(last)}, and the last read of ${other.replica} returned ${other.value}`,
+    `the last read of ${last.replica} returned ${last.value}, and that of ${other.replica} returned ${other.value}`,
     [(wrong[0] as Count).ended, other.ended, last.ended],
   );
 }

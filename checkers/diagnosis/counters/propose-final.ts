@@ -7,15 +7,15 @@ import type { Operation } from '../../operations.ts';
 import { type Alternatives, occurrenceOf } from '../occurrence.ts';
 import type { Proposal } from '../recheck.ts';
 import { additionsOf, extraEffects, lostEffects } from './additions.ts';
-import { type Count, countsOf, describeCount } from './counts.ts';
-import { diverged, nearestToBounds } from './divergence.ts';
+import { allows, type Count, countsOf, describeCount, mayLackAdds } from './counts.ts';
+import { diverged, mostCredible } from './divergence.ts';
 
 /** `possible` are the sums that the checker accepts. */
 export function proposeForFinalCount(history: History, possible: ReadonlySet<number>): Proposal {
   const events = new Set(finalReadings(history).readings.map(({ completed }) => completed));
   const counts = countsOf(history).filter(({ value }) => Number.isFinite(value));
   const final = counts.filter(({ ended }) => events.has(ended));
-  const best = final.findLast(({ value }) => possible.has(value)) ?? nearestToBounds(final);
+  const best = final.findLast(({ value }) => possible.has(value)) ?? mostCredible(final);
   if (best === undefined) return { occurrences: [], edited: history };
   const deviating = final.filter(
     ({ value, replica }) =>
@@ -27,7 +27,10 @@ export function proposeForFinalCount(history: History, possible: ReadonlySet<num
   const values = new Map<Op, number>(deviating.map(({ ended }) => [ended, best.value]));
   const causes: Alternatives = {
     ...causesOf(best.value, possible, additionsOf(history)),
-    ...(deviating.length > 0 && { 'diverged-nodes': 'each node counts other additions' }),
+    ...(deviating.length > 0 &&
+      [-1, 1].some((sign) => allows(best, sign) > 0 && mayLackAdds(best, sign)) && {
+        'diverged-nodes': 'each node counts other additions',
+      }),
   };
   if (!possible.has(best.value) && Object.keys(causes).length > 0) {
     const evidence = `${describeCount(best)}, and no final read is right`;

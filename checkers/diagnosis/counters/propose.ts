@@ -38,41 +38,56 @@ interface Explanation {
 export function proposeForCounter(history: History, budget: DiagnosisBudget): Proposal | null {
   const all = countsOf(history);
   const diverging = divergences(all);
-  const occurrences: Occurrence[] = diverging.map(({ occurrence }) => occurrence);
-  const dropped = new Set(diverging.flatMap(({ reads }) => reads.map(({ ended }) => ended)));
-  const counts = all.filter(({ ended }) => !dropped.has(ended));
+  const occurrences = new Set<Occurrence>();
+  const dropped = new Set<Op>();
+  const originals = new Map(all.map((count) => [count.ended, count]));
+  // A diverged node is excused only for its final distance from the others.
+  const counts = all.map((count): Count => {
+    const distance = diverging.get(count.replica)?.distance ?? 0;
+    return {
+      ...count,
+      lower: count.lower + Math.min(0, distance),
+      upper: count.upper + Math.max(0, distance),
+    };
+  });
   const timeline = new Timeline(counts, additionsOf(history), budget);
   const shifts = new Map<Op, number>();
   let lastRight: Op | undefined;
   for (const count of counts.toSorted((a, b) => a.ended.index - b.ended.index)) {
-    if (timeline.admits(count)) {
-      lastRight = count.ended;
-      continue;
-    }
-    if (!budget.spend(FOLLOWING_MAX / AMOUNTS_PER_EVENT)) return null;
-    const found = timeline.explain(count);
-    if (found === null) continue;
-    const evidence = `${describeCount(count, timeline.offset)}, and ${found.sequel}`;
-    const since = found.shift === 0 ? count.began : (lastRight ?? count.began);
-    occurrences.push(occurrenceOf(found.alternatives, evidence, [since, count.ended]));
-    if (found.shift === 0) dropped.add(count.ended);
+    const { began, ended, replica } = count;
+    if (timeline.admits(count)) lastRight = ended;
     else {
-      shifts.set(count.ended, found.shift);
+      if (!budget.spend(FOLLOWING_MAX / AMOUNTS_PER_EVENT)) return null;
+      const found = timeline.explain(count);
+      if (found === null) continue;
+      const evidence = `${describeCount(count, timeline.offset)}, and ${found.sequel}`;
+      const since = found.shift === 0 ? began : (lastRight ?? began);
+      occurrences.add(occurrenceOf(found.alternatives, evidence, [since, ended]));
+      if (found.shift === 0) {
+        dropped.add(ended);
+        continue;
+      }
+      shifts.set(ended, found.shift);
       timeline.shift(count, found.shift);
     }
+    const divergence = diverging.get(replica);
+    if (divergence === undefined || timeline.admits(originals.get(ended) as Count)) continue;
+    occurrences.add(divergence.occurrence);
+    dropped.add(ended);
   }
   const edited = history.flatMap((op): Op | Op[] => {
     const shift = shifts.get(op);
-    if (shift === undefined) return dropped.has(op) ? { ...op, type: 'fail' } : op;
-    return [...correction(op, shift), op];
+    const event: Op = dropped.has(op) ? { ...op, type: 'fail' } : op;
+    return shift === undefined ? event : [...correction(op, shift), event];
   });
-  return { occurrences, edited };
+  return { occurrences: [...occurrences], edited };
 }
 
 /** The counts under the corrections so far. It takes them in the order in which they ended. */
 class Timeline {
   offset = 0;
   readonly #counts: readonly Count[];
+  readonly #nodes: number;
   readonly #adds: readonly Operation[];
   readonly #budget: DiagnosisBudget;
   readonly #shifts: { readonly index: number; readonly amount: number }[] = [];
@@ -83,6 +98,7 @@ class Timeline {
 
   constructor(counts: readonly Count[], adds: readonly Operation[], budget: DiagnosisBudget) {
     this.#counts = counts;
+    this.#nodes = new Set(counts.map(({ ended }) => ended.node)).size;
     this.#adds = adds;
     this.#budget = budget;
     for (const sign of [-1, 1]) {
@@ -120,7 +136,8 @@ class Timeline {
     const size = needs(count, sign) - base;
     const lasting = (this.#lasting.get(sign)?.[this.#next] as number) - base;
     const atEnd = needs(last, sign) - base;
-    const { difference, values } = this.#following(count, sign);
+    const { difference, wrong } = this.#following(count, sign);
+    const values = new Set(wrong.map(({ value }) => value)).size;
     const isSteady = difference.least === difference.most && values >= STEADY_VALUES;
     const stale = { 'stale-read': 'a read was stale' };
     if (size > lasting && !isSteady)
@@ -133,8 +150,11 @@ class Timeline {
       ...(count.possible[sign < 0 ? 'down' : 'up'] !== 0 && this.#effects(count, difference)),
     };
     const isConfirmed = size <= atEnd && (count !== last || isMarkedFinal(last));
-    if (isConfirmed || (isSteady && atEnd > 0))
-      return { alternatives: lost, sequel: 'the count stayed wrong', shift: sign * least };
+    // Indeterminate additions can later hide a loss. But not all nodes lag while the count advances.
+    const nodes = new Set(wrong.map(({ ended }) => ended.node)).size;
+    const isEverywhere = nodes > 1 && nodes === this.#nodes && values >= STEADY_VALUES;
+    if (isConfirmed || (size <= lasting ? isSteady || isEverywhere : atEnd > 0))
+      return { alternatives: lost, sequel: 'later reads agree with it', shift: sign * least };
     return {
       alternatives: { ...lost, ...stale },
       sequel: 'no later read decides between them',
@@ -163,14 +183,14 @@ class Timeline {
     );
   }
 
-  /** The difference that this read shares with the next ones, and how many reads and values show it. */
+  /** The difference that this read shares with the next ones, how many allow it, and which need it. */
   #following(
     count: Count,
     sign: number,
-  ): { readonly difference: Difference; readonly reads: number; readonly values: number } {
+  ): { readonly difference: Difference; readonly reads: number; readonly wrong: readonly Count[] } {
     const base = sign * this.offset;
     let [least, most, reads] = [0, Infinity, 0];
-    const values = new Set<number>();
+    const wrong: Count[] = [];
     for (const each of [count, ...this.#counts.slice(this.#next, this.#next + FOLLOWING_MAX)]) {
       const [needed, allowed] = [needs(each, sign) - base, allows(each, sign) - base];
       // A stale read does not contradict an extra effect.
@@ -179,8 +199,8 @@ class Timeline {
       reads++;
       if (needed > most) break;
       [least, most] = [Math.max(least, needed), Math.min(most, allowed)];
-      if (needed > 0) values.add(each.value);
+      if (needed > 0) wrong.push(each);
     }
-    return { difference: { sign, least, most }, reads, values: values.size };
+    return { difference: { sign, least, most }, reads, wrong };
   }
 }

@@ -5,12 +5,12 @@ import type { Grant, LockHistory, Span } from '../../lock-grants.ts';
 import { type Alternatives, placeOf } from '../occurrence.ts';
 import { type Hold, isLeasedAt } from './holds.ts';
 
-/** The successful releases by clients that did not hold the lock. */
+/** The releases by clients that did not hold the lock. */
 export interface ForeignReleases {
-  /** By clients that never requested it. */
+  /** Successful, by clients that never requested it. */
   readonly certain: readonly Span[];
-  /** By former holders, after the next grant. The service may have had two holders instead. */
-  readonly late: readonly Span[];
+  /** Those whose outcome is unknown, or whose client may still have held it. */
+  readonly possible: readonly Span[];
 }
 
 export function foreignReleases(
@@ -18,10 +18,19 @@ export function foreignReleases(
   holds: readonly Hold[],
 ): ForeignReleases {
   const isOk = ({ completion }: Span): boolean => completion?.type === 'ok';
+  const certain = strangers.filter(isOk);
   const late = holds.flatMap(({ grant: { release }, next }) =>
-    release && next && next.proof.time < release.from ? release : [],
+    release && isOk(release) && next && next.proof.time < release.from ? release : [],
   );
-  return { certain: strangers.filter(isOk), late: late.filter(isOk) };
+  if (certain.length === 0) return { certain, possible: late };
+  // This service does not check the owner, so a release that was in flight may have hit the next one.
+  const inFlight = holds.flatMap(({ grant: { release }, next }) =>
+    release && next && next.grant.asked.from < release.until ? release : [],
+  );
+  const possible = [...inFlight, ...strangers].filter(
+    ({ completion }) => completion?.type !== 'fail',
+  );
+  return { certain, possible };
 }
 
 /** `witness` is the first event that shows the end. */
@@ -33,7 +42,7 @@ export function causesOfEnd(grant: Grant, witness: Op, foreign: ForeignReleases)
     `another client's release ${placeOf(invoke)} took ${key} from ${owner}`;
   const certain = foreign.certain.find(mayHaveEndedIt);
   if (certain) return { 'non-holder-accepted': freedBy(certain) };
-  const late = foreign.late.find(mayHaveEndedIt);
+  const late = foreign.possible.find((span) => span !== grant.release && mayHaveEndedIt(span));
   return {
     'lost-grant': `the grant of ${key} to ${owner} was lost, ignored or ended early`,
     'non-holder-accepted': isLeasedAt(grant, witness.time)

@@ -21,7 +21,7 @@ export class LockEdits {
     if (completion !== null) this.#events.set(invoke, null).set(completion, null);
   }
 
-  makeIndeterminate({ completion }: Span): void {
+  makeIndeterminate({ completion }: Pick<Span, 'completion'>): void {
     if (completion !== null) this.#events.set(completion, { ...completion, type: 'info' });
   }
 

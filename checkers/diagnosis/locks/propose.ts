@@ -13,6 +13,7 @@ import { LockEdits } from './edits.ts';
 import { finalRefusals, type Hold, holdsOf } from './holds.ts';
 import { explainPermits } from './permits.ts';
 import { explainQueries } from './queries.ts';
+import { explainStore } from './store.ts';
 
 export type LockCheck = 'mutex' | 'lease-exclusion' | 'lock-answers' | 'fencing' | 'permits';
 
@@ -32,6 +33,7 @@ export function proposeForLocks(
     else if (check === 'fencing') explainTokens(lock, edits);
     else if (!explainLock(lock, check, edits, budget)) return null;
   }
+  if (check === 'fencing') explainStore(history, edits);
   return edits.proposal(history);
 }
 
@@ -45,7 +47,7 @@ function explainLock(
   const holds = holdsOf(lock, tokenAnomalies(lock.grants).length === 0, budget);
   if (holds === null) return false;
   const foreign = foreignReleases(lock, holds);
-  const pairs = holds.length * (foreign.certain.length + foreign.late.length);
+  const pairs = holds.length * (foreign.certain.length + foreign.possible.length);
   if (!budget.spend(pairs / PAIRS_PER_EVENT)) return false;
   const explain = check === 'lock-answers' ? explainRefusals : explainOverlap;
   for (const hold of holds) explain(hold, foreign, edits);

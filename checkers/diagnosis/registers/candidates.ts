@@ -7,7 +7,10 @@ import { type KeyHistory, NEARBY } from './key-history.ts';
 import { type Edit, isFailed, isOk, type Step } from './steps.ts';
 
 export interface Candidate extends Edit {
-  readonly hypothesis: Exclude<Hypothesis, 'diverged-nodes'>;
+  readonly hypothesis: Extract<
+    Hypothesis,
+    'lost-write' | 'write-applied-twice' | 'refused-write-applied' | 'stale-read'
+  >;
   /** The stale reads, or the writes that were lost, repeated or refused. */
   readonly subjects: readonly Step[];
 }
