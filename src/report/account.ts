@@ -110,7 +110,7 @@ export function accountOf(finding: Finding, results: RunResults, history: Histor
   const firstInside = findingsOf(results).find((each) => each.checker === INSIDE);
   const operations = operationsAt(history, anomaly.ops);
   const hidden = Math.max(0, operations.length - OPERATIONS_SHOWN_MAX);
-  const losses = lostWrites(operations, results.faults);
+  const losses = lossesOf(finding, results, history);
   const exit = exitDetails(finding);
   const early = faultsThen(results.faults, relevantSpan(finding, operations, results));
   // The relevant span omits final reads, and a fault may have come before those.
@@ -131,6 +131,17 @@ export function accountOf(finding: Finding, results: RunResults, history: Histor
     promise: inside?.promise ?? promiseOf(baseName(checker)),
     inside: firstInside === undefined ? null : brokenInside(firstInside),
   };
+}
+
+/** The evidence for a lost write may consist of reads. The checker's anomaly then has the write. */
+function lossesOf(finding: Finding, results: RunResults, history: History): readonly LostWrite[] {
+  const lossesIn = ({ anomaly }: Finding): readonly LostWrite[] =>
+    lostWrites(operationsAt(history, anomaly.ops), results.faults);
+  const own = lossesIn(finding);
+  if (own.length > 0 || finding.diagnosis === undefined) return own;
+  return explainedFindings(results)
+    .filter(({ checker }) => checker === finding.checker)
+    .flatMap(lossesIn);
 }
 
 /** When a finding with these operations happened; null if it has no time. */

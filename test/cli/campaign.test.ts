@@ -220,9 +220,7 @@ describe('stored runs', () => {
     const all = JSON.parse((await ordeal(['runs', '--out', place, '--json'])).stdout).runs;
     expect(all).toHaveLength(3);
     const bad = await ordeal(['runs', '--out', place, '--verdict', 'invalid']);
-    expect(bad.stdout).toMatch(
-      /^1 run of 3\ninvalid {2}raft-kv\/.*linearizable\/nonlinearizable\n$/,
-    );
+    expect(bad.stdout).toMatch(/^1 run of 3\ninvalid {2}raft-kv\/.* {2}stale-read\n$/);
     const [a, b] = all
       .filter(({ verdict }: { verdict: string }) => verdict === 'valid')
       .map(({ directory }: { directory: string }) => directory);
@@ -233,6 +231,7 @@ describe('stored runs', () => {
     const differ = await ordeal(['compare', a, c]);
     expect(differ.exitCode).toBe(1);
     expect(differ.stdout).toMatch(/verdict +valid +invalid/);
+    expect(differ.stdout).toMatch(/findings +- +stale-read/);
     expect(differ.stdout).toMatch(/bugs +none +stale-read/);
     expect((await ordeal(['runs', '--out', place, '--prune'])).exitCode).toBe(254);
     const pruned = await ordeal([

@@ -55,7 +55,10 @@ describe('verdicts', () => {
     const { exitCode, stdout } = await ordeal(['check', file(bad)]);
     expect(exitCode).toBe(1);
     expect(stdout).toMatch(/^invalid /);
-    expect(stdout).toContain('key k1: nonlinearizable');
+    expect(stdout).toMatch(
+      /^ {2}lost-write-or-stale-read: .*\n {4}key k1: The history is valid if /m,
+    );
+    expect(stdout).toContain('detected as nonlinearizable');
     expect(stdout).toContain('write k1 2 → ok');
     expect(stdout).toContain('read k1 → 1');
     expect(stdout).toContain('violated guarantee (linearizable)');

@@ -227,7 +227,9 @@ nightlyTest('a node that tells others once only is invalid once it was cut off',
     ...['run', 'broadcast', '--config', join(root, 'examples/maelstrom/ordeal.config.ts')],
     ...['--finding', 'tells-once', '--out', folder],
   ]);
-  expect(stdout).toMatch(/not-converged: The final read of client \d+ is missing /);
+  expect(stdout).toContain('not-converged');
+  const explained = await ordeal(['explain', 'latest', '--quick', '--out', folder]);
+  expect(explained.stdout).toMatch(/not-converged: The final read of client \d+ is missing /);
   expect(exitCode).toBe(1);
 });
 

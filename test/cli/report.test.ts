@@ -85,7 +85,9 @@ slowDescribe('a long run', () => {
   it('is explained without counterfactual runs', async () => {
     const { exitCode, stdout } = await ordeal(['explain', long, '--quick']);
     expect(exitCode).toBe(1);
-    expect(stdout).toMatch(/stale read: at .*Largest metric changes.*--quick skips/s);
+    expect(stdout).toMatch(
+      /stale-read: Reads are stale.*Around the witness.*Largest metric changes.*--quick skips/s,
+    );
   });
 });
 
@@ -96,15 +98,19 @@ slowDescribe('ordeal explain', () => {
     const parts = [
       /^invalid {2}raft-kv violated a guarantee/,
       /^What broke$/m,
-      /^ {2}key k\d+: nonlinearizable: stale read: at [\d.]+s process \d+ read \d+, but /m,
+      /^ {2}stale-read: Reads are stale \(\d+ occurrence/m,
+      /^ {4}key k\d+: .* if read → \d+ .*stale/m,
       /^ {4}#\d+ .* read k\d+ → \d+$/m,
       /^ {2}active faults:$/m,
       /^ {2}violated guarantee \(linearizable\): every operation takes effect/m,
+      /^Around the witness /m,
+      /^ {2}[\d.]+s +n\d +role +\w+ → leader$/m,
       /^Why this is a violation$/m,
       /^ {2}no pending operation can come next:$/m,
       /^Root cause$/m,
       /^ {2}without fault f2 \(partition .*\) at .*, none of \d+ branches fail; with it, (all|\d+ of) \d+$/m,
       /^Repeat {2}npx --no ordeal run raft-kv/m,
+      /^Shrink {2}npx --no ordeal shrink /m,
     ];
     const places = parts.map((part) => stdout.search(part));
     expect(places).not.toContain(-1);
@@ -118,7 +124,7 @@ slowDescribe('ordeal explain', () => {
     expect(readFileSync(page, 'utf8')).toContain('<h2 id="origin-title">');
   });
 
-  it('says why nothing is found out of where a run in real time comes from', async () => {
+  it('gives a real run its diagnosis and next steps, but no counterfactual runs', async () => {
     const copy = join(folder, 'raft-kv', 'in-real-time');
     cpSync(join(folder, 'latest'), copy, { recursive: true, dereference: true });
     rmSync(join(copy, 'origin.json'));
@@ -127,7 +133,8 @@ slowDescribe('ordeal explain', () => {
     writeFileSync(path, text.replace('"runtime": "sim"', '"runtime": "process"'));
     const { exitCode, stdout } = await ordeal(['explain', copy, ...out]);
     expect(exitCode).toBe(1);
-    expect(stdout).toMatch(/^ {2}not determined: the run used the process runtime/m);
+    expect(stdout).toMatch(/stale-read: Reads are stale.*Around the witness.*ordeal shrink/s);
+    expect(stdout).not.toMatch(/Root cause|not determined/);
   });
 });
 

@@ -108,13 +108,14 @@ function brokenStory(
   const { results, bugs } = data;
   const { promise, hidden } = account;
   const { anomaly, checker } = finding;
+  const hasKey = anomaly.key !== undefined && anomaly.key === account.finding.anomaly.key;
   const kind = markup`<a href="#anomaly-1">${anomaly.kind}</a>, found by the checker <i>${checker}</i>`;
   const first = results === null ? [] : clientSuspicions(results);
   return markup`
 ${first.map((text) => markup`<p class="lead">${text}</p>`)}
 ${(results && diagnosisLead(results)) ?? markup`<p class="lead">${account.sentences[0] ?? ''}</p>`}
 <dl class="account">
-<dt>Anomaly</dt><dd>${anomaly.key === undefined ? nothing : markup`key <b>${anomaly.key}</b>: `}${kind}${
+<dt>Anomaly</dt><dd>${hasKey && markup`key <b>${anomaly.key}</b>: `}${kind}${
     others === 0
       ? nothing
       : markup`; <a href="#anomalies">${count(others, 'more anomaly', 'more anomalies')}</a>`
