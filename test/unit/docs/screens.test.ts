@@ -21,7 +21,9 @@ describe('what terminals show', async () => {
     'is as wide as the terminal, but for commands and paths: %s',
     (name, text) => {
       const columns = Number(/\d+/.exec(name));
-      const lines = text.split('\n').filter((line) => !/^(Files|Report|Repeat) /.test(line));
+      const lines = text
+        .split('\n')
+        .filter((line) => !/^(Files|Report|Repeat|Shrink|Verify) /.test(line));
       expect(lines.filter((line) => [...line].length > columns)).toEqual([]);
     },
   );
