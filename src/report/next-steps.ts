@@ -8,7 +8,7 @@ export interface NextStep {
   readonly command: string;
 }
 
-const STEPS = { Shrink: 'shrink' };
+const STEPS = { Shrink: 'shrink', Verify: 'verify' };
 
 export function nextSteps(
   { spec, results, directory }: RunOutcome,

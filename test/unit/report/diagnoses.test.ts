@@ -124,5 +124,8 @@ it('suggests the next commands only after a violation', () => {
   expect(nextSteps({ ...run, results: resultsWith({}) })).toEqual([]);
   expect(
     nextSteps({ ...run, results: failed({}) }, 'a.yaml').map(({ command }) => command),
-  ).toEqual(["npx --no ordeal shrink 'my runs/1' --config a.yaml"]);
+  ).toEqual([
+    "npx --no ordeal shrink 'my runs/1' --config a.yaml",
+    "npx --no ordeal verify 'my runs/1' --config a.yaml",
+  ]);
 });
