@@ -1,7 +1,12 @@
 // The scenarios of a sweep, the simplest first. Each ends by healing all faults, and waiting
 // for the recovery.
 
-import type { CastRole, ScenarioStep, StepFault } from '../../src/faults/vocabulary/scenario.ts';
+import type {
+  CastRole,
+  ScenarioStep,
+  StepFault,
+  TriggerFault,
+} from '../../src/faults/vocabulary/scenario.ts';
 
 /** `hidden`: no leader was found, but the config does not say that there is none. */
 export type LeaderKind = 'known' | 'hidden' | 'none';
@@ -350,12 +355,41 @@ export const scenarios: readonly Scenario[] = [
   },
 ];
 
+/** The scenarios that consist of one fault on one node. */
+export const LONE_FAULTS: Readonly<Record<TriggerFault, Record<'follower' | 'leader', string>>> = {
+  power: { follower: 'follower-loses-power', leader: 'leader-loses-power' },
+  kill: { follower: 'follower-killed', leader: 'leader-killed' },
+  isolate: { follower: 'follower-isolated', leader: 'leader-isolated' },
+  pause: { follower: 'follower-paused', leader: 'leader-paused' },
+};
+
+function onFollower(inject: TriggerFault, clause: string): Scenario {
+  return {
+    name: LONE_FAULTS[inject].follower,
+    clause,
+    steps: [{ inject, on: 'follower' }, writes],
+  };
+}
+
+/** A sweep runs these only to find the simplest trigger of a violation. */
+const probes: readonly Scenario[] = [
+  onFollower('power', 'a follower loses power'),
+  onFollower('kill', 'a follower is killed'),
+  onFollower('isolate', 'a follower is isolated'),
+  onFollower('pause', 'a follower is paused'),
+  {
+    name: LONE_FAULTS.power.leader,
+    clause: 'the leader loses power',
+    steps: [{ inject: 'power', on: 'leader' }, ...failover],
+  },
+];
+
 export function suits({ leaders = ['known', 'hidden'] }: Scenario, kind: LeaderKind): boolean {
   return leaders.includes(kind);
 }
 
 export function scenarioNamed(name: string): Scenario | undefined {
-  return scenarios.find((each) => each.name === name);
+  return [...scenarios, ...probes].find((each) => each.name === name);
 }
 
 /**

@@ -16,6 +16,14 @@ export const FAULT_TITLES: Readonly<Record<TriggerFault, string>> = {
   pause: 'pause',
 };
 
+export const FAULT_NOUNS: Readonly<Record<TriggerFault, readonly [one: string, several: string]>> =
+  {
+    power: ['power loss', 'power losses'],
+    kill: ['kill', 'kills'],
+    isolate: ['isolation of a node', 'isolations'],
+    pause: ['pause', 'pauses'],
+  };
+
 export const INJECTIONS: Readonly<Record<StepFault, (nodes: string, peers: string) => string>> = {
   isolate: (nodes, peers) => `Isolate ${nodes} from ${peers}`,
   'cut-outbound': (nodes, peers) => `Drop the packets from ${nodes} to ${peers}`,

@@ -100,5 +100,6 @@ function gapsOf(results: SweepResults): readonly Gap[] {
 function isWhole(results: SweepResults): boolean {
   const { only = [], shard, points } = results.selection;
   const isFiltered = only.length > 0 || (shard ?? points ?? results.nemesis) !== undefined;
+  if (results.violations.some(({ untested }) => untested)) return false;
   return !isFiltered && results.ending === 'complete' && unfinishedLevels(results).length === 0;
 }

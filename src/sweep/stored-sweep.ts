@@ -43,8 +43,8 @@ function faultProblem({ points, violations }: SweepResults): SchemaProblem | nul
       const faults = effects.map((effect) => ({ point, effect }));
       return problemsAt(`/points/${index}`, cause === undefined ? faults : [cause, ...faults]);
     }),
-    ...violations.flatMap(({ faults, similar }, index) =>
-      problemsAt(`/violations/${index}`, [...faults, ...similar]),
+    ...violations.flatMap(({ faults, similar, untested = [] }, index) =>
+      problemsAt(`/violations/${index}`, [...faults, ...similar, ...untested]),
     ),
   ];
   return first;

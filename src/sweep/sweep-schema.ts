@@ -4,7 +4,7 @@ import { effectSchema, pointSchema } from '../../nemeses/parts/point-schema.ts';
 import { eventSchema } from '../../nemeses/scenario/schema.ts';
 import type { JsonObject } from '../base/json.ts';
 import { effectsByKind, pointKinds } from '../faults/vocabulary/point.ts';
-import { eventRoles } from '../faults/vocabulary/scenario.ts';
+import { eventRoles, triggerFaults } from '../faults/vocabulary/scenario.ts';
 import { sweepLevels } from '../run/points/types.ts';
 import type { TrialStatus } from './types.ts';
 
@@ -102,6 +102,9 @@ const violation = object(
     damage,
     recurrence: object({ failed: positive, clusters: positive }),
     regression: text,
+    isSimplest: flag,
+    anyFault: object({ kind: { enum: triggerFaults }, preventsRestart: flag }),
+    untested: list(fault),
     site: object({
       time,
       node: text,

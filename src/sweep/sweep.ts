@@ -13,6 +13,7 @@ import { GroupSweep } from './group-sweep.ts';
 import { lanesOf } from './lanes.ts';
 import { planSweep } from './plan-sweep.ts';
 import { regressionsOfSweep, runRegressions } from './regressions.ts';
+import { skipRepeatedFaults } from './repeated-faults.ts';
 import type { SweepRequest } from './request.ts';
 import { SweepState } from './state.ts';
 import type { SweepObserver, SweepOutcome } from './types.ts';
@@ -72,14 +73,17 @@ async function tryFaults(state: SweepState): Promise<void> {
     group === groups[faultGroups.indexOf('waits')] &&
     groups.some((other) => other !== group && (other.isDriving || other.hasWork));
   let isExtended = false;
+  skipRepeatedFaults(state);
   // A sweep may have been killed just after its last scenario.
   learnFromScenarios(state);
+  skipRepeatedFaults(state);
   state.beginFaults();
   while (true) {
     const isFirstPause =
       !isExtended && groups.every(({ hasWork, isDriving }) => !hasWork && !isDriving);
     if (isFirstPause) isExtended = true;
     if (isExtended) state.extendLevels();
+    skipRepeatedFaults(state);
     for (const group of groups)
       if (group.hasWork && !group.isDriving && !isDeferred(group)) group.start().forEach(start);
     if (isFirstPause && state.levels.wantsSearch) start(discoverRest(state));

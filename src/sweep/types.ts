@@ -9,6 +9,7 @@ import type {
   PointKind,
   TracedCall,
 } from '../faults/vocabulary/point.ts';
+import type { TriggerFault } from '../faults/vocabulary/scenario.ts';
 import type { CallSite } from '../run/origin.ts';
 import type { SweepLevel } from '../run/points/types.ts';
 import type { DoubtCause, RunWarning } from '../run/types.ts';
@@ -49,7 +50,8 @@ export interface SweepSettings {
  * - `inconclusive`: it was injected, but its run was `unknown`.
  * - `not-reached`: the point did not occur again, even on a fresh cluster, or a scenario lacked its premise.
  * - `skipped`: `only` or `shard` excludes it, the fault that leads to its point has failed, its
- *   level is optional and was not completed, or it has nothing to act on in this system.
+ *   level is optional and was not completed, it has nothing to act on in this system, or it could
+ *   only repeat a violation.
  * - `pending`: it is still to be tried.
  */
 export type TrialStatus =
@@ -104,6 +106,12 @@ export interface SweepViolation extends Occurrences {
   readonly isConfirmed: boolean;
   /** Only for scenarios and events. */
   readonly recurrence?: Recurrence;
+  /** Whether the sweep had the time to try the simpler triggers. Only for scenarios and events. */
+  readonly isSimplest?: boolean;
+  /** Set if this fault alone caused it in every attempt, on followers and on the leader. */
+  readonly anyFault?: { readonly kind: TriggerFault; readonly preventsRestart: boolean };
+  /** The faults that were skipped, because they could only repeat it. */
+  readonly untested?: readonly PointFault[];
   /** Other faults in the same action or worker after which the same violation was observed. */
   readonly similar: readonly PointFault[];
   /** The calls of the failing request. Empty for files. */
@@ -188,6 +196,7 @@ export interface SweepWarning extends Omit<RunWarning, 'code'> {
   readonly code:
     | RunWarning['code']
     | 'scenario-skipped'
+    | 'repeats-finding'
     | 'events-unseen'
     | 'regression-skipped'
     | 'points-not-swept'

@@ -4,7 +4,7 @@ import { FOOTPRINTS } from '../../checkers/footprints/reading.ts';
 import type { Finding as FootprintFinding } from '../../checkers/footprints/types.ts';
 import { PANIC } from '../../checkers/panic.ts';
 import { stepFaultRecords } from '../../nemeses/scenario/step-faults.ts';
-import { eventFaultText } from '../../nemeses/scenario/words.ts';
+import { eventFaultText, FAULT_NOUNS } from '../../nemeses/scenario/words.ts';
 import { objectIn } from '../base/json.ts';
 import { count } from '../base/text.ts';
 import {
@@ -26,7 +26,7 @@ import { diagnosisOf, mainFindingsOf, symptomOf } from './events/symptoms.ts';
 import { FindingLog, signaturesOf } from './finding-log.ts';
 import type { Ledger } from './ledger.ts';
 import type { FinishedRun } from './sweep-runs.ts';
-import type { OtherViolation, Recurrence, SweepResults, SweepViolation } from './types.ts';
+import type { OtherViolation, SweepResults, SweepViolation } from './types.ts';
 
 /** A service that lacks an error handler crashes at every call of a link. */
 const CRASHED = 'recovery/crashed';
@@ -47,7 +47,8 @@ export class Violations {
     for (const each of [...(resumed?.otherViolations ?? []), ...stored]) this.#log.add(each);
     this.#ledger = ledger;
     this.#elapsedMs = elapsedMs;
-    this.#confirmed = stored.filter(({ isConfirmed }) => isConfirmed);
+    // A resumed sweep decides again which faults it skips.
+    this.#confirmed = stored.flatMap(({ untested, ...each }) => (each.isConfirmed ? each : []));
     for (const violation of stored.filter(({ isConfirmed }) => !isConfirmed))
       this.#observed.set(idOf(violation), { violation, faults: Number.POSITIVE_INFINITY });
   }
@@ -129,7 +130,7 @@ export class Violations {
     const fault = faults.at(-1) as PointFault;
     const repeats = (known: SweepViolation, found: Named): boolean =>
       isLike(known, found) && this.#isRelated(known, found, fault);
-    const fresh = this.#describeAlone(run, faults)
+    const fresh = this.#describe(run, faults, this.#conditionOf(run, faults))
       .filter(
         (found) =>
           !this.#addTo(
@@ -142,11 +143,47 @@ export class Violations {
     return fresh;
   }
 
-  /** Returns the violation with its recurrence. */
-  noteRecurrence({ run }: SweepViolation, recurrence: Recurrence): readonly SweepViolation[] {
-    for (const [index, known] of this.#confirmed.entries())
-      if (known.run === run) this.#confirmed[index] = { ...known, recurrence };
-    return this.#confirmed.filter((known) => known.run === run);
+  /** The violation with this id that a scenario or an event has caused alone. */
+  ofCluster(id: string): SweepViolation | undefined {
+    return this.#confirmed.find(
+      (each) => idOf(each) === id && each.faults[0]?.point.kind === 'events',
+    );
+  }
+
+  /** Makes the only scenario of this run the trigger of that violation, and returns the violation. */
+  setTrigger(
+    id: string,
+    run: FinishedRun,
+    facts: Pick<SweepViolation, 'recurrence' | 'anyFault' | 'isSimplest'>,
+  ): SweepViolation {
+    const known = this.ofCluster(id) as SweepViolation;
+    const faults = faultsOf(run);
+    const condition = facts.anyFault
+      ? `after any ${FAULT_NOUNS[facts.anyFault.kind][0]}`
+      : this.#conditionOf(run, faults);
+    const findings = findingsOfRun(run.results).filter((each) => idOf(each) === id);
+    const [described = known] = this.#describe(run, faults, condition, findings);
+    const similar = [...known.faults, ...known.similar].filter(
+      (each) => !faults.map(keyOf).includes(keyOf(each)),
+    );
+    const { foundAfterMs } = known;
+    return this.#replace(known, {
+      ...described,
+      ...facts,
+      isConfirmed: true,
+      similar,
+      foundAfterMs,
+    });
+  }
+
+  noteUntested(id: string, fault: PointFault): void {
+    const known = this.ofCluster(id);
+    if (known) this.#replace(known, { ...known, untested: [...(known.untested ?? []), fault] });
+  }
+
+  #replace(known: SweepViolation, changed: SweepViolation): SweepViolation {
+    this.#confirmed[this.#confirmed.indexOf(known)] = changed;
+    return changed;
   }
 
   /** In a cluster, an id is one violation. In an application, each step needs its own fix. */
@@ -184,13 +221,13 @@ export class Violations {
     return true;
   }
 
-  #describeAlone(run: FinishedRun, faults: readonly PointFault[]): readonly SweepViolation[] {
+  #conditionOf(run: FinishedRun, faults: readonly PointFault[]): string {
     const { point, effect } = faults.at(-1) as PointFault;
     const condition =
       point.kind === 'events'
         ? eventFaultText(point, effect, run.results.scenarios?.[0]?.isPromoted)
         : this.#ledger.labels.faults(...faults);
-    return this.#describe(run, faults, `if ${condition}`);
+    return `if ${condition}`;
   }
 
   #describe(

@@ -46,11 +46,23 @@ describeWithEngine('in Docker', () => {
     expectStaleLock('docker', '/var/lib/ordeal', { DOCKER_HOST: engine().address }));
 });
 
+nightlyTest('a sweep reduces a scenario to any power loss, and names the file', async () => {
+  const { violations } = await sweep(
+    '--runtime sim --rate 10 --option flaw=unsynced-id --only majority-loses-power',
+  );
+  expect(violations).toMatchObject([
+    {
+      text: 'A node cannot start after any power loss',
+      diagnosis: { summary: expect.stringContaining('node-id') },
+    },
+  ]);
+});
+
 nightlyTest('a sweep learns that event, and names it', async () => {
   const { violations } = await sweep(
     '--runtime sim --rate 15 --nemesis pause,kill --option flaw=stale-lock --only create --bail',
   );
   expect(violations[0].text).toMatch(
-    /^A node crashes if .* just after `create \/data\/store\/repair.lock`/,
+    /^A node cannot start if .* just after `create \/data\/store\/repair.lock`/,
   );
 });

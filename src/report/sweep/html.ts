@@ -142,15 +142,28 @@ function violationSection(
     planEntries(violation, sweep.plans?.[index] ?? null),
   ]}</dl>
 ${sequenceDiagram(calls, 'The calls of the failing request, from top to bottom.')}
-${similarFaults(similar, labels)}
+${similarFaults(similar, labels)}${untestedFaults(violation, labels)}
 ${repeat !== null && markup`<div class="repeat"><h2>Repeat</h2><pre>${repeat}</pre></div>`}</section>`;
 }
 
 function similarFaults(similar: SweepViolation['similar'], labels: PointLabels): Content {
-  const others = similar.map((fault) => markup`<li>${codeSpans(labels.faults(fault))}</li>`);
+  return faultList(
+    `Also observed after ${count(similar.length, 'similar fault')}`,
+    similar,
+    labels,
+  );
+}
+
+function untestedFaults({ untested = [] }: SweepViolation, labels: PointLabels): Content {
+  const title = `Not tested: ${count(untested.length, 'fault')} that could only repeat this violation`;
+  return faultList(title, untested, labels);
+}
+
+function faultList(title: string, faults: SweepViolation['faults'], labels: PointLabels): Content {
+  const items = faults.map((fault) => markup`<li>${codeSpans(labels.faults(fault))}</li>`);
   return (
-    others.length > 0 &&
-    markup`<details class="anomaly"><summary>Also observed after ${count(others.length, 'similar fault')}</summary><ul>${others}</ul></details>`
+    items.length > 0 &&
+    markup`<details class="anomaly"><summary>${title}</summary><ul>${items}</ul></details>`
   );
 }
 

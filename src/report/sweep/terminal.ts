@@ -154,6 +154,13 @@ function violationLines(
       similar.map((fault) => [span('dim', 'also if '), labels.faults(fault)]),
       isVerbose,
     ),
+    ...abridge(
+      (violation.untested ?? []).map((fault) => [
+        span('unknown', 'not tested: '),
+        labels.faults(fault),
+      ]),
+      isVerbose,
+    ),
     ...(plan === null ? [] : [[span('heading', 'Plan'), `    ${plan.path}`]]),
     ...(repeat === null ? [] : [[span('heading', 'Repeat'), '  ', span('command', repeat)]]),
   ];

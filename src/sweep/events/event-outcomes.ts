@@ -1,24 +1,31 @@
 // Applies the decisions about a run of scenarios: which faults run alone, which turn is next, and
-// which violations are repeated.
+// which violations are examined.
 
-import { type ScenarioRecord, splitEvent } from '../../faults/vocabulary/scenario.ts';
+import { stepFaultRecords } from '../../../nemeses/scenario/step-faults.ts';
+import { triggerOf } from '../../faults/vocabulary/point.ts';
+import {
+  type ScenarioRecord,
+  type StepFault,
+  splitEvent,
+} from '../../faults/vocabulary/scenario.ts';
 import { keyOf } from '../../run/points/selection.ts';
 import { afterImpossible } from '../../verdict/assess/attempts.ts';
 import { EVENT_POLICY } from '../../verdict/assess/policy.ts';
-import { keepGaps } from '../../verdict/assess/replacement.ts';
 import type { Decision, ScenarioRun } from '../../verdict/assess/types.ts';
 import { assess } from '../../verdict/assess.ts';
 import type { Finding } from '../../verdict/outcome.ts';
+import { needsRestartAfter, preventsRestart } from '../repeated-faults.ts';
 import { isScenarioLevel } from '../required-levels.ts';
 import type { SweepState } from '../state.ts';
 import type { FinishedRun } from '../sweep-runs.ts';
 import { faultsOf } from '../violations.ts';
 import { unreachedAfter, whyUnreached } from './cluster-facts.ts';
 import { seeksHiddenLeader } from './cluster-topology.ts';
-import { type EventFault, type EventTask, runScenarios } from './event-runs.ts';
+import type { EventFault, EventTask } from './event-runs.ts';
 import { hasSeveralElections, Repetitions } from './repetitions.ts';
 import { faultsOfScenario, needsOwnCluster } from './scenario-points.ts';
 import { mainFindingsOf, symptomOf } from './symptoms.ts';
+import { TriggerSearch } from './trigger-search.ts';
 
 /** In `core`, a scenario runs on up to this many clusters, or without roles once for each node. */
 const TURNS = 2;
@@ -26,6 +33,7 @@ const TURNS = 2;
 export class EventOutcomes {
   readonly repetitions: Repetitions;
   readonly #state: SweepState;
+  readonly #triggers: TriggerSearch;
   /**
    * The faults whose last run did not pass. If another fault was its likely cause, the value is the
    * run's main findings: once those are confirmed, this fault may share one more run.
@@ -34,6 +42,7 @@ export class EventOutcomes {
 
   constructor(state: SweepState) {
     this.#state = state;
+    this.#triggers = new TriggerSearch(state);
     this.repetitions = new Repetitions(state);
   }
 
@@ -59,7 +68,26 @@ export class EventOutcomes {
     return (
       (this.#alone.has(keyOf(task)) && !isExplained) ||
       needsOwnCluster(task.point) ||
-      this.#isHardToRepeat(task)
+      this.#isHardToRepeat(task) ||
+      this.#willFail(task)
+    );
+  }
+
+  /** The other tasks of its run would have to be repeated. */
+  #willFail(task: EventTask): boolean {
+    return this.#state.violations.all.some(
+      ({ anyFault }) => anyFault && kindsOf(task).includes(anyFault.kind),
+    );
+  }
+
+  /** Whether the runs in progress may make this task needless. */
+  isPremature(task: EventTask): boolean {
+    const kinds = [...this.#triggers.active].flatMap(([id, first]) =>
+      preventsRestart(id, first.run.results) ? kindsOf(first.task) : [],
+    );
+    return (
+      this.repetitions.isPremature(task) ||
+      kinds.some((kind) => stepFaultRecords[kind].stops && needsRestartAfter(kind, task))
     );
   }
 
@@ -88,7 +116,7 @@ export class EventOutcomes {
         if ('fault' in decision && decision.fault === keyOf(task))
           this.#schedule(decision, task, run, index);
     if (decisions.some(({ kind }) => kind === 'violated'))
-      await this.#confirm(run, tasks[0] as EventTask);
+      await this.#triggers.examine(run, (tasks[0] as EventTask).turn);
   }
 
   /** For a fault whose cluster could not be started. */
@@ -178,26 +206,8 @@ export class EventOutcomes {
     const fresh = findings.find((each) => !state.violations.explains(each));
     if (fresh) state.announceSuspect(`${symptomOf(fresh, results)}, possibly`, keyOf(task));
   }
+}
 
-  /** Repeats the cause of a new violation, to report how often it recurs. */
-  async #confirm(run: FinishedRun, { turn }: EventTask): Promise<void> {
-    const state = this.#state;
-    const [cause] = faultsOf(run) as [EventFault];
-    const [violation] = state.violations.confirm(run, [cause]);
-    if (violation === undefined) return;
-    const { retries } = state.decisions.earlier(keyOf(cause));
-    const recurrence = { failed: 1, clusters: 1 + retries('not-reproduced') };
-    const repetitions = Array.from(
-      { length: EVENT_POLICY.confirmations - recurrence.clusters },
-      () => runScenarios(state, 'confirm', [{ ...cause, turn }]),
-    );
-    for (const again of await Promise.all(repetitions)) {
-      if (again === null) continue;
-      const { signatures } = again.results.verdict === 'invalid' ? again : run;
-      state.decisions.apply(keepGaps({ ...again, signatures }, EVENT_POLICY), again);
-      recurrence.clusters++;
-      if (again.results.verdict === 'invalid') recurrence.failed++;
-    }
-    state.announce(state.violations.noteRecurrence(violation, recurrence));
-  }
+function kindsOf({ point, effect }: EventFault): readonly StepFault[] {
+  return faultsOfScenario(point).concat(triggerOf(effect)?.inject ?? []);
 }

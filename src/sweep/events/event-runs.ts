@@ -1,7 +1,7 @@
 // Performs scenarios, and faults at their events, as ordinary runs with written plans.
 
 import { SCENARIO } from '../../../nemeses/index.ts';
-import { stepsAfterEvent } from '../../../nemeses/scenario/catalog.ts';
+import { scenarioNamed, stepsAfterEvent } from '../../../nemeses/scenario/catalog.ts';
 import { faultsIn, stepFaultRecords } from '../../../nemeses/scenario/step-faults.ts';
 import { type EventPoint, type PointFault, triggerOf } from '../../faults/vocabulary/point.ts';
 import {
@@ -97,7 +97,8 @@ function paramsOf(task: EventTask, { sweep, cluster }: SweepState): ScenarioPara
   const failoverMs = cluster?.failoverMs;
   const { scenario: name } = task.point;
   const trigger = triggerFor(task, events);
-  const steps = events.scenarios.find((each) => each.name === name)?.steps ?? [];
+  const steps =
+    (events.scenarios.find((each) => each.name === name) ?? scenarioNamed(name))?.steps ?? [];
   // File operations are events to learn, and signs of a snapshot. A node that is about to be killed
   // must not perform another one.
   const needsFiles =

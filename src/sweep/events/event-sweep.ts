@@ -2,6 +2,7 @@
 
 import { CapabilityError } from '../../base/errors.ts';
 import { keyOf } from '../../run/points/selection.ts';
+import { skipRepeatedFaults } from '../repeated-faults.ts';
 import { isScenarioLevel } from '../required-levels.ts';
 import type { SweepState } from '../state.ts';
 import type { FinishedRun } from '../sweep-runs.ts';
@@ -84,6 +85,13 @@ export class EventSweep {
     if (unplanned.length > 0) this.#skipUnplanned();
   }
 
+  /** Skipping the last scenario adds the events, whose faults may be skipped too. */
+  #updateFaults(): void {
+    skipRepeatedFaults(this.#state);
+    learnFromScenarios(this.#state);
+    skipRepeatedFaults(this.#state);
+  }
+
   get #savesStarts(): boolean {
     const { sweep, cluster, violations } = this.#state;
     const isSlow = sweep.runtime.name !== 'sim' && (cluster?.startMs ?? 0) >= SLOW_START_MS;
@@ -120,7 +128,7 @@ export class EventSweep {
     if (starting.length >= runs.startsMax) return [];
     const outcomes = this.#outcomes;
     const all = this.#waiting;
-    const due = all.filter((task) => !outcomes.repetitions.isPremature(task));
+    const due = all.filter((task) => !outcomes.isPremature(task));
     const waiting = due.length + batches.length > 0 ? due : all;
     const [first] = waiting;
     if (first === undefined) return takeOver(batches);
@@ -162,7 +170,7 @@ export class EventSweep {
       for (const task of batch.tasks) state.ledger.claimed.delete(keyOf(task));
     }
     this.#outcomes.repetitions.dropNeedless();
-    learnFromScenarios(state);
+    this.#updateFaults();
     state.save();
   }
 }

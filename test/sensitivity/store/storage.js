@@ -2,11 +2,20 @@
 
 import assert from 'node:assert';
 import fs from 'node:fs';
-import { persist, replay } from './journal.js';
-import { data, flaws } from './settings.js';
+import { hasRestarted, persist, replay } from './journal.js';
+import { data, flaws, id } from './settings.js';
 
 const lock = `${data}/repair.lock`;
 if (flaws.has('stale-lock')) assert(!fs.existsSync(lock), 'no repair is in progress');
+
+if (flaws.has('unsynced-id')) {
+  const path = `${data}/node-id`;
+  if (!hasRestarted) fs.writeFileSync(path, id);
+  if (!fs.existsSync(path) || fs.readFileSync(path, 'utf8') !== id) {
+    console.error('error: failed to load the id of this node');
+    process.exit(1);
+  }
+}
 
 export const durable = { term: 0, votedFor: null };
 /** Entries are `{ term, key, value }`. Those of reads and elections have no value. */

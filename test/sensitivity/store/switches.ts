@@ -16,9 +16,10 @@ export const FLAWS = {
   'failed-assertion': 'a leader fails an assertion when it steps down, and is restarted',
 };
 
-/** Only a fault at an event shows these. */
+/** Only a fault at an event, or a power loss, shows these. */
 export const NARROW_FLAWS = {
   'stale-lock': 'a node that dies while it repairs its log cannot start again',
+  'unsynced-id': 'a node never syncs its id, so it cannot start after a power loss',
 };
 
 /** None of these violates a guarantee. By default, followers forward requests to the leader. */

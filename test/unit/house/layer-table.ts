@@ -370,6 +370,7 @@ export const layers: readonly Layer[] = [
       'checkers/footprints/',
       'checkers/panic.ts',
       'checkers/recovery.ts',
+      'checkers/restart.ts',
       'nemeses/index.ts',
       'nemeses/parts/',
       // The catalog of scenarios is its list of points.
@@ -380,6 +381,7 @@ export const layers: readonly Layer[] = [
       'src/registry/node-kind.ts',
       'src/run/',
       'src/search/call-sites/point-site.ts',
+      'src/search/trials/recurrence.ts',
       'src/spec/',
       'src/software/',
       'src/record/file-names.ts',

@@ -42,17 +42,17 @@ it.each([
   ['two-failovers', 1],
   ['leader-killed', 4],
 ])('finds %s as the cause, after trying %d scenarios alone', async (cause, count) => {
-  const alone = new Set();
-  const result = (plan) => {
-    if (plan.length === 1) alone.add(plan[0].name);
-    return plan.some(({ name }) => name === cause) && LOST;
-  };
-  const { violations, counts } = await sweepEvents({
+  const result = (plan) => plan.some(({ name }) => name === cause) && LOST;
+  const { violations, counts, runs, specs } = await sweepEvents({
     events,
     result,
     selection: { levels: ['scenarios'] },
   });
   expect(violations).toMatchObject([{ faults: [{ point: { scenario: cause } }] }]);
+  const explored = specs.filter((_, index) => runs[index].purpose === 'explore');
+  const alone = new Set(
+    explored.flatMap(({ plan }) => (plan.length === 1 ? plan[0].params.name : [])),
+  );
   expect([counts.passed, alone.size - 1]).toEqual([4, count]);
 });
 

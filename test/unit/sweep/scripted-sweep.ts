@@ -102,5 +102,12 @@ export async function sweep({
   state.save(true);
   const results = readSweep(directory);
   const statuses = results.points.map(({ point, trials }) => [point.id, trials.error]);
-  return { ...results, announced, activities, progress, ...Object.fromEntries(statuses) };
+  return {
+    ...results,
+    directory,
+    announced,
+    activities,
+    progress,
+    ...Object.fromEntries(statuses),
+  };
 }

@@ -1,0 +1,190 @@
+// Finds the simplest trigger of each new violation of a cluster, and measures how often it recurs.
+
+import { join } from 'node:path';
+import { LONE_FAULTS } from '../../../nemeses/scenario/catalog.ts';
+import { triggerFaults } from '../../faults/vocabulary/scenario.ts';
+import { findingsOfRun, idsOfRun } from '../../run/findings.ts';
+import { keyOf } from '../../run/points/selection.ts';
+import { recordRecurrence } from '../../search/trials/recurrence.ts';
+import { EVENT_POLICY } from '../../verdict/assess/policy.ts';
+import { keepGaps } from '../../verdict/assess/replacement.ts';
+import { idOf } from '../../verdict/outcome.ts';
+import { preventsRestart } from '../repeated-faults.ts';
+import type { SweepState } from '../state.ts';
+import type { FinishedRun } from '../sweep-runs.ts';
+import type { SweepViolation } from '../types.ts';
+import { faultsOf, isLike } from '../violations.ts';
+import { type EventFault, type EventTask, runScenarios } from './event-runs.ts';
+import { scenarioPoint } from './scenario-points.ts';
+import { compareTriggers, simplerScenarios } from './simpler-triggers.ts';
+
+/** A run with one scenario. */
+interface Attempt {
+  readonly task: EventTask;
+  readonly run: FinishedRun;
+}
+
+export class TriggerSearch {
+  /** By id, the searches in progress, and the attempts that began them. */
+  readonly active: Map<string, Attempt> = new Map();
+  readonly #state: SweepState;
+  /** By plan. Several ids share these runs. */
+  readonly #runs = new Map<string, Promise<FinishedRun | null>[]>();
+  readonly #failed: Attempt[] = [];
+  /** The failed attempts whose ids have yet to be examined. */
+  readonly #queue: Attempt[] = [];
+
+  constructor(state: SweepState) {
+    this.#state = state;
+  }
+
+  /** For an invalid run with one scenario. A known id needs no further run. */
+  async examine(run: FinishedRun, turn: number): Promise<void> {
+    const state = this.#state;
+    this.#noteFailure(run, turn);
+    for (let attempt = this.#queue.shift(); attempt; attempt = this.#queue.shift()) {
+      for (const id of idsOfRun(attempt.run.results)) {
+        const known = state.violations.ofCluster(id);
+        if (known === undefined || this.active.has(id)) continue;
+        if (known.isSimplest) this.#adoptIfSimpler(known, attempt);
+        else await this.#search(known, attempt).finally(() => this.active.delete(id));
+      }
+    }
+  }
+
+  /** `planned` is the task of a run that this search has started. Its event may not have occurred. */
+  #noteFailure(run: FinishedRun, turn: number, planned?: EventTask): void {
+    const [cause] = faultsOf(run) as EventFault[];
+    if (cause === undefined) return;
+    const task = { ...cause, turn };
+    if (!planned || keyOf(planned) !== keyOf(cause)) this.#runsOf(task).push(Promise.resolve(run));
+    this.#state.ledger.settle(keyOf(cause), 'violated');
+    this.#state.violations.confirm(run, [cause]);
+    this.#failed.push({ task, run });
+    this.#queue.push({ task, run });
+  }
+
+  #adoptIfSimpler(known: SweepViolation, { task, run }: Attempt): void {
+    const [{ point }] = known.faults as [EventFault];
+    const isReliable = !this.#hasPassed(task.point.scenario) && this.#missesOf(task) === 0;
+    if (isReliable && compareTriggers(task.point, point) < 0)
+      this.#state.violations.setTrigger(idOf(known), run, { isSimplest: true });
+  }
+
+  async #search(known: SweepViolation, first: Attempt): Promise<void> {
+    const state = this.#state;
+    const id = idOf(known);
+    if (known.recurrence && this.#hasEnded) return;
+    this.active.set(id, first);
+    const { task, run } = await this.#simplest(id, first);
+    // Before a resume, an interrupted search may have come further.
+    if (compareTriggers((known.faults[0] as EventFault).point, task.point) < 0) return;
+    const runs = await this.#repeat(task, EVENT_POLICY.confirmations - this.#missesOf(task), id);
+    const failed = runs.filter(({ results }) =>
+      findingsOfRun(results).some((each) => isLike(known, each)),
+    );
+    const recurrence = { failed: failed.length, clusters: runs.length + this.#missesOf(task) };
+    const anyFault = await this.#anyFault(known, task, runs);
+    // The run for which the plan was chosen would overstate its rate.
+    const hits = runs.filter((each) => shows(each, id)).length - 1;
+    recordRecurrence(join(state.sweep.directory, run.name), {
+      id,
+      source: 'sweep',
+      hits,
+      of: recurrence.clusters - 1,
+    });
+    const facts = { recurrence, ...(anyFault && { anyFault }), isSimplest: !this.#hasEnded };
+    state.announce([state.violations.setTrigger(id, run, facts)]);
+  }
+
+  async #simplest(id: string, first: Attempt): Promise<Attempt> {
+    const { sweep, ledger, runs } = this.#state;
+    const best = (): Attempt =>
+      this.#failed
+        .filter(({ run }) => shows(run, id))
+        .reduce((a, b) => (compareTriggers(b.task.point, a.task.point) < 0 ? b : a), first);
+    const applicable = (sweep.events?.scenarios ?? []).filter(({ name }) =>
+      ledger.points.some(({ point }) => point.id === this.#taskOf(name).point.id),
+    );
+    let left = simplerScenarios(first.task, applicable, (name) => this.#hasPassed(name));
+    while (left.length > 0) {
+      // The usual answer is the first fault alone, on a follower or on the leader.
+      const next = left.slice(0, Math.min(2, runs.jobs));
+      await Promise.all(next.map((name) => this.#repeat(this.#taskOf(name), 1, id)));
+      left = left
+        .slice(next.length)
+        .filter((scenario) => compareTriggers({ scenario }, best().task.point) < 0);
+    }
+    return best();
+  }
+
+  /** Set if one fault alone gave this id in every attempt, on the followers and on the leader. */
+  async #anyFault(
+    known: SweepViolation,
+    { point }: EventTask,
+    runs: readonly FinishedRun[],
+  ): Promise<SweepViolation['anyFault']> {
+    const id = idOf(known);
+    const kind = triggerFaults.find((name) => LONE_FAULTS[name].follower === point.scenario);
+    const isCertain =
+      runs.length >= EVENT_POLICY.confirmations && runs.every((run) => shows(run, id));
+    if (kind === undefined || !isCertain || this.#hasPassed(LONE_FAULTS[kind].leader))
+      return undefined;
+    const onLeader = await this.#repeat(this.#taskOf(LONE_FAULTS[kind].leader), 1, id);
+    if (onLeader.length === 0 || !onLeader.every((run) => shows(run, id))) return undefined;
+    return {
+      kind,
+      preventsRestart: [...runs, ...onLeader].every(({ results }) => preventsRestart(id, results)),
+    };
+  }
+
+  /** All runs of the task. It has at least `times`, unless the sweep has ended. */
+  async #repeat(task: EventTask, times: number, id: string): Promise<readonly FinishedRun[]> {
+    const runs = this.#runsOf(task);
+    const takesTurns = Object.values(LONE_FAULTS).some(
+      ({ follower }) => follower === task.point.scenario,
+    );
+    while (runs.length < times)
+      runs.push(this.#run(takesTurns ? { ...task, turn: runs.length } : task, id));
+    return (await Promise.all(runs)).flatMap((run) => run ?? []);
+  }
+
+  async #run(task: EventTask, id: string): Promise<FinishedRun | null> {
+    const run = await runScenarios(this.#state, 'confirm', [task]);
+    if (run === null) return null;
+    const isInvalid = run.results.verdict === 'invalid';
+    const isFinal = isInvalid && this.#state.ledger.statusOf(keyOf(task)) !== 'violated';
+    const signatures = isInvalid ? run.signatures : [id];
+    this.#state.decisions.apply(keepGaps({ ...run, signatures }, EVENT_POLICY, isFinal), run);
+    if (isInvalid) this.#noteFailure(run, task.turn, task);
+    return run;
+  }
+
+  #runsOf(task: EventTask): Promise<FinishedRun | null>[] {
+    const key = `${keyOf(task)} ${task.point.scenario}`;
+    const runs = this.#runs.get(key) ?? [];
+    this.#runs.set(key, runs);
+    return runs;
+  }
+
+  #taskOf(scenario: string): EventTask {
+    const point = scenarioPoint(scenario, this.#state.cluster?.hasLeader === true);
+    return { point, effect: 'scenario', turn: 0 };
+  }
+
+  #missesOf(task: EventTask): number {
+    return this.#state.decisions.earlier(keyOf(task)).retries('not-reproduced');
+  }
+
+  #hasPassed(scenario: string): boolean {
+    return (this.#state.cluster?.turns[scenario] ?? 0) > 0;
+  }
+
+  get #hasEnded(): boolean {
+    return this.#state.isLate || this.#state.signal.aborted;
+  }
+}
+
+function shows({ results }: FinishedRun, id: string): boolean {
+  return idsOfRun(results).includes(id);
+}
