@@ -594,6 +594,7 @@ export const layers: readonly Layer[] = [
     files: 'src/run/',
     // Runtimes and workloads are handed to it; whether a system went on it judges itself.
     values: [
+      'checkers/diagnosis/*',
       ...base,
       'checkers/footprints/',
       'checkers/group-by.ts',
@@ -766,8 +767,6 @@ export const layers: readonly Layer[] = [
       'checkers/restart.ts',
       'checkers/result-names.ts',
       'nemeses/index.ts',
-      'src/campaign/group-title.ts',
-      'src/campaign/known-entries.ts',
       'src/coverage/',
       'src/faults/punctuality.ts',
       'src/run/attempt-results.ts',
@@ -790,7 +789,14 @@ export const layers: readonly Layer[] = [
   {
     // What a campaign came to, in every form that somebody reads.
     files: 'src/report/campaign/',
-    values: [...base, 'src/coverage/', 'src/report/*', 'src/report/html/'],
+    values: [
+      'src/campaign/group-title.ts',
+      'src/campaign/known-entries.ts',
+      ...base,
+      'src/coverage/',
+      'src/report/*',
+      'src/report/html/',
+    ],
     types: ['src/campaign/'],
     packages: [],
     builtins: [],
