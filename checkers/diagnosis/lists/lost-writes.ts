@@ -20,6 +20,8 @@ export interface Absence {
   readonly read: Read;
   /** False if stale reads explain it as well. */
   readonly isLost: boolean;
+  /** Whether a diverged node may still have it, which only the nodes of the reads could rule out. */
+  readonly mayBeDiverged: boolean;
 }
 
 export function absencesOf(seen: Observations, list: Lineage, isRealTime: boolean): Absence[] {
@@ -35,7 +37,9 @@ export function absencesOf(seen: Observations, list: Lineage, isRealTime: boolea
     const read = reads[first] ?? (isReplaced ? trunk.at(-1)?.lastRead : undefined);
     if (read === undefined || read === append.lastRead) return [];
     const isLost = isReplaced || (isRealTime && isMissedEverywhere(seen, list, first));
-    return [{ append, read, isLost }];
+    const fork = append.lastRead && list.forks.get(append.lastRead);
+    const mayBeDiverged = fork?.coexists === true && fork.read.node === undefined;
+    return [{ append, read, isLost, mayBeDiverged }];
   });
 }
 
@@ -61,7 +65,9 @@ export function lostWrites(table: TransactionTable, losses: readonly Absence[]):
       ? `acknowledged to ${nameOf(table, first)}`
       : `read by ${nameOf(table, first.lastRead!)}`;
     return {
-      hypotheses: ['lost-write'],
+      hypotheses: group.every(({ mayBeDiverged }) => mayBeDiverged)
+        ? ['lost-write', 'diverged-nodes']
+        : ['lost-write'],
       assumption:
         `the ${noun} of ${valuesOf(table, appends)} to ${keyOf(table, read)} ${verb} lost: ` +
         `${valuesOf(table, [first])} was ${known}, but is missing from ${nameOf(table, read)} on`,

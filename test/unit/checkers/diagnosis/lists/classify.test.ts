@@ -181,6 +181,11 @@ describe('the diagnosis of lists', () => {
     expect(await findings(history)).toContain('internal');
   });
 
+  it('does not call a lasting divergence a loss if the history has no nodes', async () => {
+    const history = historyOf('n1 x+1; n2 x+2; n1 x=1; n2 x=2; n1 x=1; n2 x=2');
+    expect(await findings(history.map(({ node: _, ...op }) => op))).toEqual(['diverged-nodes']);
+  });
+
   it('classifies thousands of anomalies within two passes, and none without a budget', async () => {
     const history = historyOf(`n1 x+1; ${'n2 x=; '.repeat(2_000)}n1 x+2; n1 x+3; n1 x=1,3`);
     const { occurrences, rest } = await classify(history, {}, 2 * history.length);
