@@ -47,9 +47,10 @@ export function finalStates<R extends Read>(reads: readonly R[]): readonly R[] {
  */
 export function coexisted(deviating: readonly Read[], other: Read): boolean {
   const first = deviating[0] as Read;
-  if (first.began.index < other.ended.index || isMarkedFinal(other)) return true;
+  if (first.ended.index < other.began.index || isMarkedFinal(other)) return true;
   // A run reads a node once more if it still differs after the time to catch up.
-  return first.ended.node !== undefined && deviating.length > 1;
+  const isOverlapping = first.began.index < other.ended.index;
+  return deviating.length > 1 && (isOverlapping || first.ended.node !== undefined);
 }
 
 /** The last reads before a key was retired are not final, although no update follows them. */
