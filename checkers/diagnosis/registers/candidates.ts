@@ -104,7 +104,13 @@ function waysToValue(site: Site, value: number): Candidate[] {
       .reverse()
       .map((write) => repeated(site, write)),
     ...(source !== undefined || value === semantics.initial
-      ? [lost(writesAfter(site, source), [], [semantics.assignment(value, failure)])]
+      ? [
+          lost(
+            writesAfter(site, source),
+            [],
+            [semantics.assignment(value, { ...failure, isRepeat: true })],
+          ),
+        ]
       : []),
   ];
 }
@@ -175,7 +181,7 @@ function repeated({ history, failure }: Site, write: Step): Candidate {
   const { columns, family } = history.semantics;
   const accumulates = write.sets === ABSENT && family !== 'lock' && family !== 'etcd';
   const latest = accumulates ? Infinity : (columns.return[write.row] as number);
-  const copy = { ...applied(write, Math.min(latest, failure.end)), output: ABSENT };
+  const copy = { ...applied(write, Math.min(latest, failure.end)), output: ABSENT, isRepeat: true };
   return { hypothesis: 'write-applied-twice', subjects: [write], remove: [], add: [copy] };
 }
 

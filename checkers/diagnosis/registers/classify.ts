@@ -96,8 +96,9 @@ function* repairKeys(
     let isValid = yield* repairKey(history, rechecker, found);
     if (!isValid && history.isWindowed) {
       // The windows missed an anomaly, for example an indeterminate write that two of them used.
-      found.length = known;
-      isValid = yield* repairKey(new KeyHistory(semantics, rows, false), rechecker, found);
+      const exact: Repair[] = [];
+      isValid = yield* repairKey(new KeyHistory(semantics, rows, false), rechecker, exact);
+      found.splice(known, Infinity, ...exact);
     }
     isComplete &&= isValid;
   }

@@ -106,7 +106,7 @@ export class KeyHistory {
   }
 
   /**
-   * The window starts at an earlier write, and steps that cross its borders are optional. It can
+   * The window starts at an earlier write, and ignores what steps at its borders saw. It can
    * therefore miss an anomaly, so only the window of all positions proves that the key is valid.
    */
   window(from: number, to: number): Window {
@@ -132,7 +132,9 @@ export class KeyHistory {
         if (removed.has(step) || step.end < start) continue;
         if (isFailed(step) && !(isStrict && step.outcome === OUTCOME_REFUSED)) continue;
         if (step.call > known && step.end < until) edited.push(step);
-        else if (!step.isRead && !isFailed(step)) edited.push(optional(step));
+        else if (step.isRead || isFailed(step)) continue;
+        else if (step.end >= until) edited.push(optional(step));
+        else edited.push(this.#unconditional(step));
       }
       return edited;
     };
@@ -167,9 +169,11 @@ export class KeyHistory {
         seen.add(step.sees);
       }
     }
-    const before = this.timeBefore;
-    const write = this.semantics.assignment(anchor.sets, { ...anchor, call: before, end: before });
-    return [write, ...needed];
+    return [this.#unconditional(anchor), ...needed];
+  }
+
+  #unconditional(write: Step): Step {
+    return write.sees === ABSENT ? write : this.semantics.assignment(write.sets, write);
   }
 
   /** A time before every call. Times in nanoseconds can be too large for subtracting 1. */

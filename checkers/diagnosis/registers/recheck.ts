@@ -2,32 +2,49 @@
 
 import { type OperationColumns, OUTCOME_INFO } from '../../../src/history/columns.ts';
 import { ABSENT } from '../../../src/history/value-pool.ts';
-import { checkSync, type LinearizabilityResult } from '../../linearizable/check.ts';
+import {
+  type CheckOptions,
+  checkSync,
+  type LinearizabilityResult,
+} from '../../linearizable/check.ts';
 import { failingRowOf } from '../../linearizable/explain/explain.ts';
 import type { DiagnosisBudget } from '../classifier.ts';
+import { withUniqueValues } from './renaming.ts';
 import { isFailed, type Semantics, type Step } from './steps.ts';
 
 /** The budget ended before a check was decided. */
 export class OutOfBudget extends Error {}
 
+/** A few seconds of search. Unlike the deadline, it ends a hard check alike on every machine. */
+const CONFIGURATIONS_MAX = 5_000_000;
+
+/** A search reports at least 2,048 configurations, which should cost about as much as one window. */
+const CONFIGURATIONS_PER_EVENT = 16;
+
 export class Rechecker {
   readonly #semantics: Semantics;
-  readonly #budget: DiagnosisBudget;
+  readonly #budget: DiagnosisBudget & CheckOptions;
 
   constructor(semantics: Semantics, budget: DiagnosisBudget) {
     this.#semantics = semantics;
-    this.#budget = budget;
+    this.#budget = { ...budget, allowEmpty: true, configurationsMax: CONFIGURATIONS_MAX };
   }
 
   check(columns: OperationColumns): LinearizabilityResult {
     if (!this.#budget.spend(columns.size)) throw new OutOfBudget();
-    const result = checkSync(columns, this.#semantics.model, { ...this.#budget, allowEmpty: true });
+    const result = checkSync(columns, this.#semantics.model, this.#budget);
     if (result.verdict === 'unknown') throw new OutOfBudget();
+    this.#budget.spend(result.statistics.configurations / CONFIGURATIONS_PER_EVENT);
     return result;
   }
 
   isValid(steps: readonly Step[]): boolean {
-    return this.check(this.#columnsOf(steps.toSorted(byCall))).verdict === 'valid';
+    const sorted = steps.toSorted(byCall);
+    const { family, initial } = this.#semantics;
+    const renamed = family === 'register' ? withUniqueValues(sorted, initial) : undefined;
+    return [renamed, sorted].some(
+      (each) => each && this.check(this.#columnsOf(each)).verdict === 'valid',
+    );
   }
 
   /** The step whose end completes the shortest invalid prefix. Undefined if the steps are valid. */

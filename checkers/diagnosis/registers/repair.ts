@@ -40,7 +40,12 @@ export function* repairs(history: KeyHistory, rechecker: Rechecker): Generator<R
     if (steps[history.positionOf(failure)] !== failure) return;
     const repair = repairAt(history, failure, from, rechecker);
     yield repair;
-    const edit = repair.fits[0] ?? withoutObservation(history, repair.failure);
+    // Of equal edits, removing one read is the cheapest for later checks.
+    const simplest = repair.fits.find(
+      ({ hypothesis, subjects, add }) =>
+        hypothesis === 'stale-read' && subjects.length === 1 && add.length === 0,
+    );
+    const edit = simplest ?? repair.fits[0] ?? withoutObservation(history, repair.failure);
     if (edit === undefined) return;
     history.apply(edit, repair.failure);
     validUntil = failure.end;
@@ -63,15 +68,38 @@ function repairAt(
   const probe: Probe = (edit) => rechecker.firstFailure(window(edit));
   // Most candidates fail this test, which is much cheaper than locating their first failure.
   const helps = (edit: Edit): boolean => rechecker.isValid(upTo(window(edit), first));
-  if (helps(NO_EDIT)) window = history.window(searchedFrom, to);
+  const isDistant = helps(NO_EDIT);
+  if (isDistant) window = history.window(searchedFrom, to);
   const failure = culpritOf(history, first, helps);
   const before = history.between(near, middle);
   const site = { history, failure, before, after: history.between(middle, to) };
-  if (helps(NO_EDIT)) return { ...site, fits: [] };
+  if (isDistant && helps(NO_EDIT)) return { ...site, fits: [] };
+  const suffices = (edit: Edit): boolean => rechecker.isValid(window(edit));
+  return {
+    ...site,
+    fits: singleFits(site, suffices) ?? longestFits(site, first.end, helps, probe),
+  };
+}
 
+/** The usual case, which needs few checks: one stale read makes the whole window valid. */
+function singleFits(site: Site, suffices: (edit: Edit) => boolean): Candidate[] | undefined {
+  const stale = staleReads(site.history, [site.failure]);
+  if (stale === undefined || !suffices(stale)) return undefined;
+  const byHypothesis = groupBy(writeCandidates(site, true), ({ hypothesis }) => hypothesis);
+  return [...[...byHypothesis.values()].flatMap((same) => same.find(suffices) ?? []), stale];
+}
+
+/** The candidates that move the first failure furthest beyond `failedAt`. */
+function longestFits(
+  site: Site,
+  failedAt: number,
+  helps: (edit: Edit) => boolean,
+  probe: Probe,
+): Candidate[] {
+  const { history, failure } = site;
   const stale = staleCandidates(site).filter(helps);
   const wasEarlierState = stale.some(({ subjects }) => subjects.includes(failure));
-  let reach = first.end;
+  let reach = failedAt;
   let fits: Candidate[] = [];
   for (const candidate of writeCandidates(site, wasEarlierState)) {
     const isKnown = fits.some(({ hypothesis }) => hypothesis === candidate.hypothesis);
@@ -84,13 +112,13 @@ function repairAt(
     .map((candidate) => extended(history, candidate, reach, probe))
     .filter(({ end }) => end >= reach)
     .sort((a, b) => b.end - a.end || a.reads.subjects.length - b.reads.subjects.length);
-  if (best !== undefined) return { ...site, fits: [...(best.end > reach ? [] : fits), best.reads] };
+  if (best !== undefined) return [...(best.end > reach ? [] : fits), best.reads];
   // One wrong count is not a repeated addition that was lost straight away.
   const isIsolated =
     !history.isOverwritten &&
     failure.isRead &&
     endOf(probe({ remove: [failure], add: [] })) > reach;
-  return { ...site, fits: isIsolated ? [] : fits };
+  return isIsolated ? [] : fits;
 }
 
 /** A read can return the value of an impossible compare-and-set before that itself returns. */

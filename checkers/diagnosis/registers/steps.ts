@@ -27,6 +27,8 @@ export interface Step {
   readonly sees: number;
   /** The whole state that it leaves if it takes effect, or `ABSENT`. */
   readonly sets: number;
+  /** Whether it is an assumed write of a value that the key had before. */
+  readonly isRepeat: boolean;
 }
 
 /** An assumption, as a change to a history. */
@@ -110,6 +112,7 @@ export class Semantics {
       end: columns.return[row] as number,
       outcome: columns.outcome[row] as number,
       isRead,
+      isRepeat: false,
       sees: isRead ? output : f === 'cas' ? input : ABSENT,
       sets: isRead || !this.canAssign ? ABSENT : this.#stateAfter(f, input, input2),
     };

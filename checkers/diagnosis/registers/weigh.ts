@@ -24,7 +24,11 @@ export function weighed(
   const staleCount = repairs
     .filter(({ fits }) => fits.length === 1)
     .reduce((sum, repair) => sum + (fitOf(repair, 'stale-read')?.subjects.length ?? 0), 0);
-  const streakMin = 2 + Math.floor(Math.log2(Math.max(1, staleCount)) / Math.log2(STREAK_ODDS));
+  // In a short history, few of the stale reads are proven, so single old reads count too.
+  const singles = repairs.filter((repair) => fitOf(repair, 'stale-read')?.subjects.length === 1);
+  const chances =
+    staleCount === 0 ? 1 : Math.max(staleCount, Math.min(singles.length, STREAK_ODDS));
+  const streakMin = 2 + Math.floor(Math.log2(chances) / Math.log2(STREAK_ODDS));
   const outdated = heldByStaleCopies(repairs);
   const narrowed = repairs.map((repair) =>
     !outdated.has(repair) && isStateChange(repair, streakMin, evidence)

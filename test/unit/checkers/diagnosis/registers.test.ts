@@ -155,7 +155,7 @@ describe('many anomalies', () => {
 
   it('cost a constant amount of work each', async () => {
     const count = scaled(2_000);
-    const { occurrences, rest } = await classify(count, 500 * count);
+    const { occurrences, rest } = await classify(count, 1_000 * count);
     expect([occurrences.length, rest]).toEqual([count, []]);
   });
 
