@@ -62,7 +62,8 @@ export class Evidence {
   witness(site: Site, fits: readonly Candidate[]): number[] {
     const { source, firstRead, overwrite } = contextOf(site);
     const subjects = fits.flatMap(({ subjects }) => [subjects[0], subjects.at(-1)]);
-    const steps = [source, firstRead, overwrite, site.failure, ...subjects];
+    const latest = site.history.isOverwritten ? overwrite : writesAfter(site, undefined).at(-1);
+    const steps = [source, firstRead, latest, site.failure, ...subjects];
     return this.eventsOf(steps.filter((step) => step !== undefined));
   }
 
