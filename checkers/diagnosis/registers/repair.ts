@@ -40,10 +40,9 @@ export function* repairs(history: KeyHistory, rechecker: Rechecker): Generator<R
     if (steps[history.positionOf(failure)] !== failure) return;
     const repair = repairAt(history, failure, from, rechecker);
     yield repair;
-    // Of equal edits, removing one read is the cheapest for later checks.
+    // Of equal edits, one stale read leaves the state alone, so it cannot make later steps impossible.
     const simplest = repair.fits.find(
-      ({ hypothesis, subjects, add }) =>
-        hypothesis === 'stale-read' && subjects.length === 1 && add.length === 0,
+      ({ hypothesis, subjects }) => hypothesis === 'stale-read' && subjects.length === 1,
     );
     const edit = simplest ?? repair.fits[0] ?? withoutObservation(history, repair.failure);
     if (edit === undefined) return;
@@ -63,7 +62,7 @@ function repairAt(
   const middle = history.positionAfter(first.end);
   const near = history.nearby(history.firstOpenAt(first.call), -1);
   const streakEnd = (streakFrom(history, first).at(-1) as Step).end;
-  const to = history.nearby(history.positionAfter(streakEnd), 1);
+  const to = horizonAfter(history, streakEnd);
   let window = history.window(near, to);
   const probe: Probe = (edit) => rechecker.firstFailure(window(edit));
   // Most candidates fail this test, which is much cheaper than locating their first failure.
@@ -79,6 +78,14 @@ function repairAt(
     ...site,
     fits: singleFits(site, suffices) ?? longestFits(site, first.end, helps, probe),
   };
+}
+
+/** Where writes build on the state, the next read decides between hypotheses, however late it is. */
+function horizonAfter(history: KeyHistory, time: number): number {
+  const next = history.isOverwritten
+    ? undefined
+    : history.steps.find(({ isRead, call }) => isRead && call > time);
+  return history.nearby(history.positionAfter(next?.end ?? time), 1);
 }
 
 /** The usual case, which needs few checks: one stale read makes the whole window valid. */

@@ -7,7 +7,7 @@ import { type Hypothesis, hypothesesOf } from '../../../../checkers/diagnosis/hy
 import { linearizable } from '../../../../checkers/linearizable/checker.ts';
 import { modelNamed } from '../../../../checkers/linearizable/models/registry.ts';
 import type { Op } from '../../../../src/history/types.ts';
-import { scaled } from '../../../support/tiers.ts';
+import { firstOrAll, scaled } from '../../../support/tiers.ts';
 import { type Planting, plantedHistory } from './planted-registers.ts';
 
 const LIMITS = { now: () => 0, timeMsMax: 1_000, memoryBytesMax: 2 ** 30 };
@@ -90,6 +90,7 @@ it.each([
   ['kv', 'append "a"; append "b"; get "aba"', [TWICE]],
   ['kv', 'append "a"; append "b" fail; get "ab"', [REFUSED]],
   ['kv', 'append "a"; append "b"; get "ba"', [REST]],
+  ['kv', 'append "a"; get "a"; append "b"; append "c"; get "a"; get "ab"; get "abc"', [STALE]],
   ['append-log', 'append 1; append 2; r [2]', [LOST]],
   ['set', 'add 1; contains false; contains true', [STALE]],
   ['set', 'add 1; contains true; contains false; contains false', [LOST]],
@@ -98,6 +99,7 @@ it.each([
   ['counter', 'add 1; add 2; r 3; add 4; r 5', [LOST]],
   ['counter', 'add 1; add 2 info; r 5', [TWICE]],
   ['counter', 'add 1; add 2 fail; r 3', [REFUSED]],
+  ['counter', `add 1; r 0; ${'add 1; '.repeat(20)}r 21`, [STALE]],
   ['counter', 'add 1; r 2; r 1', [REST]],
   ['mutex', 'acquire; acquire', [LOST]],
   ['mutex', 'acquire fail; release', [REFUSED]],
@@ -120,17 +122,20 @@ describe('generated histories', () => {
       .flat()
       .filter((id) => !hypothesesOf(id).includes(planted) && !(planted === LOST && id === TWICE));
 
-  it.each([STALE, LOST, TWICE, REFUSED])('%s is right in nine of ten', async (id) => {
+  it.each(firstOrAll([STALE, LOST, TWICE, REFUSED]))('%s is right in nine of ten', async (id) => {
     const all = await outcomes({ anomalies: [id], isObserved: true });
     expect(wrongAmong(all, id)).toEqual([]);
     expect(all.filter((ids) => ids.join() === id).length / all.length).toBeGreaterThanOrEqual(0.9);
   });
 
-  it.each([STALE, LOST, TWICE, REFUSED])('%s is never wrong with little evidence', async (id) => {
-    expect(wrongAmong(await outcomes({ anomalies: [id], isObserved: false }), id)).toEqual([]);
-    const repeating = await outcomes({ anomalies: [id], isObserved: true, values: 5 });
-    expect(wrongAmong(repeating, id)).toEqual([]);
-  });
+  it.each(firstOrAll([STALE, LOST, TWICE, REFUSED]))(
+    '%s is never wrong with little evidence',
+    async (id) => {
+      expect(wrongAmong(await outcomes({ anomalies: [id], isObserved: false }), id)).toEqual([]);
+      const repeating = await outcomes({ anomalies: [id], isObserved: true, values: 5 });
+      expect(wrongAmong(repeating, id)).toEqual([]);
+    },
+  );
 
   it.each([1, 2])('a long split is one finding (seed %i)', async (seed) => {
     const history = plantedHistory({ seed, anomalies: [DIVERGED], isObserved: true });
