@@ -29,6 +29,8 @@ export interface PlanContext {
   readonly version: string;
   /** Whether the project's regression tests become cells. */
   readonly withRegressions?: boolean;
+  /** Why they cannot run. They then become limits instead. */
+  readonly regressionObstacle?: string | undefined;
   readonly defaultNemesis: DraftContext['defaultNemesis'];
   /**
    * What `ordeal run` or `ordeal hunt` would make of it. Throws an `OrdealError` where it cannot
@@ -45,8 +47,6 @@ export interface PlannedCampaign {
   readonly budget: CampaignBudget;
   /** The ids of the cells with default nemeses, which may run without those that a machine lacks. */
   readonly defaulted: ReadonlySet<string>;
-  /** One sentence for each regression test that needs a runtime which no cell has. */
-  readonly notes: readonly string[];
 }
 
 /** The systems that a campaign names. */
@@ -60,7 +60,9 @@ export function planCampaign(read: ReadCampaign, context: PlanContext): PlannedC
   const { content } = read;
   const drafts = draftAll(read, context);
   checkIds(read, drafts);
-  const found = context.withRegressions ? regressionsOfCells(drafts, context.registry) : null;
+  const found = context.withRegressions
+    ? regressionsOfCells(drafts, context.registry, context.regressionObstacle)
+    : null;
   const { regressions = [], skipped = [] } = found ?? {};
   const known = knownOf(read, [...regressions.map(draftOfRegression), ...drafts]);
   const first = regressions.map((each): PlannedCell => {
@@ -84,7 +86,8 @@ export function planCampaign(read: ReadCampaign, context: PlanContext): PlannedC
     ...(Object.keys(definitions).length === 0 ? {} : { definitions }),
   });
   const defaulted = new Set(drafts.flatMap(({ id, draft }) => (draft.hasDefaultNemesis ? id : [])));
-  return { plan, budget: budgetOf(read, plan), defaulted, notes: skipped.map(({ text }) => text) };
+  const limited = skipped.length === 0 ? plan : { ...plan, limits: skipped };
+  return { plan: limited, budget: budgetOf(read, plan), defaulted };
 }
 
 /** Adds the hash. */

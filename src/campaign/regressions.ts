@@ -21,11 +21,12 @@ const LABEL = 'regression';
 export function regressionsOfCells(
   cells: readonly PlacedDraft[],
   registry: Registry,
+  obstacle?: string,
 ): FoundRegressions {
   const targets = cells.flatMap(({ draft: { system, runtime, bugs } }) =>
     bugs.length === 0 ? { system, runtime, bugs } : [],
   );
-  return findRegressions(registry, targets);
+  return findRegressions(registry, targets, obstacle);
 }
 
 /** What the `match` of a known entry sees. */

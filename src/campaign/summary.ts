@@ -89,7 +89,7 @@ export interface CampaignSummary {
   /** Failures first, the largest group first. */
   readonly groups: readonly SummaryGroup[];
   readonly cells: readonly SummaryCell[];
-  /** The first of the cells' warnings for each code and subject. */
+  /** The plan's limits, and the first of the cells' warnings for each code and subject. */
   readonly limits: readonly Limit[];
   /** Null where no hunt came to its end. */
   readonly hunted: SummaryHunts | null;
@@ -134,7 +134,10 @@ export function summarize(parts: SummaryParts): CampaignSummary {
     counts: countStatuses(cells),
     groups: groupCells(gated),
     cells,
-    limits: merge(cells.map(({ warnings = [] }) => ({ ...PASSED, limits: warnings }))).limits,
+    limits: [
+      ...(plan.limits ?? []),
+      ...merge(cells.map(({ warnings = [] }) => ({ ...PASSED, limits: warnings }))).limits,
+    ],
     hunted: huntedIn(parts.results),
     coverage: overviewsOf(coverageOf(parts)),
     wallMs: Math.round(wallMs),

@@ -88,6 +88,8 @@ export interface CampaignPlan {
   readonly definitions?: Readonly<Record<string, string>>;
   /** SHA-256 over all of the above, in hexadecimal. */
   readonly hash: string;
+  /** The skipped regression tests. Not in the hash, because a shard may lack their files. */
+  readonly limits?: readonly Limit[];
 }
 
 /** Limits from the campaign file; null for none. */

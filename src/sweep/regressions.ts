@@ -19,13 +19,12 @@ import type { SweepGap } from './types.ts';
 /** Throws an `InputError` if a file is broken or outdated. */
 export function regressionsOfSweep({ chosen, runtime, isCell }: SweepRequest): FoundRegressions {
   const { registry, system, options, request } = chosen;
-  // A recorded config has other actions than the one for which the tests were saved.
   const isRecorded = basename(registry.config?.path ?? '') === RECORDED_CONFIG;
-  if (isCell || isRecorded) return { regressions: [], skipped: [] };
+  if (isCell) return { regressions: [], skipped: [] };
   const { image, binary, bugs = [] } = request;
-  return findRegressions(registry, [
-    { system: system.name, runtime: runtime.name, options, image, binary, bugs },
-  ]);
+  const target = { system: system.name, runtime: runtime.name, options, image, binary, bugs };
+  const obstacle = isRecorded ? 'a recorded sweep has other actions than your config' : undefined;
+  return findRegressions(registry, [target], obstacle);
 }
 
 export async function runRegressions(
@@ -34,7 +33,7 @@ export async function runRegressions(
 ): Promise<void> {
   const { only = [], shard = { index: 1, count: 1 } } = state.sweep.selection;
   const code = 'regression-skipped';
-  for (const { name, text } of skipped) state.warnings.add({ code, text, subject: name });
+  for (const limit of skipped) state.warnings.add(limit);
   if (only.length > 0 && regressions.length > 0) {
     const text = `--only excludes ${count(regressions.length, 'regression test')}`;
     return state.warnings.add({ code, text });

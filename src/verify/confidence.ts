@@ -16,9 +16,18 @@ export function rateOf({ measurements, spec }: Reproduction): Proportion {
   const counted = measurements.filter(
     (each) => spec.runtime !== 'sim' || each.source !== 'verify' || each === latest,
   );
+  // A partial fix before any verification or replay may have made the bug rarer.
+  return counted
+    .flatMap(({ source }, index) =>
+      source === 'verify' || source === 'replay' ? sumOf(counted.slice(index)) : [],
+    )
+    .reduce((a, b) => (b.hits * a.of < a.hits * b.of ? b : a), sumOf(counted));
+}
+
+function sumOf(rates: readonly Proportion[]): Proportion {
   return {
-    hits: counted.reduce((sum, { hits }) => sum + hits, 0),
-    of: counted.reduce((sum, { of }) => sum + of, 0),
+    hits: rates.reduce((sum, { hits }) => sum + hits, 0),
+    of: rates.reduce((sum, { of }) => sum + of, 0),
   };
 }
 

@@ -6,6 +6,7 @@ import { InputError, messageOf } from '../base/errors.ts';
 import { findSystem, isBundled, projectFolder, type Registry } from '../registry/registry.ts';
 import type { RunSpec } from '../run/types.ts';
 import { REGRESSIONS_DIRECTORY } from '../software/own-output.ts';
+import type { Limit } from '../verdict/limits.ts';
 import { currentSpec, type Overrides } from './current-spec.ts';
 import { inRegression, readRegression } from './regression-file.ts';
 import type { Regression } from './types.ts';
@@ -19,21 +20,33 @@ export interface Target extends Overrides {
   readonly runtime: RunSpec['runtime'];
 }
 
+export interface SkippedRegression extends Limit {
+  readonly code: 'regression-skipped';
+  readonly subject: string;
+}
+
 export interface FoundRegressions {
   /** Sorted by name, and adapted to their targets. */
   readonly regressions: readonly Regression[];
-  /** The tests of these systems that need another kind of runtime. */
-  readonly skipped: readonly { readonly name: string; readonly text: string }[];
+  /** The tests of these systems that the gate cannot run. */
+  readonly skipped: readonly SkippedRegression[];
 }
 
 export function regressionsDirectory(registry: Registry): string {
   return join(projectFolder(registry), REGRESSIONS_DIRECTORY);
 }
 
-/** Throws an `InputError` if a file is broken, or no longer fits the config. */
-export function findRegressions(registry: Registry, targets: readonly Target[]): FoundRegressions {
+/**
+ * Throws an `InputError` if a file is broken, or no longer fits the config. `obstacle` is the reason
+ * why the gate can run no test at all.
+ */
+export function findRegressions(
+  registry: Registry,
+  targets: readonly Target[],
+  obstacle?: string,
+): FoundRegressions {
   const regressions: Regression[] = [];
-  const skipped: { name: string; text: string }[] = [];
+  const skipped: SkippedRegression[] = [];
   for (const path of listFiles(relative('.', regressionsDirectory(registry)) || '.')) {
     const regression = readRegression(path);
     const { name, spec } = regression;
@@ -42,13 +55,14 @@ export function findRegressions(registry: Registry, targets: readonly Target[]):
     const target =
       own.find(({ runtime }) => runtime === spec.runtime) ??
       own.find(({ runtime }) => runtime !== 'sim' && spec.runtime !== 'sim');
-    if (target !== undefined) {
+    if (target !== undefined && obstacle === undefined) {
       const current = inRegression(path, () => currentSpec(spec, registry, target));
       regressions.push({ ...regression, spec: current });
     } else if (own.length > 0) {
-      const text = `the regression test ${name} was not run: it needs the ${spec.runtime} runtime`;
-      skipped.push({ name, text });
-    } else {
+      const reason = obstacle ?? `it needs the ${spec.runtime} runtime`;
+      const text = `the regression test ${name} was not run: ${reason}`;
+      skipped.push({ code: 'regression-skipped', text, subject: name });
+    } else if (obstacle === undefined) {
       inRegression(path, () => requireSystem(regression, registry));
     }
   }

@@ -52,21 +52,31 @@ export async function repeatFinding(
     options.onTrial?.(assessed, trials);
   };
   let begun = 0;
-  const next = (): RunSpec => (begun++ === 0 ? original : variantOf(spec, begun - 1));
   const left = (): number => trialsLeft(trials, spec, options);
   // One failed start may be chance.
   const isBroken = (): boolean => errors.length >= 2 && errors.length === trials.length;
-  const isEnough = (): boolean => left() <= 0 || isBroken();
+  const isDone = (): boolean => left() <= 0 || isBroken();
+  // A crash ends its run early, so cancelling the other runs would inflate a measured rate.
+  const isEnough = options.measures ? isBroken : isDone;
+  const next = (): RunSpec | null => {
+    if (isDone()) return null;
+    return begun++ === 0 ? original : variantOf(spec, begun - 1);
+  };
   try {
     // No spare trial is started: failing runs take longer, so the first to finish are a biased sample.
-    while (!signal.aborted && !isEnough())
+    while (!signal.aborted && !isDone())
       await runTrials(next, { ...options, signal, times: left(), onTrial, isEnough });
   } finally {
     timer?.cancel();
   }
   if (isBroken()) throw errors[0];
   const early = options.signal.aborted ? 'interrupted' : signal.aborted && 'time-limit';
-  return conclude(trials, spec, options.needed, early || 'abandoned');
+  const verification = conclude(trials, spec, options.needed, early || 'abandoned');
+  const { measurement } = verification;
+  if (measurement === null || options.jobs === 1) return verification;
+  // The parallel runs that were interrupted might have passed.
+  const of = measurement.of + begun - trials.length;
+  return { ...verification, measurement: { ...measurement, of } };
 }
 
 /** Changed code has another schedule anyway, so a simulation tries the plan on many seeds. */

@@ -27,11 +27,18 @@ export interface SavedRegression {
   readonly omitted: readonly string[];
 }
 
-/** The same finding and plan always get the same file, which keeps the user's edits of the test. */
-export function saveRegression(reproduction: Reproduction, registry: Registry): SavedRegression {
+/**
+ * The same finding, plan and settings always get the same file, which keeps the user's edits.
+ * `fixes` names the options whose change has removed the finding.
+ */
+export function saveRegression(
+  reproduction: Reproduction,
+  registry: Registry,
+  fixes: readonly string[] = [],
+): SavedRegression {
   const { finding, premises, measurements } = reproduction;
   const { spec, omitted } = portableSpec(reproduction.spec, registry);
-  const path = join(regressionsDirectory(registry), `${nameOf(reproduction)}.json`);
+  const path = join(regressionsDirectory(registry), `${nameOf({ ...reproduction, spec })}.json`);
   const config = registry.config && { config: basename(registry.config.path) };
   const earlier = existsSync(path) ? readRegression(path) : undefined;
   const test = earlier ?? { finding, trials: TRIALS_MIN, ...config, premises, measurements, spec };
@@ -39,9 +46,15 @@ export function saveRegression(reproduction: Reproduction, registry: Registry): 
   writeRegression(path, {
     ...test,
     ...(measurements.length >= test.measurements.length && { measurements }),
-    spec: { ...test.spec, options: spec.options },
+    spec: withoutOptions(test.spec, fixes),
   });
   return { path, omitted };
+}
+
+/** With the old value, a test would always fail. With the new one, it would pass an unfixed config. */
+export function withoutOptions(spec: RunSpec, names: readonly string[]): RunSpec {
+  const kept = Object.entries(spec.options).filter(([name]) => !names.includes(name));
+  return { ...spec, options: Object.fromEntries(kept) };
 }
 
 export function writeRegression(path: string, regression: Omit<Regression, 'name'>): void {
@@ -49,9 +62,10 @@ export function writeRegression(path: string, regression: Omit<Regression, 'name
   writeWholeFile(path, `${JSON.stringify(content, null, 2)}\n`);
 }
 
-function nameOf({ finding, spec: { system, workload, runtime, plan } }: Reproduction): string {
+function nameOf({ finding, spec }: Reproduction): string {
+  const { system, runtime, seed: _seed, ...settings } = spec;
   const words = `${system}-${idOf(finding)}`.toLowerCase().slice(0, SLUG_LENGTH_MAX);
-  const test: unknown = [system, idOf(finding), workload, runtime === 'sim', plan];
+  const test: unknown = [system, idOf(finding), runtime === 'sim', settings];
   const hash = shortHash(canonicalJson(test as Json)).slice(0, 6);
   return [...(words.match(/[a-z\d]+/g) ?? []), hash].join('-');
 }

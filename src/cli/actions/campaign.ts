@@ -41,7 +41,8 @@ export async function run(
     ...planContext(version, planningRegistry(registry, project)),
     withRegressions: options.submitted === null || project !== null,
   });
-  for (const text of planned.notes) output.progress([span('unknown', 'note  '), ` ${text}`]);
+  for (const { text } of planned.plan.limits ?? [])
+    output.progress([span('unknown', 'note  '), ` ${text}`]);
   if (options.submitted !== null && options.submitted !== planned.plan.hash) {
     throw new UsageError({
       message: `plan mismatch: expected ${options.submitted.slice(0, 12)}, but the shard has Ordeal ${version}, which plans ${planned.plan.hash.slice(0, 12)}`,

@@ -49,6 +49,7 @@ export async function run(
     return exitCodes.valid;
   }
   const { plan, project } = await planJob(target, path, version, options);
+  for (const { text } of plan.limits ?? []) output.progress([`note   ${text}`]);
   const { shards, deadline: deadlineMs } = options;
   if (shards > plan.cells.length) {
     throw new UsageError({

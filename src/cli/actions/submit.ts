@@ -51,6 +51,7 @@ export async function run(
   const reporting = prepareGate(options, [path, options.config]);
   const { plan, project } = await planJob(target, path, version, options);
   const note = (text: string): void => output.progress([span('dim', 'note  '), ` ${text}`]);
+  for (const { text } of plan.limits ?? []) note(text);
   const shards = Math.min(options.shards, plan.cells.length);
   const request = { plan, project, path, options: { ...options, shards }, output, note };
   const scheduler = await prepare(request);

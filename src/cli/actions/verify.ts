@@ -60,6 +60,7 @@ export async function run(
       ? undecided(tried, `${count(needed, 'trial')} ${NO_RATE}`)
       : tried;
   const regression = saveResults(subject, measures ? tried.measurement : null, {
+    isGone: verification.answer === 'gone',
     savesTest: options.save === 'on',
     note,
   });

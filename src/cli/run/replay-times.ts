@@ -62,8 +62,9 @@ export async function replayTimes(
   const trials = await interruptible(output, (signal) =>
     runTrials(again.spec, { perform, jobs, times, signal, onTrial, onWarning }),
   );
-  recordRates(run, trials, onWarning);
   const isWhole = runs.length === times;
+  // An interrupted run has a result only if it failed, which would inflate the rate.
+  if (isWhole) recordRates(run, trials, onWarning);
   const exitCode = worstExitCode([
     ...runs.map(({ verdict }) => exitCodeOfStatus(verdict)),
     ...(isWhole ? [] : [exitCodes.interrupted]),

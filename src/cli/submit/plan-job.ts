@@ -38,8 +38,14 @@ export async function planJob(
   const reports = reporter.flatMap((choice) => choice.path ?? []);
   const project = describeProject(registry, systems, [path, out, ...reports]);
   const context = planContext(version, planningRegistry(registry, project));
-  // Only the image of a project has its regression tests.
-  const { plan } = planCampaign(campaign, { ...context, withRegressions: project !== null });
+  // Slurm's shards run in this directory.
+  const hasFiles = project !== null || target === 'slurm';
+  const regressionObstacle = hasFiles ? undefined : "only a project's image has its file";
+  const { plan } = planCampaign(campaign, {
+    ...context,
+    withRegressions: true,
+    regressionObstacle,
+  });
   if (project === null || project.variables.length === 0 || secret) return { plan, project };
   throw new UsageError({
     message: `${project.config} uses ${sentenceList(project.variables)}, and pods get variables only from a Secret`,

@@ -1,17 +1,19 @@
 // Stores the rate that a verification has measured, and its regression test.
 
 import { basename } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { expectedError } from '../../base/system-error.ts';
 import { RECORDED_CONFIG, REGRESSION_CONFIG } from '../../record/file-names.ts';
 import { recordRecurrence } from '../../search/trials/recurrence.ts';
 import { idOf } from '../../verdict/outcome.ts';
-import { saveRegression, writeRegression } from '../../verify/save-regression.ts';
+import { saveRegression, withoutOptions, writeRegression } from '../../verify/save-regression.ts';
 import type { Measurement } from '../../verify/types.ts';
 import { shownPath } from '../shown-path.ts';
 import type { Subject } from './subject.ts';
 
 interface SaveOptions {
   readonly savesTest: boolean;
+  readonly isGone: boolean;
   readonly note: (text: string) => void;
 }
 
@@ -34,12 +36,22 @@ export function saveResults(
 function save(
   subject: Subject,
   added: readonly Measurement[],
-  { savesTest, note }: SaveOptions,
+  { savesTest, isGone, note }: SaveOptions,
 ): string | null {
-  const { path, regression, reproduction, registry } = subject;
+  const { path, regression, reproduction, registry, storedOptions: options } = subject;
+  const changed = Object.entries(reproduction.spec.options).flatMap(([name, value]) =>
+    isDeepStrictEqual(value, options[name]) ? [] : name,
+  );
+  const fixes = isGone && savesTest && obstacleOf(subject) === null ? changed : [];
+  for (const name of fixes)
+    note(
+      `the regression test takes the option ${name} from the config or the sweep; set your fix there`,
+    );
   const measurements = [...reproduction.measurements, ...added];
   if (regression !== undefined) {
-    if (savesTest && added.length > 0) writeRegression(path, { ...regression, measurements });
+    const spec = withoutOptions(regression.spec, fixes);
+    if (savesTest && (added.length > 0 || fixes.length > 0))
+      writeRegression(path, { ...regression, measurements, spec });
     return path;
   }
   for (const each of added) recordRecurrence(path, { ...each, id: idOf(reproduction.finding) });
@@ -49,7 +61,8 @@ function save(
     note(`no regression test was saved: ${obstacle}`);
     return null;
   }
-  const saved = saveRegression({ ...reproduction, measurements }, registry);
+  const spec = { ...reproduction.spec, options };
+  const saved = saveRegression({ ...reproduction, measurements, spec }, registry, fixes);
   for (const name of saved.omitted)
     note(`the regression test omits --option ${name}, which may be a secret or a local path`);
   return shownPath(saved.path);

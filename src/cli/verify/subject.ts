@@ -1,13 +1,13 @@
 // Resolves the operand of `ordeal verify` to a reproduction for the current code and config.
 
 import { existsSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
 import { isFile } from '../../base/node-package.ts';
 import { findConfig } from '../../config/find-config.ts';
 import { RECORDED_CONFIG } from '../../record/file-names.ts';
 import { registryFor } from '../../registry/open.ts';
-import type { Registry } from '../../registry/registry.ts';
+import { findSystem, type Registry } from '../../registry/registry.ts';
 import { shellQuote } from '../../report/repeat-command.ts';
 import type { RunSpec } from '../../run/types.ts';
 import { readStoredFinding } from '../../search/trials/stored-finding.ts';
@@ -36,6 +36,8 @@ export interface Subject {
   /** See `RepeatOptions`. */
   readonly original?: RunSpec;
   readonly overrides: Overrides;
+  /** Before the overrides. */
+  readonly storedOptions: RunSpec['options'];
   /** The other findings of the run or sweep. */
   readonly otherIds: readonly string[];
 }
@@ -55,11 +57,18 @@ async function ofFile(path: string, options: VerifyOptions): Promise<Subject> {
   if (options.id !== null && ![finding.id, finding.signature].includes(options.id))
     throw new UsageError({ message: `--id: ${path} tests ${idOf(finding)}, got ${options.id}` });
   const registry = await registryFor([stored.system], options.config);
+  const { config } = regression;
+  if (
+    options.config === null &&
+    config !== undefined &&
+    config !== basename(registry.config?.path ?? '')
+  )
+    throw otherConfig(path, config);
   const overrides = overridesOf(stored, options);
   // The file alone first, so that it is not blamed for a mistake in a flag.
-  inRegression(path, () => currentSpec(stored, registry, {}));
+  const { options: storedOptions } = inRegression(path, () => currentSpec(stored, registry, {}));
   const reproduction = { ...regression, spec: currentSpec(stored, registry, overrides) };
-  return { path, regression, registry, reproduction, overrides, otherIds: [] };
+  return { path, regression, registry, reproduction, overrides, storedOptions, otherIds: [] };
 }
 
 async function ofRun(name: string, options: VerifyOptions): Promise<Subject> {
@@ -70,15 +79,32 @@ async function ofRun(name: string, options: VerifyOptions): Promise<Subject> {
   };
   const stored = await readStoredFinding({ out, name, id, registryOf });
   const { run, registry, otherIds } = stored;
+  const { source, spec } = run.test;
+  const loaded = findSystem(spec.system, registry)?.source;
+  if (config === null && source && source.sha256 !== loaded?.sha256) {
+    const isSame =
+      source.file === loaded?.file &&
+      (source.config === undefined || source.file === RECORDED_CONFIG);
+    if (!isSame) throw otherConfig(name, source.config ?? source.file);
+  }
   const written = reproductionOf(stored);
   const overrides = overridesOf(written.spec, options);
   const current = (spec: RunSpec): RunSpec => currentSpec(spec, registry, overrides);
   return {
     ...{ path: shownPath(run.directory), registry, overrides, otherIds },
     ...(stored.violation && { sweep: shownPath(dirname(run.directory)) }),
+    storedOptions: written.spec.options,
     reproduction: { ...written, spec: current(written.spec) },
     ...(written.spec.runtime === 'sim' && { original: current(run.test.spec) }),
   };
+}
+
+/** A bundled system, or one of another config, may have the same name without ever having had the bug. */
+function otherConfig(name: string, config: string): UsageError {
+  return new UsageError({
+    message: `${name} was made with ${config}, which is not the config of this directory`,
+    hint: `name the config to verify, as in --config ${shellQuote(config)}`,
+  });
 }
 
 function overridesOf(stored: RunSpec, flags: VerifyOptions): Overrides {

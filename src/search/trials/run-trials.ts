@@ -111,10 +111,10 @@ export interface TrialsOptions extends TrialRunnerOptions {
 
 /**
  * Returns the trials in the order in which they ended, once all clusters have stopped. An early stop
- * or an interruption gives fewer than `times`.
+ * or an interruption gives fewer than `times`. If `spec` returns null, the runs in progress finish.
  */
 export async function runTrials(
-  spec: RunSpec | ((index: number) => RunSpec),
+  spec: RunSpec | ((index: number) => RunSpec | null),
   options: TrialsOptions,
 ): Promise<readonly Trial[]> {
   const runner = new TrialRunner(options);

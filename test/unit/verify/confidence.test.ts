@@ -38,3 +38,11 @@ it('assumes no rate for the failure of a search until it has recurred', () => {
     lacksRate({ measurements: [{ source: 'verify', hits, of: 9 }], spec: runSpec({ profile }) });
   expect([lacks('swarm', 0), lacks('swarm', 1), lacks(null, 0)]).toEqual([true, false, false]);
 });
+
+it('uses the lower rate that was measured after a partial fix', () => {
+  const measurements = [
+    { source: 'shrink', hits: 6, of: 6 },
+    { source: 'verify', hits: 1, of: 12 },
+  ];
+  expect(rateOf({ measurements, spec: { runtime: 'process' } })).toEqual({ hits: 1, of: 12 });
+});

@@ -2,13 +2,20 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { InputError } from '../../../src/base/errors.ts';
+import { planCampaign } from '../../../src/campaign/plan.ts';
+import { readCampaignFile } from '../../../src/campaign/read-file.ts';
+import { planContext } from '../../../src/cli/campaign/spec.ts';
+import { saveResults } from '../../../src/cli/verify/save.ts';
+import { readSubject } from '../../../src/cli/verify/subject.ts';
 import { bundled } from '../../../src/registry/registry.ts';
 import { SoftwareFiles } from '../../../src/software/files.ts';
+import { regressionsOfSweep } from '../../../src/sweep/regressions.ts';
 import { findRegressions } from '../../../src/verify/find-regressions.ts';
 import { readRegression } from '../../../src/verify/regression-file.ts';
 import { saveRegression } from '../../../src/verify/save-regression.ts';
 import { runSpec } from '../../support/run-spec.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { summaryOf } from '../campaign/support/campaigns.ts';
 
 const plan = [{ id: 'f1', kind: 'partition', at: 1, until: 900, params: { shape: 'leader' } }];
 const options = ['mode', 'size', 'password', 'dir', 'url'].map((name) => ({ name, default: 'a' }));
@@ -19,12 +26,14 @@ function saved(parts = {}) {
   const registry = { ...bundled, systems, config: { path: join(folder, 'ordeal.yaml') } };
   const finding = { signature: 'linearizable/nonlinearizable', id: 'stale-read' };
   const spec = runSpec({ plan, ...parts });
-  const save = () => saveRegression({ finding, premises: [], measurements: [], spec }, registry);
+  const reproduction = { finding, premises: [], measurements: [], spec };
+  const save = (changes = {}) =>
+    saveRegression({ ...reproduction, spec: { ...spec, ...changes } }, registry);
   const { path, omitted } = save();
   const edit = (from, to) => writeFileSync(path, readFileSync(path, 'utf8').replace(from, to));
   const find = (target) =>
     findRegressions(registry, [{ system: 'raft-kv', runtime: 'sim', ...target }]);
-  return { folder, path, omitted, save, edit, find };
+  return { folder, path, omitted, save, edit, find, registry, reproduction };
 }
 
 it('saves no planted bug, default, secret or local path', () => {
@@ -71,4 +80,60 @@ it.each([
   edit(from, to);
   for (const expected of [InputError, 'raft-kv-stale-read-', message])
     expect(find).toThrow(expected);
+});
+
+it.each([{ options: { mode: 'b' } }, { keys: 77 }])('saves %j as another test', (changes) => {
+  const { path, save } = saved();
+  expect(save(changes).path).not.toBe(path);
+});
+
+it.each([
+  [true, { size: 'b' }],
+  [false, { mode: 'b', size: 'b' }],
+])('saves no overriding option (gone: %s)', (isGone, expected) => {
+  for (const isFile of [true, false]) {
+    const storedOptions = { mode: 'b', size: 'b' };
+    const { path, registry, reproduction } = saved({ options: storedOptions });
+    const spec = { ...reproduction.spec, options: { mode: 'c', size: 'b' } };
+    const regression = isFile ? readRegression(path) : undefined;
+    const subject = {
+      path,
+      registry,
+      regression,
+      storedOptions,
+      reproduction: { ...reproduction, spec },
+    };
+    saveResults(subject, null, { savesTest: true, isGone, note: () => undefined });
+    expect(readRegression(path).spec.options).toEqual(expected);
+  }
+});
+
+it('does not verify a bundled system in place of the one of a config', async () => {
+  await expect(readSubject(saved().path, { id: null, config: null })).rejects.toThrow(
+    'made with ordeal.yaml',
+  );
+});
+
+it.each([
+  ['process', undefined],
+  ['sim', 'no image'],
+])('is a limit of a campaign on %s that skips it', (runtimes, regressionObstacle) => {
+  const { folder, registry } = saved();
+  const path = join(folder, 'gate.yaml');
+  const matrix = { systems: 'raft-kv', workloads: 'register', runtimes, seeds: 1 };
+  writeFileSync(path, JSON.stringify({ name: 'gate', matrix }));
+  const planWith = (more) =>
+    planCampaign(readCampaignFile(path), { ...planContext('1', registry), ...more }).plan;
+  const limited = planWith({ withRegressions: true, regressionObstacle });
+  expect(summaryOf(limited, []).limits).toMatchObject([{ code: 'regression-skipped' }]);
+  expect(limited.hash).toBe(planWith({}).hash);
+});
+
+it('is a limit of a recorded sweep', () => {
+  const registry = { ...bundled, config: { path: 'runs/recorded.yaml', folder: saved().folder } };
+  const chosen = { registry, system: { name: 'raft-kv' }, request: {} };
+  expect(regressionsOfSweep({ chosen, runtime: { name: 'sim' } })).toMatchObject({
+    regressions: [],
+    skipped: [{ code: 'regression-skipped' }],
+  });
 });

@@ -114,3 +114,17 @@ it.each([
 it('reports the error of a cluster that never starts', async () => {
   await expect(verify([new HarnessError({ message: 'n1 exited' })])).rejects.toThrow('n1 exited');
 });
+
+it('does not let fast failures inflate the rate', async () => {
+  const runs = [PASS, PASS, PASS, PASS, FAIL, FAIL, FAIL, FAIL];
+  const perform = async (spec, { observer, signal }) => {
+    const run = runs.shift() ?? PASS;
+    observer.phase('main');
+    while (run === PASS && runs.length > 0) await new Promise(setImmediate);
+    if (run === PASS) await new Promise(setImmediate);
+    signal.throwIfAborted();
+    return { spec, directory: 'run', results: { ...PASS, ...run } };
+  };
+  const { measurement } = await verify([], { perform, jobs: 8, needed: 8, measures: true });
+  expect(measurement).toMatchObject({ hits: 4, of: 8 });
+});
