@@ -1,7 +1,7 @@
 // `ordeal shrink` for a run of containers or processes.
 
 import { existsSync, realpathSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { hostMonotonicMs } from '../../base/clock.ts';
 import { formatDuration } from '../../base/duration.ts';
 import { InterruptedError, UsageError } from '../../base/errors.ts';
@@ -17,6 +17,7 @@ import { recordRecurrence } from '../../search/trials/recurrence.ts';
 import { trialJobs } from '../../search/trials/run-trials.ts';
 import type { StoredFinding } from '../../search/trials/stored-finding.ts';
 import { problemsOfPlan } from '../../spec/plan-file.ts';
+import { SWEEP_FILE } from '../../sweep/stored-sweep.ts';
 import { idOf } from '../../verdict/outcome.ts';
 import type { CommandContext } from '../command.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
@@ -38,6 +39,8 @@ import {
 
 /** With the runs in progress and the confirmation, a default search then ends within five minutes. */
 const SETTLE_AFTER_MS = 120_000;
+/** Stopping a cluster takes about as long. */
+const BUDGET_CHECK_MS = 1_000;
 
 export async function shrinkRealRun(
   context: CommandContext,
@@ -48,7 +51,7 @@ export async function shrinkRealRun(
   const { run, registry, spec, finding } = stored;
   const again = await prepareAgain(context, run, { registry, out: options.out });
   const link = join(options.out, 'latest');
-  const latest = existsSync(link) ? realpathSync(link) : null;
+  const latest = existsSync(link) ? realpathSync(link) : sweepOrRunOf(run.directory);
   const shrink = async (signal: AbortSignal): Promise<ExitCode> => {
     const began = hostMonotonicMs();
     const clusters = new CandidateClusters(finding, run.results, {
@@ -64,8 +67,7 @@ export async function shrinkRealRun(
       directory = shrunk.smallest?.failing ?? null;
     } finally {
       clusters.removeRunsExcept(directory);
-      const newest = directory ?? latest;
-      if (newest !== null) pointLatest(newest);
+      pointLatest(directory ?? latest);
     }
     const report = realReportOf(finding, shrunk, clusters, hostMonotonicMs() - began);
     if (directory === null || shrunk.smallest === null) {
@@ -112,6 +114,9 @@ function search(
     isUnpredictable: true,
     detail,
   }));
+  const watch = setInterval(() => {
+    if (elapsedMs() > budgetMs) clusters.expire();
+  }, BUDGET_CHECK_MS);
   return shrinkReal({
     ...{ spec, witness, clusters, budgetMs, elapsedMs },
     records: results.faults,
@@ -123,12 +128,19 @@ function search(
       detail = stage;
     },
     onKept: (kept) => output.progress([span('dim', 'kept  '), ` ${measuredText(measured(kept))}`]),
-  }).finally(work.close);
+  }).finally(() => {
+    clearInterval(watch);
+    work.close();
+  });
+}
+
+function sweepOrRunOf(directory: string): string {
+  return existsSync(join(dirname(directory), SWEEP_FILE)) ? dirname(directory) : directory;
 }
 
 function shortBudget(budgetMs: number | null, runMs: number): UsageError {
   return new UsageError({
     message: `--budget: the run takes longer than ${formatDuration(budgetMs ?? shrinkDefaults.budgetMs)}`,
-    hint: `one run takes ${Math.ceil(runMs / 1000)}s, and shrinking needs about a dozen runs`,
+    hint: `one run takes at least ${Math.ceil(runMs / 1000)}s, and shrinking needs about a dozen runs`,
   });
 }

@@ -77,7 +77,7 @@ function notesOf(shrunk: RealShrunk, { otherIds, isClosed }: Runs): readonly str
 }
 
 /** Null if the plan has shrunk. */
-function whyUnreduced({ original, smallest, tried }: RealShrunk): string | null {
+function whyUnreduced({ original, smallest, tried, isUnfinished }: RealShrunk): string | null {
   const isSmaller = ({ spec }: { readonly spec: RunSpec }): boolean =>
     injectionsOf(spec) < injectionsOf(original.spec) || stepsOf(spec) < stepsOf(original.spec);
   if (smallest && isSmaller(smallest)) return null;
@@ -87,7 +87,8 @@ function whyUnreduced({ original, smallest, tried }: RealShrunk): string | null 
   const total = (field: keyof Proportion): number =>
     smaller.reduce((sum, each) => sum + each[field], 0);
   const rate = `${total('hits')} of ${count(total('of'), 'run')}`;
-  return `No fault was removed, because ${count(smaller.length, 'smaller plan')} showed the finding in ${rate}.`;
+  const why = isUnfinished ? ' in the time available;' : ', because';
+  return `No fault was removed${why} ${count(smaller.length, 'smaller plan')} showed the finding in ${rate}.`;
 }
 
 function stepsOf({ plan }: RunSpec): number {

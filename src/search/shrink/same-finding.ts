@@ -1,7 +1,7 @@
-// Decides whether a simulated candidate still has the bug that is being shrunk.
+// Decides whether a candidate still has the bug that is being shrunk.
 
 import { findingsShow } from '../../run/findings.ts';
-import type { Finding } from '../../verdict/outcome.ts';
+import { type Finding, idOf } from '../../verdict/outcome.ts';
 
 /**
  * A history of a few operations often fits several hypotheses, so a tie that includes the wanted one
@@ -16,6 +16,16 @@ export function counterpartOf(wanted: Finding, findings: readonly Finding[]): Fi
   );
 }
 
+/** Removes the stored run's other findings, which can share the signature of an unclassified one. */
+export function withoutOthers(
+  findings: readonly Finding[],
+  wanted: Finding,
+  stored: readonly Finding[],
+): readonly Finding[] {
+  const others = stored.map(idOf).filter((id) => id !== idOf(wanted));
+  return findings.filter((each) => !others.includes(idOf(each)));
+}
+
 /** The test for candidates. If `wanted` alone gave the stored run its signature, that stays too. */
 export function sameFindingAs(
   wanted: Finding,
@@ -25,5 +35,5 @@ export function sameFindingAs(
   const keepsSignature = leading.length === 1 && leading[0]?.signature === wanted.signature;
   return (signature, findings) =>
     (!keepsSignature || signature === wanted.signature) &&
-    counterpartOf(wanted, findings) !== undefined;
+    counterpartOf(wanted, withoutOthers(findings, wanted, stored)) !== undefined;
 }

@@ -2,11 +2,12 @@
 
 import { rmSync } from 'node:fs';
 import type { OrdealError } from '../../../base/errors.ts';
-import { idsOfRun, showsFinding } from '../../../run/findings.ts';
+import { findingsOfRun, findingsShow, idsOfRun } from '../../../run/findings.ts';
 import type { RunResults, RunSpec } from '../../../run/types.ts';
 import { wasOverloaded } from '../../../verdict/assess/causes.ts';
 import type { Finding } from '../../../verdict/outcome.ts';
 import { TrialRunner, type TrialRunnerOptions } from '../../trials/run-trials.ts';
+import { withoutOthers } from '../same-finding.ts';
 import type { Clusters, Shown } from './race.ts';
 import { isTimed } from './variants.ts';
 
@@ -17,6 +18,8 @@ export class CandidateClusters implements Clusters {
   readonly #options: TrialRunnerOptions;
   readonly #runner: TrialRunner;
   readonly #finding: Finding;
+  readonly #storedFindings: readonly Finding[];
+  readonly #expiry = new AbortController();
   readonly #storedMainMs: number;
   readonly #failing: string[] = [];
   /** The average time of a run outside its main phase. */
@@ -32,6 +35,7 @@ export class CandidateClusters implements Clusters {
     this.#options = options;
     this.#runner = new TrialRunner(options);
     this.#finding = finding;
+    this.#storedFindings = findingsOfRun(stored);
     this.#storedMainMs = stored.durationsMs.main ?? 0;
     this.#overheadMs = overheadOf(stored);
   }
@@ -49,7 +53,13 @@ export class CandidateClusters implements Clusters {
     return this.#overheadMs + (isTimed(spec) ? spec.timeLimitMs : this.#storedMainMs);
   }
 
-  async run(next: () => RunSpec | null, cancel: AbortSignal): Promise<Shown | null> {
+  /** Cancels the runs in progress. An edited scenario can take much longer than expected. */
+  expire(): void {
+    this.#expiry.abort();
+  }
+
+  async run(next: () => RunSpec | null, unneeded: AbortSignal): Promise<Shown | null> {
+    const cancel = AbortSignal.any([unneeded, this.#expiry.signal]);
     const isAlone = this.jobs === 1;
     const trial = await this.#runner.run(next, cancel);
     if (trial === null) return null;
@@ -60,7 +70,8 @@ export class CandidateClusters implements Clusters {
     }
     const { results, directory } = trial;
     const isWhole = !cancel.aborted && !this.#options.signal.aborted;
-    const shows = isWhole && showsFinding(results, this.#finding) === 'yes';
+    const findings = withoutOthers(findingsOfRun(results), this.#finding, this.#storedFindings);
+    const shows = isWhole && findingsShow(findings, this.#finding) === 'yes';
     if (shows) this.#failing.push(directory);
     else rmSync(directory, { recursive: true, force: true });
     if (!isWhole) return null;

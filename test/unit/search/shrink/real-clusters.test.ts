@@ -1,5 +1,6 @@
 // Which runs of a real cluster count for a candidate, and which of them are kept.
 
+import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { HarnessError } from '../../../../src/base/errors.ts';
@@ -13,7 +14,11 @@ const durationsMs = { main: 1_000 };
 
 function clustersOf(perform: Perform): CandidateClusters {
   const finding = { signature: 'set/lost', id: 'lost-write' };
-  return new CandidateClusters(finding, { durationsMs }, { perform, jobs: 4, signal });
+  return new CandidateClusters(
+    finding,
+    { durationsMs, checkers: {} },
+    { perform, jobs: 4, signal },
+  );
 }
 
 it.each([
@@ -48,4 +53,14 @@ it('gives up only if clusters cannot start even one at a time', async () => {
     expect(await clusters.run(() => raftKvSpec({}), signal)).toBeNull();
   }
   expect([jobs, clusters.error.message]).toEqual([[4, 2, 1, 1], 'not ready']);
+});
+
+it('cancels a run at the end of the budget, and does not count it', async () => {
+  const clusters = clustersOf(async (_, { signal }) => {
+    queueMicrotask(() => clusters.expire());
+    await once(signal, 'abort');
+    throw signal.reason;
+  });
+  expect(await clusters.run(() => raftKvSpec({}), signal)).toBeNull();
+  expect([clusters.runs, clusters.error]).toEqual([0, null]);
 });

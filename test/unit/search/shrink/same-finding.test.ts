@@ -22,3 +22,9 @@ it('only the first finding must stay the first', () => {
   expect(sameFindingAs(stale, [panic, stale])(panic.signature, [panic, stale])).toBe(true);
   expect(sameFindingAs(stale, [panic, stale])(panic.signature, [panic])).toBe(false);
 });
+
+it('an unclassified anomaly does not shrink to the stale read beside it', () => {
+  const isSame = sameFindingAs({ signature }, [stale, { signature }]);
+  expect(isSame(signature, [stale])).toBe(false);
+  expect(isSame(signature, [stale, { signature }])).toBe(true);
+});

@@ -201,6 +201,11 @@ describe('the search', () => {
     );
   });
 
+  it('does not blame the smaller plans if time ran out', async () => {
+    const { notes } = await shrink(() => 0, { budgetMs: 20_000 });
+    expect(notes[0]).toMatch(/^No fault was removed in the time available; /);
+  });
+
   it('removes other scenarios, a trigger, and steps with their waits and heals', async () => {
     const needed = [{ inject: 'isolate', on: 'leader' }, { await: 'failover' }];
     const steps = [
