@@ -107,14 +107,21 @@ export function suggestedEntries(
       ...(isBroad ? [`    actions: ${JSON.stringify(actions)}`] : []),
       '    reason: Not investigated yet',
       `    expires: ${gate.suggestedExpiry}`,
-      // Only the user can know whether this failure is their cause.
-      ...(reasons.length === 0 ? [] : [`    # reasons: [${reasons.join(', ')}]`]),
+      ...(reasons.length === 0 ? [] : commentedReasons(reasons)),
     ];
   });
   return {
     title: `To accept a finding, add its entry to ${gate.file ?? 'a --known file'}, with your reason`,
     lines: gate.entries === 0 ? ['known:', ...entries] : entries,
   };
+}
+
+/** Only the user can know whether the finding causes these gaps. */
+function commentedReasons(reasons: readonly string[]): readonly string[] {
+  return [
+    '    # Without the next line, the result is unknown. Uncomment it if this bug is the cause.',
+    `    # reasons: [${reasons.join(', ')}]`,
+  ];
 }
 
 function acceptsOtherBugs(id: string, findings: readonly Finding[]): boolean {

@@ -65,7 +65,9 @@ export class Violations {
     const unexplained = [...this.#observed.values()].flatMap(({ violation }) =>
       this.explains(violation) ? [] : violation,
     );
-    return [...this.#confirmed, ...unexplained].map((each) => this.#log.complete(each));
+    return [...this.#confirmed, ...unexplained].map((each) =>
+      this.#log.complete({ ...each, similar: distinctFirst(each) }),
+    );
   }
 
   /** `all` groups the undiagnosed anomalies of a cluster, but each needs its own known entry. */
@@ -198,9 +200,20 @@ export class Violations {
 
   /** The position of the confirmed violation that this suspect would repeat; -1 if there is none. */
   #indexOf(signature: string, fault: PointFault): number {
+    if (this.#mayCauseNewId(signature, fault)) return -1;
     return this.#confirmed.findIndex(
       (known) =>
         signaturesOf(known).includes(signature) && this.#isRelated(known, { signature }, fault),
+    );
+  }
+
+  /** A suspicion has only a signature, which a known id and a new one can share. */
+  #mayCauseNewId(signature: string, fault: PointFault): boolean {
+    return [...this.#observed.values()].some(
+      ({ violation }) =>
+        signaturesOf(violation).includes(signature) &&
+        !this.explains(violation) &&
+        violation.faults.map(keyOf).includes(keyOf(fault)),
     );
   }
 
@@ -327,6 +340,21 @@ export function areRelated(signature: string, one: Point, other: Point): boolean
     .map(({ path, call }) => [...path, call].map(callKey))
     .sort((a, b) => a.length - b.length);
   return shorter.every((key) => longer.includes(key));
+}
+
+/** The other faults of a violation. Unrelated scenarios come first, as each may be another bug. */
+export function distinctFirst({
+  faults,
+  similar,
+}: Pick<SweepViolation, 'faults' | 'similar'>): readonly PointFault[] {
+  const families = [...faults, ...similar].map(({ point }) =>
+    point.kind === 'events' ? familyOf(point) : null,
+  );
+  const distinct = similar.filter(
+    (_, index) =>
+      families.indexOf(families[faults.length + index] ?? null) === faults.length + index,
+  );
+  return [...new Set([...distinct, ...similar])];
 }
 
 /** Scenarios are alike if they do the same to the nodes' state, and events if they share a scenario. */

@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { LONE_FAULTS } from '../../../nemeses/scenario/catalog.ts';
-import { triggerFaults } from '../../faults/vocabulary/scenario.ts';
+import { type StepFault, triggerFaults } from '../../faults/vocabulary/scenario.ts';
 import { findingsOfRun, idsOfRun } from '../../run/findings.ts';
 import { keyOf } from '../../run/points/selection.ts';
 import { recordRecurrence } from '../../search/trials/recurrence.ts';
@@ -15,7 +15,7 @@ import type { FinishedRun } from '../sweep-runs.ts';
 import type { SweepViolation } from '../types.ts';
 import { faultsOf, isLike } from '../violations.ts';
 import { type EventFault, type EventTask, runScenarios } from './event-runs.ts';
-import { scenarioPoint } from './scenario-points.ts';
+import { faultsOfScenario, scenarioPoint } from './scenario-points.ts';
 import { compareTriggers, simplerScenarios } from './simpler-triggers.ts';
 
 /** A run with one scenario. */
@@ -128,8 +128,7 @@ export class TriggerSearch {
     const kind = triggerFaults.find((name) => LONE_FAULTS[name].follower === point.scenario);
     const isCertain =
       runs.length >= EVENT_POLICY.confirmations && runs.every((run) => shows(run, id));
-    if (kind === undefined || !isCertain || this.#hasPassed(LONE_FAULTS[kind].leader))
-      return undefined;
+    if (kind === undefined || !isCertain || this.#hasPassedWith(kind)) return undefined;
     const onLeader = await this.#repeat(this.#taskOf(LONE_FAULTS[kind].leader), 1, id);
     if (onLeader.length === 0 || !onLeader.every((run) => shows(run, id))) return undefined;
     return {
@@ -178,6 +177,12 @@ export class TriggerSearch {
 
   #hasPassed(scenario: string): boolean {
     return (this.#state.cluster?.turns[scenario] ?? 0) > 0;
+  }
+
+  #hasPassedWith(kind: StepFault): boolean {
+    return Object.keys(this.#state.cluster?.turns ?? {}).some(
+      (scenario) => this.#hasPassed(scenario) && faultsOfScenario({ scenario }).includes(kind),
+    );
   }
 
   get #hasEnded(): boolean {

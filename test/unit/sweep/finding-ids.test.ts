@@ -1,9 +1,11 @@
 // The findings of a sweep's runs reach the gate with their ids, also after a resume.
 
 import { describe, expect, it } from 'vitest';
+import { suggestedEntries } from '../../../src/report/gate.ts';
 import { plainText } from '../../../src/report/line.ts';
 import { terminalSweep } from '../../../src/report/sweep/terminal.ts';
 import { findingsOfSweep, outcomeOfSweep } from '../../../src/sweep/outcome.ts';
+import { Violations } from '../../../src/sweep/violations.ts';
 import { gate } from '../../../src/verdict/gate.ts';
 import { diagnosed, doubt, LOST, sweepEvents } from './scripted-events.ts';
 import { sweep } from './scripted-sweep.ts';
@@ -81,6 +83,10 @@ describe.each([
     const results = await resumed({ ...doubt('node-behind'), ...STALE });
     expect(statusOf(results, 'stale-read')).toBe('unknown');
     expect(statusOf(results, { signature: 'stale-read', reasons: ['node-behind'] })).toBe('known');
+    expect(suggestedEntries(gate(outcomeOfSweep(results))).lines.slice(-2)).toEqual([
+      expect.stringContaining('# Without the next line, the result is unknown.'),
+      '    # reasons: [node-behind]',
+    ]);
   });
 
   it('prints the diagnosis, the id, and the other hypotheses of any run', async () => {
@@ -94,4 +100,20 @@ describe.each([
     expect(text).toMatch(/TITLE.*\s+EVIDENCE\s+Id +stale-read\s+Also fits +lost-write/);
     expect(text).not.toContain('Other violations');
   });
+});
+
+it.each([
+  ['stale-read', true],
+  ['lost-write', false],
+])('a related fault whose run showed %s repeats a stale read: %s', (id, repeats) => {
+  const runOf = (name, result) => ({
+    name,
+    results: { ...result, faults: [] },
+    faults: [{ point: { id: name, kind: 'files', file: 'log' }, effect: 'kill-before' }],
+  });
+  const [first, second] = [runOf('a', STALE), runOf('b', diagnosed('set/lost-element', id))];
+  const violations = new Violations(null, { labels: { faults: () => 'FAULT' } }, () => 0);
+  violations.confirm(first, first.faults);
+  violations.observe(second);
+  expect(violations.addSimilar('set/lost-element', second.faults[0])).toBe(repeats);
 });

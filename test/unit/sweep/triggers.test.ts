@@ -5,7 +5,9 @@ import { describe, expect, it } from 'vitest';
 import { scenarioNamed } from '../../../nemeses/scenario/catalog.ts';
 import { faultsIn } from '../../../nemeses/scenario/step-faults.ts';
 import { readRecurrences } from '../../../src/search/trials/recurrence.ts';
+import { scenarioPoint } from '../../../src/sweep/events/scenario-points.ts';
 import { outcomeOfSweep } from '../../../src/sweep/outcome.ts';
+import { distinctFirst } from '../../../src/sweep/violations.ts';
 import { gate } from '../../../src/verdict/gate.ts';
 import { limitsClause } from '../../../src/verdict/limits.ts';
 import { slowTest } from '../../support/tiers.ts';
@@ -132,4 +134,24 @@ slowTest('confirms an id once, however many scenarios show it', async () => {
   const { violations, runs } = await sweepOf(['leader-killed', ...POWER], () => LOST_WRITE);
   expect(violations.map(({ similar }) => similar.length)).toEqual([3]);
   expect(runs.filter(({ purpose }) => purpose === 'confirm')).toHaveLength(2);
+});
+
+slowTest('skips nothing if the nodes have survived a scenario with that fault', async () => {
+  const { violations } = await sweepOf(
+    POWER,
+    (params) =>
+      hasPower(params) &&
+      (params.trigger?.inject === 'power' || !POWER.includes(params.name)) &&
+      NO_START,
+  );
+  expect(violations.map(({ text, untested }) => [text, untested])).toEqual([
+    ['TITLE if a follower loses power (scenario follower-loses-power)', undefined],
+  ]);
+});
+
+it('lists an unrelated trigger of the same id before the related ones', () => {
+  const [first, ...similar] = [...POWER, 'late-node-returns'].map((name) => ({
+    point: scenarioPoint(name, true),
+  }));
+  expect(distinctFirst({ faults: [first], similar })).toEqual(similar.toReversed());
 });
