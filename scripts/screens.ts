@@ -18,7 +18,7 @@ import { simulate } from '../test/support/bundled.ts';
 const COLUMNS = [60, 80, 120] as const;
 const COMMANDS = {
   valid: 'run raft-kv --runtime sim --time-limit 20s --seed 3',
-  invalid: 'run raft-kv --runtime sim --bug stale-read --time-limit 8s --seed 4',
+  invalid: 'run raft-kv --runtime sim --bug stale-read --seed 1',
 } as const;
 /** The moment of the valid run at which the live view is drawn, milliseconds. */
 const LIVE_AT_MS = 11_000;

@@ -21,7 +21,7 @@ export const transcripts: readonly Transcript[] = [
   {
     name: 'transcript-invalid',
     page: 'docs/report.md',
-    command: 'npx ordeal run raft-kv --runtime sim --bug stale-read --time-limit 8s --seed 4',
+    command: 'npx ordeal run raft-kv --runtime sim --bug stale-read --seed 1',
     isExact: true,
   },
   {

@@ -37,7 +37,7 @@ export function withKnownLines(
   system: string,
   verdict: Verdict,
 ): readonly Line[] {
-  if (gate.file === null) return separated([report, suggestionLines(gate)]);
+  if (gate.file === null) return [...report, ...suggestionLines(gate)];
   const { status, limits, findings, gaps } = gate;
   const { word, style, text } = knownHeadline(status, system) ?? {
     word: status,

@@ -28,6 +28,8 @@ export interface ExplainOptions {
   readonly showsAll: boolean;
   /** Where everything else is to be found. */
   readonly rest: string;
+  /** Omits the guarantee after a diagnosis of operations, so that a run's result fits a screen. */
+  readonly isBrief?: boolean;
 }
 
 /** `bugs` are the planted bugs that were switched on. Empty where no checker objects. */
@@ -35,7 +37,7 @@ export function explain(
   results: RunResults,
   history: History,
   bugs: readonly PlantedBug[],
-  { showsAll, rest }: ExplainOptions = { showsAll: false, rest: 'in results.json' },
+  { showsAll = false, rest = 'in results.json', isBrief }: Partial<ExplainOptions> = {},
 ): Line[] {
   const findings = findingsOf(results);
   const leading = leadingFindings(results);
@@ -58,9 +60,10 @@ export function explain(
       ...(account.faultGroups?.flatMap(groupLines) ?? faultsLines(account.faults)).map((line) =>
         indent(line, 2),
       ),
-      ...guaranteeLines([account.finding, ...others], account.promise).map((line) =>
-        indent(line, 2),
-      ),
+      ...(isBrief && account.finding.diagnosis?.ops.length
+        ? []
+        : guaranteeLines([account.finding, ...others], account.promise)
+      ).map((line) => indent(line, 2)),
     ]),
     ...brief.flatMap(({ diagnosis }) => (diagnosis ? diagnosisLines(diagnosis) : [])),
     ...(hasDiagnosis ? unclassifiedLines(results, leading) : []),

@@ -53,7 +53,7 @@ const FAULTS_SHOWN_MAX = 5;
  */
 export function terminalReport(run: ReportedRun, showsAllFaults = false): Line[] {
   const { results } = run;
-  const explanation = explain(results, run.history, run.bugs);
+  const explanation = explain(results, run.history, run.bugs, { isBrief: true });
   // What broke names the faults that matter to it.
   const counts = results.faults.length > FAULTS_SHOWN_MAX || explanation.length > 0;
   const hasFaults = results.faults.length > 0;

@@ -22,8 +22,9 @@ describe('the report of a lease that a wall clock ends', () => {
 
   it('names the lock, both owners, the time, the clock that was wrong, and the promise', async () => {
     const { page } = open;
-    const lead = (await page.textContent('#story .lead')) ?? '';
-    const said = /^From ([\d.]+)s to ([\d.]+)s both (o\d+) and (o\d+) held lock (lock\d+): /.exec(
+    expect(await page.textContent('#story .lead')).toMatch(/^lost-grant: /);
+    const lead = (await page.textContent('#anomaly-1 summary')) ?? '';
+    const said = /From ([\d.]+)s to ([\d.]+)s both (o\d+) and (o\d+) held lock (lock\d+)$/.exec(
       lead,
     );
     expect(said, lead).not.toBeNull();

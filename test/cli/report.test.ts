@@ -86,7 +86,7 @@ slowDescribe('a long run', () => {
     const { exitCode, stdout } = await ordeal(['explain', long, '--quick']);
     expect(exitCode).toBe(1);
     expect(stdout).toMatch(
-      /stale-read: Reads are stale.*Around the witness.*Largest metric changes.*--quick skips/s,
+      /stale-read: .*Around the witness.*Largest metric changes.*--quick skips/s,
     );
   });
 });
@@ -98,7 +98,7 @@ slowDescribe('ordeal explain', () => {
     const parts = [
       /^invalid {2}raft-kv violated a guarantee/,
       /^What broke$/m,
-      /^ {2}stale-read: Reads are stale \(\d+ occurrence/m,
+      /^ {2}lost-write-or-stale-read: .* reads are stale \(\d+ occurrence/m,
       /^ {4}key k\d+: .* if read → \d+ .*stale/m,
       /^ {4}#\d+ .* read k\d+ → \d+$/m,
       /^ {2}active faults:$/m,
@@ -133,7 +133,7 @@ slowDescribe('ordeal explain', () => {
     writeFileSync(path, text.replace('"runtime": "sim"', '"runtime": "process"'));
     const { exitCode, stdout } = await ordeal(['explain', copy, ...out]);
     expect(exitCode).toBe(1);
-    expect(stdout).toMatch(/stale-read: Reads are stale.*Around the witness.*ordeal shrink/s);
+    expect(stdout).toMatch(/stale-read: .*Around the witness.*ordeal shrink/s);
     expect(stdout).not.toMatch(/Root cause|not determined/);
   });
 });
