@@ -22,22 +22,26 @@ describe('the report of a lease that a wall clock ends', () => {
 
   it('names the lock, both owners, the time, the clock that was wrong, and the promise', async () => {
     const { page } = open;
-    expect(await page.textContent('#story .lead')).toMatch(/^lost-grant: /);
+    const diagnosis = (await page.textContent('#story .lead')) ?? '';
+    const named = /^lost-grant: .* of lock\d+ to (o\d+) .* when (o\d+) got it at [\d.]+s/.exec(
+      diagnosis,
+    );
+    expect(named, diagnosis).not.toBeNull();
     const lead = (await page.textContent('#anomaly-1 summary')) ?? '';
     const said = /From ([\d.]+)s to ([\d.]+)s both (o\d+) and (o\d+) held lock (lock\d+)$/.exec(
       lead,
     );
     expect(said, lead).not.toBeNull();
-    const [, from, to, first, second, lock] = said ?? [];
+    const [, from, to, first, second] = said ?? [];
     expect(Number(from)).toBeLessThan(Number(to));
     const story = (await page.textContent('#story')) ?? '';
-    expect(story).toContain(`key ${lock}: overlapping-leases`);
+    expect(story).toContain('overlapping-leases, found by the checker lease-exclusion');
     expect(story).toMatch(/Active faultsf\d clock n\d (jump|drift|strobe)/);
     expect(story).toContain(
       'No two clients hold a valid lease on a lock at once, by their own clocks.',
     );
     // Each owner proves its hold by an operation of the table.
-    for (const owner of [first, second]) {
+    for (const owner of named.slice(1)) {
       expect(await page.textContent('#story table')).toContain(`{"owner":"${owner}"`);
     }
     const drawing = page.locator('#anomaly-1 svg.holds');

@@ -141,7 +141,7 @@ it('shows a requested time, and lists the distant operations of the anomaly', ()
   expect(data.brokeAtNs).toBeNull();
   const { markup } = overviewSection(data);
   expect(markup).toContain('only 0.000s to 0.500s in detail');
-  const [{ ops }] = results.checkers.linearizable.anomalies;
+  const [{ ops }] = results.checkers.linearizable.diagnoses;
   expect(markup).toContain(`data-op="${operationsAt(history, ops).at(-1).invoke.index}"`);
   expect(() => read({ atNs: 60e9 })).toThrow(/--at: expected a time up to .*got 60.000s/);
 });
