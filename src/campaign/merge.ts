@@ -1,10 +1,10 @@
 // From the blobs of shards to the result that one machine would have had.
 
 import { InputError } from '../base/errors.ts';
-import { findingsOf } from '../verdict/outcome.ts';
+import { findingsOf, idOf, signaturesOf } from '../verdict/outcome.ts';
 import type { Blob } from './blob.ts';
 import { outcomeOfEnd } from './run-end.ts';
-import type { CampaignPlan, CellResult, RunEnd } from './types.ts';
+import type { Attempt, CampaignPlan, CellResult, RunEnd } from './types.ts';
 
 export interface NamedBlob {
   /** For complaints. */
@@ -71,20 +71,32 @@ function reconcile(
   const [a, b] = [before.result, result].map((each) =>
     each.ran ? each.attempts.map(({ end }) => gist(end)).join() : '',
   );
-  if (a === b) return before;
+  if (a === b) {
+    if (diagnosesOf(before.result.attempts) === diagnosesOf(result.attempts)) return before;
+    // A narrow entry may accept only one of them.
+    const attempts = [...before.result.attempts, ...result.attempts];
+    return { ...before, result: { ...before.result, attempts } };
+  }
   throw new InputError({
     message: `${path}:1: conflicting results for cell ${result.id}: ${b} here, but ${a} in ${before.path}`,
     hint: 'pass one blob per shard, all from the same run of the campaign',
   });
 }
 
-/** Names everything that a known entry would have to accept. */
+function diagnosesOf(attempts: readonly Attempt[]): string {
+  const findings = attempts.flatMap(({ end }) =>
+    end.kind === 'judged' ? (end.violations ?? outcomeOfEnd(end).violations) : [],
+  );
+  return JSON.stringify(findings.map((each) => [idOf(each), each.faultKinds]));
+}
+
+/** Names everything that a broad entry would have to accept. */
 function gist(end: RunEnd): string {
   if (end.kind !== 'judged') return end.kind;
   const outcome = outcomeOfEnd(end);
   const findings = findingsOf(outcome)
     .filter(({ kind }) => kind !== 'review')
-    .map(({ signature, id = signature, actions = [] }) => [id, ...actions].join(' '));
+    .flatMap((each) => signaturesOf(each).map((name) => [name, ...(each.actions ?? [])].join(' ')));
   if (findings.length === 0) return end.verdict;
   const names = new Set([...findings, ...outcome.gaps.map(({ code }) => code)]);
   return `${end.verdict} (${[...names].join(', ')})`;

@@ -2,6 +2,7 @@
 
 import type { Anomaly } from '../../checkers/checker.ts';
 import type { FaultsOf } from '../../checkers/diagnosis/diagnose.ts';
+import { RECOVERY } from '../../checkers/recovery.ts';
 import type { JsonObject } from '../base/json.ts';
 import type { RecordedHistory } from '../history/recorded-history.ts';
 import type { FaultRecord } from './types.ts';
@@ -32,15 +33,24 @@ export function faultsOfOccurrences(
   return ({ ops }) => kindsOf(faultsAround(faults, timeOf(ops[0]), timeOf(ops.at(-1))));
 }
 
-/** An anomaly without a time may have occurred under each kind of fault of its run. */
+/**
+ * An anomaly without a time may have occurred under each kind of fault of its run. Checks other than
+ * `recovery` report only the first time, so their anomalies may have recurred under each later fault.
+ */
 export function faultsOfAnomalies(
+  checker: string,
   anomalies: readonly Anomaly[],
   faults: readonly FaultRecord[],
 ): readonly (readonly string[])[] {
   const times = anomalies.map(({ details }) => (details as JsonObject | undefined)?.['time']);
   if (times.length === 0 || !times.every((time) => typeof time === 'number'))
     return kindsOf(faults).map((kind) => [kind]);
-  const all = times.map((time) => kindsOf(faultsAround(faults, time, time)));
+  const first = times.reduce((a, b) => Math.min(a, b));
+  const later = checker === RECOVERY ? [] : faults.filter(({ injectedAt }) => injectedAt > first);
+  const all = [
+    ...times.map((time) => kindsOf(faultsAround(faults, time, time))),
+    ...later.map(({ kind }) => [kind]),
+  ];
   return [...new Map(all.map((kinds) => [kinds.join(), kinds])).values()];
 }
 

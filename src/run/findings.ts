@@ -67,7 +67,7 @@ function findingsOfResult(
     ...(all.length > 1 && { signatures: all }),
   });
   const faultsOf = (some: readonly Anomaly[]): Pick<Finding, 'faultKinds'> =>
-    records.length === 0 ? {} : { faultKinds: faultsOfAnomalies(some, records) };
+    records.length === 0 ? {} : { faultKinds: faultsOfAnomalies(name, some, records) };
   const rest =
     diagnoses.length === 0
       ? violations

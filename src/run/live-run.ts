@@ -48,6 +48,8 @@ export class LiveRun {
   readonly failures: Failures;
   readonly exits: NodeExits;
   readonly crashLoops: CrashLoops;
+  /** Null for a bundled system. */
+  readonly panics: PreparedRun['panics'];
   readonly supervisor: Supervisor;
   readonly monitor: Monitor;
   readonly encounters: Encounters;
@@ -92,6 +94,7 @@ export class LiveRun {
       this.failures.give(lossOf(error as Error)),
     );
     this.crashLoops = new CrashLoops(system, clock);
+    this.panics = run.panics;
     this.exits = new NodeExits(
       this.failures,
       observer,

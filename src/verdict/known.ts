@@ -1,7 +1,7 @@
 // Known failures, and the findings and gaps that they accept.
 
 import { hypothesesOf } from '../../checkers/diagnosis/hypotheses.ts';
-import { type Finding, type Gap, idOf } from './outcome.ts';
+import { type Finding, type Gap, idOf, mergeFindings } from './outcome.ts';
 import { reasonOf } from './reasons.ts';
 
 /** A failure that is reported, but passes the gate until its entry expires. */
@@ -77,11 +77,8 @@ function coveringEntries(
   finding: Finding,
   entries: readonly KnownFailure[],
 ): readonly KnownFailure[] {
-  const occurrences = finding.faultKinds?.length ? finding.faultKinds : [[]];
-  const covers = occurrences.map((kinds) => {
-    const applying = entries.filter(
-      ({ faults }) => faults?.some((kind) => kinds.includes(kind)) ?? true,
-    );
+  const covers = occurrencesOf(finding).map((kinds) => {
+    const applying = entries.filter((entry) => coversFaults(entry, kinds));
     const named = (name: string | null): KnownFailure | undefined =>
       applying.find(({ signature }) => signature === name);
     const names = [...namesOf(finding), [null]].find((way) => way.length > 0 && way.every(named));
@@ -103,15 +100,18 @@ export function isGapAccepted(
   if (!reasonOf(code).isAcceptable) return false;
   const listing = entries.filter(({ reasons }) => reasons?.includes(code));
   const gated = gateFindings(violations, entries, today);
-  const isListed = (finding: GatedFinding): boolean =>
-    finding.isAccepted &&
-    listing.some(
+  const isListed = (finding: Finding): boolean => {
+    const own = listing.filter(
       (entry) =>
         matches(entry, finding) && coversActions(entry, finding) && isCurrent(entry, today),
     );
+    return occurrencesOf(finding).every((kinds) => own.some((entry) => coversFaults(entry, kinds)));
+  };
   return signatures.some((signature) => {
     const causes = gated.filter((each) => idOf(each) === signature);
-    return causes.length > 0 && causes.every(isListed);
+    if (causes.length === 0 || causes.some(({ isAccepted }) => !isAccepted)) return false;
+    // If several checkers report the id, the entry for one of their signatures is enough.
+    return mergeFindings(causes).every(isListed);
   });
 }
 
@@ -129,6 +129,15 @@ export function reasonsHint(signature: string, gaps: readonly Gap[]): string | n
   return codes === ''
     ? null
     : `if ${signature} is the cause, add to its entry: reasons: [${codes}]`;
+}
+
+/** The kinds of fault around each occurrence. Never empty. */
+function occurrencesOf({ faultKinds }: Finding): readonly (readonly string[])[] {
+  return faultKinds?.length ? faultKinds : [[]];
+}
+
+function coversFaults({ faults }: KnownFailure, kinds: readonly string[]): boolean {
+  return faults?.some((kind) => kinds.includes(kind)) ?? true;
 }
 
 /** A finding that does not name its actions may be in any of them. */

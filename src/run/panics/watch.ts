@@ -66,6 +66,7 @@ export class PanicWatch {
   /** The first of each kind. */
   readonly #panics = new Map<string, RepeatedPanic>();
   readonly #startedAt = new Map<NodeId, number>();
+  readonly #panicked = new Set<NodeId>();
 
   constructor(settings: RecoverySettings) {
     this.#settings = settings;
@@ -92,6 +93,10 @@ export class PanicWatch {
   noteRuntimeLoss(time: number): void {
     for (const [kind, panic] of this.#panics)
       if (panic.time >= time - LOSS_REPORT_NS) this.#panics.delete(kind);
+  }
+
+  hasPanickedSinceStart(node: NodeId): boolean {
+    return this.#panicked.has(node);
   }
 
   /** The last log line of a running node; empty if there is none. */
@@ -129,6 +134,7 @@ export class PanicWatch {
 
   #noteStart(node: NodeId, time: number): void {
     this.#startedAt.set(node, time);
+    this.#panicked.delete(node);
     const last = this.ends.get(node)?.at(-1);
     if (last !== undefined) last.restartedAt = Math.min(last.restartedAt, time);
   }
@@ -183,6 +189,7 @@ export class PanicWatch {
   #add(panic: Panic): void {
     if (this.isSuspended()) return;
     const { node, time } = panic;
+    this.#panicked.add(node);
     const kind = `${panicKind(panic.text)}\n${errorKind(panic.text, [])}`;
     const isListed = this.#panics.has(kind) || this.#panics.size < PANICS_MAX;
     const [key, text] = isListed ? [kind, panic.text] : [TOO_MANY, TOO_MANY];

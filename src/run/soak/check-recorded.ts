@@ -16,6 +16,7 @@ import type { Events } from '../../history/events.ts';
 import { PackedHistory } from '../../history/packed/packed-history.ts';
 import { isInMemory, type RecordedHistory } from '../../history/recorded-history.ts';
 import type { History } from '../../history/types.ts';
+import { undecidedKeysOf } from '../../verdict/run-facts.ts';
 import { type CheckersBudget, runCheckers } from '../run-checkers.ts';
 import {
   availableBytes,
@@ -61,7 +62,8 @@ export function checkRecorded(
     const fits = history.length <= eventsMax * HISTORY_SHARE && budget.spend(history.length);
     const events = fits ? whole(checker) : null;
     const result = events && (await checkEvents(checker, events, budget));
-    return result?.verdict === 'invalid'
+    // A key that is undecided on this smaller budget may be one that the windows found invalid.
+    return result?.verdict === 'invalid' && undecidedKeysOf({ checkers: { result } }).length === 0
       ? classifierOfPart(result)(budget)
       : { occurrences: [], rest: [] };
   };

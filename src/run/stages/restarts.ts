@@ -7,6 +7,7 @@ import { whyUnreached } from '../../../nemeses/parts/file-evidence.ts';
 import { sleep } from '../../base/clock.ts';
 import type { FaultController } from '../../faults/controller.ts';
 import type { NodeId } from '../../node/types.ts';
+import { namesTransientCause } from '../../runtime/lifecycle/repeated-exits.ts';
 import type { Cluster, NodeExit } from '../../runtime/types.ts';
 import type { LiveRun } from '../live-run.ts';
 import { stoppedBy } from '../recovery/crashes.ts';
@@ -31,12 +32,20 @@ export function needsSupervision(live: LiveRun, faults: FaultController): boolea
 }
 
 /** The nodes that had a storage fault, and the servers that exited while starting after a kill. */
-function mustRestart({ cluster, exits }: LiveRun, faults: FaultController): readonly NodeId[] {
+function mustRestart(
+  { cluster, exits, panics }: LiveRun,
+  faults: FaultController,
+): readonly NodeId[] {
   if (cluster.servers === undefined || faults.hasFailedProcedure) return faults.mustRestart();
+  // A panic is already a violation, whose known entry would not accept a second signature.
+  const diedOfPanic = (node: NodeId): boolean => panics?.hasPanickedSinceStart(node) === true;
   const failedStarts = exits.unexpected.filter(
     ({ exit, time, restart }) =>
       restart === 'none' &&
       exit.code !== 0 &&
+      // A lease or a port of the killed process may outlast all attempts.
+      !namesTransientCause(exit) &&
+      !diedOfPanic(exit.node) &&
       faults.records.some(
         ({ resolved, injectedAt, healedAt }) =>
           injectedAt < time &&

@@ -73,6 +73,11 @@ export class RepeatedExits {
   }
 }
 
+/** Whether the error names something that may go away, such as a lease or a busy port. */
+export function namesTransientCause({ reason }: NodeExit): boolean {
+  return WAITING.test(reason) || TRANSIENT.test(reason);
+}
+
 function namesLastingCause({ code, reason, lastLines = [] }: NodeExit): boolean {
   if (code === 0 || TRANSIENT.test(reason)) return false;
   if ([reason, ...lastLines].some((line) => WAITING.test(line))) return false;

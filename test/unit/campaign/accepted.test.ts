@@ -62,3 +62,21 @@ it.each([
   const results = [ran(cell.id, withHunted(stored, outcomeOfEnd(hunted)))];
   expect(summaryOf(plan, results, today, cells).cells[0].status).toBe(status);
 });
+
+it.each([
+  ['stale-read', 'pause', 0],
+  ['stale-read', 'kill', 1],
+  ['lost-write', 'pause', 1],
+])('another blob of an accepted cell with %s under %s gives exit code %d', (id, kind, code) => {
+  const under = (id, kind) => {
+    const finding = { kind: 'violation', signature: 'c/stale', id, text: '', faultKinds: [[kind]] };
+    return { path: 'blob.json', blob: blobOf({ ...stale, violations: [finding] }) };
+  };
+  const known = [{ ...entry, signature: 'stale-read', faults: ['pause'] }];
+  const narrow = withKnown(plan.cells, { ...applied, known });
+  const blobs = [under('stale-read', 'pause'), under(id, kind)];
+  for (const { results } of [mergeBlobs(blobs), mergeBlobs(blobs.toReversed())]) {
+    expect(summaryOf(plan, results, today, narrow).exitCode).toBe(code);
+    expect(summaryOf(plan, results, today, cells).exitCode).toBe(0);
+  }
+});

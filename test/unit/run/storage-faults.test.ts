@@ -161,6 +161,21 @@ describe('a node that exits at start-up', () => {
     expect((await run(fault('kill', 1, ['n1']))).verdict).toBe(verdict);
   });
 
+  it.each(['the lease has not expired', 'bind: address already in use'])(
+    'after a kill is inconclusive if it says "%s" for a minute',
+    async (error) => {
+      servers.exitsAtStart = () => servers.clock.now() < 60e9;
+      servers.exitReason = () => `exit code 1; last error: ${error}`;
+      expect((await run(fault('kill', 1, ['n1']))).verdict).toBe('unknown');
+    },
+  );
+
+  it('after a kill has only the signature of its panic', async () => {
+    servers.exitCode = 139;
+    const findings = findingsOfRun(await run(fault('kill', 1, ['n1'])));
+    expect(findings.map(({ signature }) => signature)).toEqual(['panic/SIGSEGV']);
+  });
+
   it('is a violation after a healed write error', async () => {
     const results = await run(fault('disk', 1, ['n1'], { type: 'write-error', percent: 50 }));
     expect(signatureOf(results)).toBe('restart/exit-on-own-data');

@@ -6,10 +6,11 @@ import { endOfResults, outcomeOfEnd } from '../../../src/campaign/run-end.ts';
 import { resultsOfHistory } from '../../../src/check/history-results.ts';
 import { checkBudget, judge } from '../../../src/library/limits.ts';
 import { faultsAround } from '../../../src/run/finding-faults.ts';
-import { idsOfRun, showsFinding } from '../../../src/run/findings.ts';
+import { findingsOfRun, idsOfRun, showsFinding } from '../../../src/run/findings.ts';
 import { outcomeOfRun } from '../../../src/run/outcome.ts';
+import { checkRecorded } from '../../../src/run/soak/check-recorded.ts';
 import { gate } from '../../../src/verdict/gate.ts';
-import { merge } from '../../../src/verdict/outcome.ts';
+import { merge, PASSED } from '../../../src/verdict/outcome.ts';
 
 const [STALE, LOST, TIE] = ['stale-read', 'lost-write', 'lost-write-or-stale-read'];
 const anomalyOf = (kind) => ({ kind, summary: kind, ops: [] });
@@ -130,4 +131,72 @@ it.each([
     { kind: 'clock', injectedAt: 35, healedAt: 50 },
   ];
   expect(faultsAround(faults, from, until).map(({ kind }) => kind)).toEqual(expected);
+});
+
+it('a long history stays unclassified if its second check leaves a key undecided', async () => {
+  let checksOfLost = 0;
+  const check = ([{ key }]) =>
+    key === LOST && checksOfLost++ > 0
+      ? { verdict: 'unknown', reason: 'too hard' }
+      : invalid([key]);
+  const events = [STALE, LOST]
+    .flatMap((key) => ['invoke', 'ok'].map((type) => ({ key, type, f: 'read', value: null })))
+    .map((op, index) => ({ ...op, process: 0, index, time: index }));
+  const history = {
+    length: events.length,
+    slice: (from, to) => events.slice(from, to),
+    [Symbol.iterator]: () => events.values(),
+  };
+  const checker = independentKeys({ name: 'c', promise: null, check });
+  const { c } = await checkRecorded([checker], history, checkBudget(), 100, () => 1e9);
+  expect(idsOfRun(await runWith(c))).toEqual(['c/a', 'c/b']);
+});
+
+it.each([
+  ['panic', 'SIGSEGV', [['kill'], ['pause']]],
+  ['inside', 'one-leader', [['kill'], ['pause']]],
+  ['recovery', 'crashed', [['kill']]],
+])('%s/%s during a kill may have occurred with %j', (name, kind, expected) => {
+  const faults = ['clock', 'kill', 'pause'].map((kind, at) => ({
+    kind,
+    injectedAt: 10 * at,
+    healedAt: 10 * at + 5,
+  }));
+  const anomalies = [{ ...anomalyOf(kind), details: { time: 12 } }];
+  const [finding] = findingsOfRun({
+    checkers: { [name]: { verdict: 'invalid', anomalies } },
+    faults,
+  });
+  expect(finding.faultKinds).toEqual(expected);
+});
+
+describe('the reasons of an entry', () => {
+  const [id, reasons] = ['cannot-start/bad header', ['node-exited']];
+  const signatures = ['restart/exit-on-own-data', 'liveness/no-progress'];
+  const statusWith = (...entries) => {
+    const violations = signatures.map((signature) => ({
+      kind: 'violation',
+      id,
+      signature,
+      text: '',
+      faultKinds: [['kill']],
+    }));
+    const gaps = [{ code: 'node-exited', text: '', signatures: [id] }];
+    const known = entries.map((entry) => ({ ...entry, expires: '2099-01-01', strict: false }));
+    return gate({ ...PASSED, violations, gaps }, { expect: 'valid', known, today: '2027-01-01' })
+      .status;
+  };
+
+  it('need not be repeated for each checker that reports the same id', () => {
+    expect(statusWith({ signature: signatures[0], reasons }, { signature: signatures[1] })).toBe(
+      'known',
+    );
+  });
+
+  it.each([
+    ['kill', 'known'],
+    ['power', 'unknown'],
+  ])('apply only with its faults: %s gives %s', (kind, status) => {
+    expect(statusWith({ signature: id, reasons, faults: [kind] }, { signature: id })).toBe(status);
+  });
 });

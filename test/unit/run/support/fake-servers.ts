@@ -34,6 +34,7 @@ export class FakeServers {
   /** Whether a power loss empties the set that the servers store. */
   losesData = false;
   exitsAtStart: (node: string) => boolean = () => false;
+  exitCode = 1;
   exitReason: () => string = () => 'exit code 1';
   /** What a server logs before it exits. */
   exitLog: (node: string) => string = () => '';
@@ -106,7 +107,7 @@ export class FakeServers {
     if (this.#down.has(node)) return;
     this.#down.add(node);
     this.#output?.(node, this.clock.now(), { kind: 'line', text: this.exitLog(node) });
-    this.#output?.(node, this.clock.now(), { kind: 'end', code: 1, signal: null });
+    this.#output?.(node, this.clock.now(), { kind: 'end', code: this.exitCode, signal: null });
     this.#exited({ node, reason: this.exitReason(), lastLines: ['bad <record> in wal'] });
   }
 
