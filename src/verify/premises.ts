@@ -17,12 +17,15 @@ function ofFault({ id, kind, moment }: PlannedFault, { faults }: RunResults): re
   return [moment === undefined ? `${kind} fault` : `${kind} fault at ${moment}`];
 }
 
-function ofScenario({ id }: PlannedFault, { scenarios = [] }: RunResults): readonly string[] {
+function ofScenario(fault: PlannedFault, { scenarios = [] }: RunResults): readonly string[] {
+  const { id } = fault;
   const record = scenarios.find((each) => each.id === id);
   if (record === undefined) return [];
   const isPerformed = record.outcome === 'performed';
+  // A crash ends the very scenario that caused it. A trigger is a premise of its own.
+  const wasCutShort = record.outcome === 'unfinished' && !scenarioOf(fault)?.trigger;
   const parts = {
-    steps: isPerformed,
+    steps: isPerformed || wasCutShort,
     premises: isPerformed && record.unmet === undefined,
     trigger: record.there !== undefined,
     snapshot: record.install !== undefined,

@@ -128,3 +128,8 @@ it('does not let fast failures inflate the rate', async () => {
   const { measurement } = await verify([], { perform, jobs: 8, needed: 8, measures: true });
   expect(measurement).toMatchObject({ hits: 4, of: 8 });
 });
+
+it('requires the scenario that a crash has ended', () => {
+  const results = { faults: [], scenarios: [{ id: 's1', outcome: 'unfinished' }] };
+  expect(premisesOf(plan, results)).toEqual(['steps of scenario s1']);
+});
