@@ -62,7 +62,7 @@ describe('run --seeds', () => {
     const { exitCode, stdout } = await ordeal(words);
     expect(exitCode).toBe(1);
     expect(stdout).toMatch(/^invalid {2}\d of 6 seeds of raft-kv valid/);
-    expect(stdout).toMatch(/^linearizable\/nonlinearizable {2}[4-6] seeds: 1\b/m);
+    expect(stdout).toMatch(/^stale-read {2}[4-6] seeds: 1\b/m);
     expect(readdirSync(join(out, 'raft-kv'))).toHaveLength(3);
     expect(stdout).toMatch(
       /^ {2}Repeat {2}npx --no ordeal run raft-kv .*--bug stale-read .*--seed 1$/m,
@@ -113,8 +113,7 @@ describe('a swarm', () => {
 
   it('shows it of every failing seed, and of the run that its command repeats', async () => {
     const { stdout } = await ordeal([...words, ...inFolder]);
-    const [, failed = ''] =
-      /^linearizable\/nonlinearizable {2}\d seeds?: (.*)$/m.exec(stdout) ?? [];
+    const [, failed = ''] = /^stale-read {2}\d seeds?: (.*)$/m.exec(stdout) ?? [];
     const told = [...stdout.matchAll(/^ {2}seed (\d+): .*; faults .*; latency .*; sync .*$/gm)];
     expect(told.map(([, seed]) => seed).join(', ')).toBe(failed);
     const [, repeat = ''] = /^ {2}Repeat {2}npx --no ordeal (.*)$/m.exec(stdout) ?? [];
@@ -294,7 +293,7 @@ describe('shrink', () => {
     const { exitCode, stdout, stderr } = await child;
     expect(exitCode).toBe(130);
     expect(stderr).toContain('interrupted: keeping the smallest run so far');
-    expect(stdout).toMatch(/^invalid {2}linearizable\/nonlinearizable$/m);
+    expect(stdout).toMatch(/^invalid {2}stale-read$/m);
     const [kept = ''] = runs().filter((name) => !before.includes(name));
     const { shrunkFrom } = JSON.parse(
       readFileSync(join(folder, 'raft-kv', kept, 'shrunk.json'), 'utf8'),

@@ -53,7 +53,7 @@ describeWithEngine('the installed package', () => {
     it("with a broken system fails, and its report links to the run's report", async () => {
       writeFileSync(join(folder, 'gate.yaml'), CAMPAIGN + BROKEN_CELL);
       const stdout = await ordeal(COMMAND, 1);
-      expect(stdout).toContain('raft-kv linearizable/nonlinearizable');
+      expect(stdout).toContain('raft-kv stale-read');
       expect(read('gate.xml')).toContain('<failure');
       const [, link] = /href="([^"]*report\.html)"/.exec(read('gate.html'));
       const report = fileURLToPath(new URL(link, pathToFileURL(join(folder, 'gate.html'))));
