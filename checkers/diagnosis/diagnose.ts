@@ -3,6 +3,7 @@
 import type { CheckBudget, CheckResult, Diagnosis } from '../checker.ts';
 import { groupBy } from '../group-by.ts';
 import {
+  type Classification,
   type Classifier,
   type DiagnosisBudget,
   type Occurrence,
@@ -38,38 +39,59 @@ export async function diagnoseResults(
   limits: CheckBudget,
   faultsOf?: FaultsOf,
 ): Promise<Record<string, CheckResult>> {
-  const diagnosed = { ...results };
+  const classified = new Map<string, Classification>();
   for (const [name, result] of Object.entries(results)) {
     const classifier = takeClassifier(result);
-    if (classifier)
-      diagnosed[name] = { ...result, ...(await diagnose(classifier, limits, faultsOf)) };
+    const classification = classifier && (await classify(classifier, limits));
+    if (classification) classified.set(name, classification);
   }
-  return diagnosed;
+  const all = [...classified.values()].flatMap(({ occurrences }) => occurrences);
+  const needed = groupById(all, []).map(([id]) => id);
+  return Object.fromEntries(
+    Object.entries(results).map(([name, result]) => {
+      const own = classified.get(name);
+      return [name, own ? { ...result, ...summarize(own, needed, faultsOf) } : result];
+    }),
+  );
 }
 
 /** Null if no hypothesis fits any anomaly. */
 export async function diagnose(
   classifier: Classifier,
   limits: CheckBudget,
-  faultsOf?: FaultsOf,
 ): Promise<Diagnosed | null> {
+  const classification = await classify(classifier, limits);
+  return classification && summarize(classification, []);
+}
+
+async function classify(
+  classifier: Classifier,
+  limits: CheckBudget,
+): Promise<Classification | null> {
   try {
-    const { occurrences, rest } = await classifier(diagnosisBudget(limits));
-    if (occurrences.length === 0) return null;
-    const isOnly = occurrences.length === 1 && rest.length === 0;
-    return {
-      diagnoses: groupById(occurrences).map(([id, group]) =>
-        diagnosisOf(id, group, isOnly, faultsOf),
-      ),
-      unclassified: [...groupBy(rest, ({ kind }) => kind)].map(([kind, [first]]) => ({
-        kind,
-        summary: first?.summary ?? '',
-      })),
-    };
+    const classification = await classifier(diagnosisBudget(limits));
+    return classification.occurrences.length === 0 ? null : classification;
   } catch {
     // A custom model may throw on an edited history. The violation then keeps its broad signature.
     return null;
   }
+}
+
+function summarize(
+  { occurrences, rest }: Classification,
+  needed: readonly string[],
+  faultsOf?: FaultsOf,
+): Diagnosed {
+  const isOnly = occurrences.length === 1 && rest.length === 0;
+  return {
+    diagnoses: groupById(occurrences, needed).map(([id, group]) =>
+      diagnosisOf(id, group, isOnly, faultsOf),
+    ),
+    unclassified: [...groupBy(rest, ({ kind }) => kind)].map(([kind, [first]]) => ({
+      kind,
+      summary: first?.summary ?? '',
+    })),
+  };
 }
 
 export function diagnosisBudget(
@@ -89,18 +111,22 @@ export function diagnosisBudget(
 
 /**
  * An occurrence that several hypotheses fit needs no further assumption if the history needs one of
- * them anyway, so it joins that finding. The first occurrence of a group has exactly its hypotheses.
+ * them anyway, so it joins that finding. `needed` are the ids of all checkers of the history.
  */
-function groupById(occurrences: readonly Occurrence[]): readonly [string, Occurrence[]][] {
+function groupById(
+  occurrences: readonly Occurrence[],
+  needed: readonly string[],
+): readonly [string, Occurrence[]][] {
   const groups = new Map<string, Occurrence[]>();
   const rank = (id: string): number =>
     Object.keys(HYPOTHESES).findIndex((name) => hypothesesOf(id).includes(name as Hypothesis));
   for (const each of occurrences.toSorted((a, b) => a.hypotheses.length - b.hypotheses.length)) {
-    const [, group] =
-      [...groups].find(([id]) =>
-        hypothesesOf(id).every((name) => each.hypotheses.includes(name)),
-      ) ?? [];
-    if (group === undefined) groups.set(idOfHypotheses(each.hypotheses), [each]);
+    const id =
+      [...groups.keys(), ...needed].find((other) =>
+        hypothesesOf(other).every((name) => each.hypotheses.includes(name)),
+      ) ?? idOfHypotheses(each.hypotheses);
+    const group = groups.get(id);
+    if (group === undefined) groups.set(id, [each]);
     else group.push(each);
   }
   return [...groups].sort(([a], [b]) => rank(a) - rank(b));

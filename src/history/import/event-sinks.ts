@@ -123,7 +123,7 @@ function keyText(key: Json): string {
 }
 
 function opOf(event: ImportedEvent, index: number): Op {
-  const { key, value, error, position, link } = event;
+  const { key, value, error, position, link, node } = event;
   const op: { -readonly [Field in keyof Op]: Op[Field] } = {
     index,
     time: event.time ?? 0,
@@ -136,6 +136,7 @@ function opOf(event: ImportedEvent, index: number): Op {
   if (error !== undefined) op.error = error;
   if (position !== undefined) op.position = position;
   if (link !== undefined) op.link = link;
+  if (node !== undefined) op.node = node;
   if (event.final === true) op.final = true;
   return op;
 }

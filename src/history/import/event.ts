@@ -27,7 +27,7 @@ export interface ImportedEvent {
   /** Replaces `value`: the handle of a transaction in the sink's `transactions`. */
   readonly transaction?: number | undefined;
   readonly error: OpError | undefined;
-  /** The node that served the operation. Only the diagnosis of `check --model` uses it. */
+  /** The node that served the operation. It affects diagnoses, but no verdict. */
   readonly node?: string | undefined;
   /** Of a causal register alone. */
   readonly position?: Json | undefined;

@@ -34,7 +34,7 @@ export class PackedHistory implements Iterable<Op> {
   repeatsRequests = true;
   readonly #codes = this.transactions.codes;
   readonly #kinds: Mutable<EventKind>[] = [];
-  readonly #kindsOfFunction = new Map<string, number[]>();
+  readonly #kindsByNodeAndFunction = new Map<string | undefined, Map<string, number[]>>();
   readonly #kind = new CompactColumn();
   readonly #process = new CompactColumn();
   readonly #time = new CompactColumn();
@@ -181,15 +181,16 @@ export class PackedHistory implements Iterable<Op> {
   #countKind({ type, f, process, key, node }: Op, form: ValueForm): number {
     const isClient = process !== 'nemesis';
     const hasKey = key !== undefined;
-    const numbers = this.#kindsOfFunction.get(f) ?? [];
+    const byFunction = this.#kindsByNodeAndFunction.get(node) ?? new Map<string, number[]>();
+    const numbers = byFunction.get(f) ?? [];
     for (let i = 0; i < numbers.length; i++) {
       const kind = this.#kinds[numbers[i] as number] as Mutable<EventKind>;
-      if (kind.type !== type || kind.form !== form || kind.node !== node) continue;
+      if (kind.type !== type || kind.form !== form) continue;
       if (kind.isClient !== isClient || kind.hasKey !== hasKey) continue;
       kind.count++;
       return numbers[i] as number;
     }
-    this.#kindsOfFunction.set(f, [...numbers, this.#kinds.length]);
+    this.#kindsByNodeAndFunction.set(node, byFunction.set(f, [...numbers, this.#kinds.length]));
     return this.#kinds.push({ type, f, isClient, hasKey, form, node, count: 1 }) - 1;
   }
 
