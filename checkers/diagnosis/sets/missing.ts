@@ -55,6 +55,7 @@ function stale(element: Element, miss: Read): Occurrence {
 function lost(element: Element, misses: readonly Read[], set: SetIndex): Occurrence {
   const first = (misses[0] as Read).ended;
   const present = element.seenIn.at(-1)?.ended ?? (element.known as Op);
+  const acknowledgement = element.adds.find(({ ended }) => ended?.type === 'ok')?.ended;
   const reads =
     misses.length === 1 ? 'the only later read,' : `${count(misses.length, 'later read')}, first`;
   return occurrenceOf(
@@ -63,7 +64,7 @@ function lost(element: Element, misses: readonly Read[], set: SetIndex): Occurre
       'stale-read': mayBeStale(element, misses, set) && 'the last read was stale',
     },
     `the element was ${sighting(present)}, and is missing from ${reads} ${placeOf(first)}`,
-    [present, first],
+    [...(acknowledgement ? [acknowledgement] : []), present, first],
   );
 }
 
