@@ -67,6 +67,23 @@ function sizesOf(
     .filter((size) => size > 0);
 }
 
+/** The totals of the subsets of a growing list of sizes. */
+export class SubsetSums {
+  /** Bit n is set if n is a total. Null once a size is not a whole number. */
+  #bits: bigint | null = 1n;
+
+  add(size: number): void {
+    if (!Number.isInteger(size)) this.#bits = null;
+    else if (this.#bits !== null && size <= EXACT_MAX)
+      this.#bits = BigInt.asUintN(EXACT_MAX + 1, this.#bits | (this.#bits << BigInt(size)));
+  }
+
+  mayInclude(total: number): boolean {
+    if (this.#bits === null || total > EXACT_MAX) return true;
+    return Number.isInteger(total) && total >= 0 && ((this.#bits >> BigInt(total)) & 1n) === 1n;
+  }
+}
+
 function hasSum(sizes: readonly number[], { least, most }: Difference): boolean {
   const usable = sizes.filter((size) => size <= most);
   if (most > EXACT_MAX || !usable.every(Number.isInteger))

@@ -4,6 +4,7 @@ import type { History, Op } from '../../../src/history/types.ts';
 import { failedCalls } from '../../failed-calls.ts';
 import { placeOf } from '../occurrence.ts';
 import { type Read, replicaReads } from '../replica-reads.ts';
+import { SubsetSums } from './additions.ts';
 
 interface Sums {
   readonly up: number;
@@ -16,21 +17,30 @@ export interface Count extends Read {
   readonly upper: number;
   /** The increments and the decrements that had begun when the read ended, and did not fail. */
   readonly possible: Sums;
+  /** False if no subset of them gives the value. */
+  readonly mayBeSum: boolean;
 }
 
 export function countsOf(history: History): readonly Count[] {
   const failed = failedCalls(history, 'add');
   const sums = { invoke: { up: 0, down: 0 }, ok: { up: 0, down: 0 } };
   const sumsAt = new Map<Op, Sums>();
+  const subsets = new SubsetSums();
+  const unreachable = new Set<Op>();
   for (const op of history) {
     if ((op.type !== 'invoke' && op.type !== 'ok') || failed.has(op)) continue;
     if (op.f === 'add') sums[op.type][Number(op.value) < 0 ? 'down' : 'up'] += Number(op.value);
     if (op.f === 'read') sumsAt.set(op, { ...(op.type === 'invoke' ? sums.ok : sums.invoke) });
+    if (op.f === 'add' && op.type === 'invoke') subsets.add(Math.abs(Number(op.value)));
+    if (op.f !== 'read' || op.type !== 'ok') continue;
+    const [value, { up, down }] = [Number(op.value), sums.invoke];
+    if (!subsets.mayInclude(Math.min(up - value, value - down))) unreachable.add(op);
   }
   return replicaReads(history).map((read) => {
     const [certain, possible] = [sumsAt.get(read.began) as Sums, sumsAt.get(read.ended) as Sums];
     const [lower, upper] = [certain.up + possible.down, possible.up + certain.down];
-    return { ...read, value: Number(read.ended.value), lower, upper, possible };
+    const mayBeSum = !unreachable.has(read.ended);
+    return { ...read, value: Number(read.ended.value), lower, upper, possible, mayBeSum };
   });
 }
 

@@ -24,6 +24,8 @@ import { divergences } from './divergence.ts';
 const FOLLOWING_MAX = 100;
 /** A lagging replica is unlikely to be behind by exactly the same amount at this many values. */
 const STEADY_VALUES = 5;
+/** A difference that all reads allow at this many values may be a loss that a repeat later offset. */
+const LASTING_VALUES = 3;
 /** Checking an event takes about as long as looking at this many amounts. */
 const AMOUNTS_PER_EVENT = 20;
 
@@ -93,6 +95,8 @@ class Timeline {
   readonly #shifts: { readonly index: number; readonly amount: number }[] = [];
   /** By sign and position: the largest difference that all reads from there on allow. */
   readonly #lasting = new Map<number, readonly number[]>();
+  /** The reads that need a difference which lasted while the count advanced. */
+  readonly #persistent = new Set<Count>();
   /** The position of the first read that began after the current one ended. */
   #next = 0;
 
@@ -127,7 +131,11 @@ class Timeline {
   explain(count: Count): Explanation | null {
     while ((this.#counts[this.#next]?.began.index ?? Infinity) < count.ended.index) this.#next++;
     const sign = Math.sign(excessOf(count, this.offset));
-    return mayLackAdds(count, sign) ? this.#missing(count, sign) : this.#extra(count, sign);
+    // After a repeated or refused addition, a state need not be a sum of the others.
+    const mayBeState = count.mayBeSum || this.#shifts.length > 0;
+    return mayBeState && mayLackAdds(count, sign)
+      ? this.#missing(count, sign)
+      : this.#extra(count, sign);
   }
 
   #missing(count: Count, sign: number): Explanation {
@@ -136,11 +144,13 @@ class Timeline {
     const size = needs(count, sign) - base;
     const lasting = (this.#lasting.get(sign)?.[this.#next] as number) - base;
     const atEnd = needs(last, sign) - base;
-    const { difference, wrong } = this.#following(count, sign);
+    const { difference, reads, wrong } = this.#following(count, sign);
+    if (wrong.length > 1 && new Set(reads.map(({ value }) => value)).size >= LASTING_VALUES)
+      for (const each of wrong) this.#persistent.add(each);
     const values = new Set(wrong.map(({ value }) => value)).size;
     const isSteady = difference.least === difference.most && values >= STEADY_VALUES;
     const stale = { 'stale-read': 'a read was stale' };
-    if (size > lasting && !isSteady)
+    if (size > lasting && !isSteady && !this.#persistent.has(count))
       return { alternatives: stale, sequel: 'a later read includes what it lacked', shift: 0 };
     const least = isSteady
       ? difference.least
@@ -153,7 +163,7 @@ class Timeline {
     // Indeterminate additions can later hide a loss. But not all nodes lag while the count advances.
     const nodes = new Set(wrong.map(({ ended }) => ended.node)).size;
     const isEverywhere = nodes > 1 && nodes === this.#nodes && values >= STEADY_VALUES;
-    if (isConfirmed || (size <= lasting ? isSteady || isEverywhere : atEnd > 0))
+    if (size <= lasting ? isConfirmed || isSteady || isEverywhere : isSteady && atEnd > 0)
       return { alternatives: lost, sequel: 'later reads agree with it', shift: sign * least };
     return {
       alternatives: { ...lost, ...stale },
@@ -163,15 +173,18 @@ class Timeline {
   }
 
   #extra(count: Count, sign: number): Explanation | null {
-    const { difference, reads } = this.#following(count, sign);
+    const { difference, reads, wrong } = this.#following(count, sign);
     // An extra effect stays, so it does not explain a value that no later read agrees with.
-    if (reads === 1 && this.#next < this.#counts.length) return null;
+    if (reads.length === 1 && this.#next < this.#counts.length) return null;
+    // Reads with wide bounds agree by chance, so one wrong count is not a repeat followed by a loss.
+    const atEnd = allows(this.#counts.at(-1) as Count, sign) - sign * this.offset;
+    if (wrong.length === 1 && atEnd < difference.least && excessOf(count) * sign > 0) return null;
     const alternatives = {
       ...this.#effects(count, difference),
       ...(excessOf(count) * sign <= 0 && { 'stale-read': 'the reads before were stale' }),
     };
     if (Object.keys(alternatives).length === 0) return null;
-    const sequel = reads === 1 ? 'no read followed' : 'later reads agree with it';
+    const sequel = reads.length === 1 ? 'no read followed' : 'later reads agree with it';
     return { alternatives, sequel, shift: sign * difference.least };
   }
 
@@ -183,20 +196,25 @@ class Timeline {
     );
   }
 
-  /** The difference that this read shares with the next ones, how many allow it, and which need it. */
+  /** The difference that this read shares with the next ones, which allow it, and which need it. */
   #following(
     count: Count,
     sign: number,
-  ): { readonly difference: Difference; readonly reads: number; readonly wrong: readonly Count[] } {
+  ): {
+    readonly difference: Difference;
+    readonly reads: readonly Count[];
+    readonly wrong: readonly Count[];
+  } {
     const base = sign * this.offset;
-    let [least, most, reads] = [0, Infinity, 0];
+    let [least, most] = [0, Infinity];
+    const reads: Count[] = [];
     const wrong: Count[] = [];
     for (const each of [count, ...this.#counts.slice(this.#next, this.#next + FOLLOWING_MAX)]) {
       const [needed, allowed] = [needs(each, sign) - base, allows(each, sign) - base];
       // A stale read does not contradict an extra effect.
       if (allowed < least && !mayLackAdds(count, sign)) continue;
       if (allowed < least) break;
-      reads++;
+      reads.push(each);
       if (needed > most) break;
       [least, most] = [Math.max(least, needed), Math.min(most, allowed)];
       if (needed > 0) wrong.push(each);

@@ -58,17 +58,20 @@ export async function classifyLinearizable(
   found.sort((a, b) => a.failure.end - b.failure.end);
   const replaced = new Set(diverged.flatMap(({ replaces }) => replaces));
   const explained = found.filter((repair) => repair.fits.length > 0 && !replaced.has(repair));
-  const occurrences = weighed(explained, evidence).map(
-    (repair): Occurrence => ({
-      hypotheses: repair.fits.map(({ hypothesis }) => hypothesis),
-      ...(repair.alsoFits && { alsoFits: repair.alsoFits }),
-      assumption: `${evidence.assumption(repair, repair.fits)}.`,
-      ...keyOf(columns, repair.failure),
-      ops: evidence.witness(repair, repair.fits),
-    }),
-  );
+  const chosen = weighed(explained, evidence);
+  const occurrences = chosen
+    .filter(({ fits }) => fits.length > 0)
+    .map(
+      (repair): Occurrence => ({
+        hypotheses: repair.fits.map(({ hypothesis }) => hypothesis),
+        ...(repair.alsoFits && { alsoFits: repair.alsoFits }),
+        assumption: `${evidence.assumption(repair, repair.fits)}.`,
+        ...keyOf(columns, repair.failure),
+        ops: evidence.witness(repair, repair.fits),
+      }),
+    );
   occurrences.push(...diverged.map((each) => divergedOccurrence(each, columns, evidence)));
-  const unexplained = found.find(({ fits }) => fits.length === 0)?.failure;
+  const unexplained = [...found, ...chosen].find(({ fits }) => fits.length === 0)?.failure;
   if (unexplained === undefined) return { occurrences, rest: isComplete ? [] : anomalies };
   const { key } = keyOf(columns, unexplained);
   const where = key === undefined ? '' : ` on ${JSON.stringify(key)}`;

@@ -39,6 +39,9 @@ const OWN_VALUES_MIN = 2;
 /** With one copy, half of all reads see the other group's write, so ten miss it once in 1,000. */
 const SEPARATE_VALUES_MIN = 5;
 
+/** Checking an event takes about as long as looking at this many steps of a period. */
+const STEPS_PER_EVENT = 20;
+
 /** `repairs` are those of one key. */
 export function divergences(
   history: KeyHistory,
@@ -57,6 +60,8 @@ export function divergences(
   const found: Divergence[] = [];
   for (const group of divisions([...new Set(all.map(({ node }) => node))].sort())) {
     for (const { served, merge } of periods(all, group)) {
+      // Periods overlap, by as many steps as a replica lags.
+      rechecker.spend(served.length / STEPS_PER_EVENT);
       const steps = [...served.map(({ step }) => step), ...(merge ? [merge] : [])];
       const replaces = steps.flatMap((step) => open.get(step) ?? []);
       if (replaces.length < 2) continue;

@@ -30,8 +30,13 @@ export class Rechecker {
     this.#budget = { ...budget, allowEmpty: true, configurationsMax: CONFIGURATIONS_MAX };
   }
 
+  /** Accounts for work other than a check. */
+  spend(events: number): void {
+    if (!this.#budget.spend(events)) throw new OutOfBudget();
+  }
+
   check(columns: OperationColumns): LinearizabilityResult {
-    if (!this.#budget.spend(columns.size)) throw new OutOfBudget();
+    this.spend(columns.size);
     const result = checkSync(columns, this.#semantics.model, this.#budget);
     if (result.verdict === 'unknown') throw new OutOfBudget();
     this.#budget.spend(result.statistics.configurations / CONFIGURATIONS_PER_EVENT);
@@ -58,7 +63,7 @@ export class Rechecker {
     const located = family === 'etcd' ? { ...result, failingRow: -1 } : result;
     const row = failingRowOf(columns, model, located, this.#budget);
     // After the deadline, the row is only an upper bound.
-    if (!this.#budget.spend(columns.size)) throw new OutOfBudget();
+    this.spend(columns.size);
     return sorted[row];
   }
 

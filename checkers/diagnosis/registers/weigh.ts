@@ -1,6 +1,7 @@
 // Chooses among the hypotheses that fit an anomaly. Stale reads can explain any old value, so they are
 // ruled out where one assumption about a write replaces many about reads.
 
+import { groupBy } from '../../group-by.ts';
 import type { Occurrence } from '../classifier.ts';
 import { type Candidate, sourcesOf } from './candidates.ts';
 import type { Evidence } from './evidence.ts';
@@ -16,7 +17,7 @@ const STREAK_ODDS = 4;
 /** Tests usually give each node two clients, so three clients use more than one node. */
 const CLIENTS_MIN = 3;
 
-/** Returns the repairs of a whole history, each with only its smallest assumptions. */
+/** Returns the repairs of a whole history, each with only its smallest assumptions, if any. */
 export function weighed(
   repairs: readonly Repair[],
   evidence: Evidence,
@@ -30,8 +31,9 @@ export function weighed(
     staleCount === 0 ? 1 : Math.max(staleCount, Math.min(singles.length, STREAK_ODDS));
   const streakMin = 2 + Math.floor(Math.log2(chances) / Math.log2(STREAK_ODDS));
   const outdated = heldByStaleCopies(repairs);
+  const permanent = neverCaughtUp(repairs, evidence);
   const narrowed = repairs.map((repair) =>
-    !outdated.has(repair) && isStateChange(repair, streakMin, evidence)
+    permanent.has(repair) || isStateChange(repair, streakMin, outdated.has(repair), evidence)
       ? without(repair, 'stale-read')
       : repair,
   );
@@ -64,18 +66,54 @@ function heldByStaleCopies(repairs: readonly Repair[]): ReadonlySet<Repair> {
   return held;
 }
 
-/** Whether too many reads, on too many nodes, agree for a stale copy to explain them. */
-function isStateChange(repair: Repair, streakMin: number, evidence: Evidence): boolean {
-  const reads = fitOf(repair, 'stale-read')?.subjects.filter(({ isRead }) => isRead) ?? [];
-  if (repair.fits.length < 2 || reads.length < 2) return false;
+/**
+ * For each key that ends with only old values on every node, one repair that staleness must not
+ * explain. The values may differ, because a node can also lag.
+ */
+function neverCaughtUp(repairs: readonly Repair[], evidence: Evidence): ReadonlySet<Repair> {
+  const found = new Set<Repair>();
+  for (const last of groupBy(repairs.filter(lastsToEnd), ({ history }) => history).values()) {
+    const stale = new Set(last.flatMap(staleReadsOf));
+    const everywhere = last.filter((repair) => {
+      const { failure, before, after } = repair;
+      const isOld = (step: Step): boolean => stale.has(step) || step.sees === failure.sees;
+      const reads = [...before, ...after].filter(({ isRead, end }) => isRead && end >= failure.end);
+      const { agreeing, serving } = countNodes(repair, reads, evidence);
+      return stale.has(failure) && reads.every(isOld) && serving > 1 && agreeing >= serving;
+    });
+    if (everywhere[0] === undefined) continue;
+    found.add([...everywhere, ...last].find((each) => fitOf(each, 'lost-write')) ?? everywhere[0]);
+  }
+  return found;
+}
+
+/** The numbers of nodes that served these reads, and any step near the failure. */
+function countNodes(
+  { history, before, after }: Repair,
+  reads: readonly Step[],
+  evidence: Evidence,
+): { readonly agreeing: number; readonly serving: number } {
   // If the history names no nodes, each client may have its own.
-  const { process } = repair.history.semantics.columns;
+  const { process } = history.semantics.columns;
   const nodesOf = (steps: readonly Step[]): number =>
     new Set(steps.map((step) => evidence.nodeOf(step) ?? process[step.row])).size;
-  const serving = nodesOf([...repair.before, ...repair.after].filter(isOk));
-  const agreeing = nodesOf(reads);
-  if (serving > 1 && agreeing >= serving && lastsToEnd(repair)) return true;
-  if (reads.length < streakMin) return false;
+  return { agreeing: nodesOf(reads), serving: nodesOf([...before, ...after].filter(isOk)) };
+}
+
+/** Whether too many reads, on too many nodes, agree for a stale copy to explain them. */
+function isStateChange(
+  repair: Repair,
+  streakMin: number,
+  isHeldByStaleCopy: boolean,
+  evidence: Evidence,
+): boolean {
+  const reads = staleReadsOf(repair);
+  if (repair.fits.length < 2 || reads.length < 2) return false;
+  const { agreeing, serving } = countNodes(repair, reads, evidence);
+  const isUnanimous = serving > 1 && agreeing >= serving;
+  if (isUnanimous && lastsToEnd(repair)) return true;
+  // A lagging node also serves the state after a loss late, so it cannot excuse all nodes.
+  if (reads.length < streakMin || (isHeldByStaleCopy && !isUnanimous)) return false;
   if (agreeing > serving / 2) return true;
   return (
     evidence.nodeOf(repair.failure) === undefined && (agreeing >= CLIENTS_MIN || lastsToEnd(repair))
@@ -94,6 +132,10 @@ function isRetry(repair: Repair): boolean {
 function lastsToEnd({ history, failure, after }: Repair): boolean {
   const isLast = history.positionAfter(after.at(-1)?.call ?? failure.end) === history.steps.length;
   return isLast && after.every((step) => step.isRead || !isOk(step));
+}
+
+function staleReadsOf(repair: Repair): readonly Step[] {
+  return fitOf(repair, 'stale-read')?.subjects.filter(({ isRead }) => isRead) ?? [];
 }
 
 function fitOf({ fits }: Repair, hypothesis: Candidate['hypothesis']): Candidate | undefined {

@@ -29,6 +29,16 @@ it.each(BUGS)('names %s, alone or among others that fit', async (bug) => {
   expect(ids.filter((id) => id === usual).length).toBeGreaterThan(ids.length / 2);
 });
 
+it.each([20, 24, 61, 73, 77, 80, 96])(
+  'a repeat does not make a loss look stale (seed %i)',
+  async (seed) => {
+    const history = replicatedHistory(counter, ['lost-write', 'write-applied-twice'], seed);
+    const ids = await idsOf(counterChecker, history);
+    expect(ids).not.toContain('stale-read');
+    expect(ids.flatMap(hypothesesOf)).toContain('lost-write');
+  },
+);
+
 const reads = (...values: readonly number[]): Step[] => values.map((value) => ['read', value]);
 const onEachNode = (...values: readonly number[]): Step[] =>
   values.map((value, at) => ['read', value, `n${at + 1}`]);
@@ -45,6 +55,12 @@ it.each<[string, Step[], string[]]>([
     ['stale-read', 'unclassified wrong-count'],
   ],
   ['a surplus that no additions give', reads(8, 8), ['unclassified wrong-count']],
+  ['a low count that no additions give', reads(3, 7), ['unclassified wrong-count']],
+  [
+    'one high count',
+    [...reads(9), ['add', 2, 'n2', 'info'], ...reads(7, 7)],
+    ['unclassified wrong-count'],
+  ],
   ['a decrement', [['add', -2], ...reads(3, 3)], ['lost-write-or-write-applied-twice']],
 ])('after adding 2 and 5: %s', async (_, steps, ids) => {
   expect(await idsOf(counterChecker, sequence(['add', 2], ['add', 5], ...steps))).toEqual(ids);

@@ -76,6 +76,8 @@ it.each([
   ['w 1 n1; w 2 n2; r 1 n1; r 2 n2; r 1 n1; r 2 n2', [DIVERGED]],
   ['w 1 n2; w 2 n2; r 1 n1; r 2 n2; r 1 n1; r 2 n2', [STALE]],
   ['w 1; r 9; w 2; r 1; r 2', [STALE, REST]],
+  ['w 1 n1; w 2 n2; r 1 n1; r 1 n2; r 1 n3; w 3 n1; r 1 n3; r 3 n1', [LOST, STALE]],
+  ['w 1 n1; w 2 n1; r 1 n3; r 2 n1; w 3 n2; r 2 n1; r 1 n3; r 2 n2', [LOST, STALE]],
   ['w 1; r 2; w 2', [REST]],
   ['w 1; cas [7,2] info; r 2', [REST]],
 ])('a register: %s', async (script, ids) => {
@@ -94,6 +96,7 @@ it.each([
   ['append-log', 'append 1; append 2; r [2]', [LOST]],
   ['set', 'add 1; contains false; contains true', [STALE]],
   ['set', 'add 1; contains true; contains false; contains false', [LOST]],
+  ['append-log', 'append 1 n1; r [1] n1; r [] n1; r [] n2; r [] n3', [REST]],
   ['set', 'add 1 fail; contains true', [REFUSED]],
   ['counter', 'add 1; add 2; r 1; r 3', [STALE]],
   ['counter', 'add 1; add 2; r 3; add 4; r 5', [LOST]],
