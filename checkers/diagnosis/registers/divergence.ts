@@ -99,11 +99,19 @@ function divisions(nodes: readonly string[]): ReadonlySet<string>[] {
 
 function* periods(all: readonly Served[], group: ReadonlySet<string>): Generator<Period> {
   const positions = new Map<Step | undefined, number>(all.map(({ step }, at) => [step, at]));
+  // The latest of its own writes that each group saw. A divergence needs one on both sides.
+  const latestOwn = { inside: -1, outside: -1 };
   let start = 0;
   for (const [at, { step, node, source }] of all.entries()) {
     const written = positions.get(source) ?? -1;
-    if (written < start || group.has((all[written] as Served).node) === group.has(node)) continue;
-    yield { served: all.slice(start, at), merge: step };
+    if (written < start) continue;
+    const side = group.has(node) ? 'inside' : 'outside';
+    if (group.has((all[written] as Served).node) === group.has(node)) {
+      latestOwn[side] = Math.max(latestOwn[side], written);
+      continue;
+    }
+    if (Math.min(latestOwn.inside, latestOwn.outside) >= start)
+      yield { served: all.slice(start, at), merge: step };
     start = written + 1;
   }
   yield { served: all.slice(start), merge: undefined };
