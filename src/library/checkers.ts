@@ -10,6 +10,7 @@ export {
   type CheckBudget,
   type Checker,
   type CheckResult,
+  type Diagnosis,
   MALFORMED_OPERATION,
   type OnlineCheck,
   type OnlineViolation,

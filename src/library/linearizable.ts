@@ -6,6 +6,7 @@ export type {
   CheckBudget,
   Checker,
   CheckResult,
+  Diagnosis,
   OnlineCheck,
   OnlineViolation,
   UndecidedCause,

@@ -3,7 +3,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { copyProject, ordealIn } from './run-project.ts';
+import { idsOfRun } from '../../src/run/findings.ts';
+import { nightlyTest } from '../support/tiers.ts';
+import { copyProject, ordealIn, runIn } from './run-project.ts';
 
 const RUN = 'run two-bugs --runtime sim --nemesis none --time-limit 3s --seed 1';
 const CAMPAIGN = `name: gate
@@ -39,4 +41,13 @@ it.each([
   expect(broad.stdout.replace(/\s+/g, ' ')).toContain(
     'is broad, and accepted refused-write-applied, stale-read',
   );
+});
+
+// bench/findings/pairs.ts has all pairs.
+nightlyTest.each([
+  ['early-acknowledgement', 'follower-reads', ['lost-write', 'stale-read']],
+  ['deposed-leader-reads', 'volatile-log', ['lost-write', 'stale-read']],
+])('%s and %s together have the ids %j', async (first, second, ids) => {
+  const flags = `mapping --runtime sim --rate 20 --option flaw=${first},second-flaw=${second}`;
+  expect(idsOfRun(await runIn(copyProject('store'), flags))).toEqual(ids);
 });

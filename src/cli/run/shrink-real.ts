@@ -2,7 +2,7 @@
 
 import { existsSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { hostMonotonicMs } from '../../base/clock.ts';
+import { createRealClock, hostMonotonicMs } from '../../base/clock.ts';
 import { formatDuration } from '../../base/duration.ts';
 import { InterruptedError, UsageError } from '../../base/errors.ts';
 import { count } from '../../base/text.ts';
@@ -39,8 +39,8 @@ import {
 
 /** With the runs in progress and the confirmation, a default search then ends within five minutes. */
 const SETTLE_AFTER_MS = 120_000;
-/** Stopping a cluster takes about as long. */
-const BUDGET_CHECK_MS = 1_000;
+/** Node.js fires a longer timer at once. */
+const TIMER_MS_MAX = 2 ** 31 - 1;
 
 export async function shrinkRealRun(
   context: CommandContext,
@@ -114,9 +114,9 @@ function search(
     isUnpredictable: true,
     detail,
   }));
-  const watch = setInterval(() => {
-    if (elapsedMs() > budgetMs) clusters.expire();
-  }, BUDGET_CHECK_MS);
+  const expiry = createRealClock().setTimer(Math.min(budgetMs, TIMER_MS_MAX), () =>
+    clusters.expire(),
+  );
   return shrinkReal({
     ...{ spec, witness, clusters, budgetMs, elapsedMs },
     records: results.faults,
@@ -129,7 +129,7 @@ function search(
     },
     onKept: (kept) => output.progress([span('dim', 'kept  '), ` ${measuredText(measured(kept))}`]),
   }).finally(() => {
-    clearInterval(watch);
+    expiry.cancel();
     work.close();
   });
 }

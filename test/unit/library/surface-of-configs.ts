@@ -62,6 +62,7 @@ export const ordealNames: Names = {
     'CreateProgram',
     'Damage',
     'DatabaseStep',
+    'Diagnosis',
     'DisksDefinition',
     'Duty',
     'ExecResult',
