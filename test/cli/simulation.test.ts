@@ -56,14 +56,16 @@ describe('run --seeds', () => {
     );
   });
 
-  it('groups equal failures, keeps three of them, and prints a command that reproduces one', async () => {
+  it('groups equal failures, keeps their runs, and prints a command that reproduces one', async () => {
     const out = temporaryFolder('seeds');
     const words = ['run', 'raft-kv', ...FAILING, '--seeds', '6', '--jobs', '2', '--out', out];
     const { exitCode, stdout } = await ordeal(words);
     expect(exitCode).toBe(1);
     expect(stdout).toMatch(/^invalid {2}\d of 6 seeds of raft-kv valid/);
-    expect(stdout).toMatch(/^stale-read {2}[4-6] seeds: 1\b/m);
-    expect(readdirSync(join(out, 'raft-kv'))).toHaveLength(3);
+    expect(stdout).toMatch(/^stale-read {2}3 seeds: 1, 4, 5$/m);
+    // In these histories, no later read shows that the missed writes survived.
+    expect(stdout).toMatch(/^lost-write-or-stale-read {2}2 seeds: 3, 6$/m);
+    expect(readdirSync(join(out, 'raft-kv'))).toHaveLength(5);
     expect(stdout).toMatch(
       /^ {2}Repeat {2}npx --no ordeal run raft-kv .*--bug stale-read .*--seed 1$/m,
     );
@@ -113,7 +115,7 @@ describe('a swarm', () => {
 
   it('shows it of every failing seed, and of the run that its command repeats', async () => {
     const { stdout } = await ordeal([...words, ...inFolder]);
-    const [, failed = ''] = /^stale-read {2}\d seeds?: (.*)$/m.exec(stdout) ?? [];
+    const [, failed = ''] = /^lost-write-or-stale-read {2}\d seeds?: (.*)$/m.exec(stdout) ?? [];
     const told = [...stdout.matchAll(/^ {2}seed (\d+): .*; faults .*; latency .*; sync .*$/gm)];
     expect(told.map(([, seed]) => seed).join(', ')).toBe(failed);
     const [, repeat = ''] = /^ {2}Repeat {2}npx --no ordeal (.*)$/m.exec(stdout) ?? [];
