@@ -295,7 +295,7 @@ describe('shrink', () => {
     const { exitCode, stdout, stderr } = await child;
     expect(exitCode).toBe(130);
     expect(stderr).toContain('interrupted: keeping the smallest run so far');
-    expect(stdout).toMatch(/^invalid {2}stale-read$/m);
+    expect(stdout).toMatch(/^invalid {2}linearizable\/nonlinearizable\n {2}id +stale-read$/m);
     const [kept = ''] = runs().filter((name) => !before.includes(name));
     const { shrunkFrom } = JSON.parse(
       readFileSync(join(folder, 'raft-kv', kept, 'shrunk.json'), 'utf8'),

@@ -19,9 +19,14 @@ const CLIENTS_MIN = 3;
 
 /** Returns the repairs of a whole history, each with only its smallest assumptions, if any. */
 export function weighed(
-  repairs: readonly Repair[],
+  found: readonly Repair[],
   evidence: Evidence,
 ): (Repair & Pick<Occurrence, 'alsoFits'>)[] {
+  const repairs = found.map((repair) =>
+    fitOf(repair, 'stale-read') && appearsLater(repair, evidence)
+      ? without(repair, 'lost-write')
+      : repair,
+  );
   const staleCount = repairs
     .filter(({ fits }) => fits.length === 1)
     .reduce((sum, repair) => sum + (fitOf(repair, 'stale-read')?.subjects.length ?? 0), 0);
@@ -50,6 +55,18 @@ export function weighed(
     const unlikely = repair.fits.filter((fit) => !retry.fits.includes(fit));
     return { ...retry, alsoFits: unlikely.map(({ hypothesis }) => hypothesis) };
   });
+}
+
+/** Whether the node that missed the supposedly lost writes later serves each of them. */
+function appearsLater(repair: Repair, evidence: Evidence): boolean {
+  const { history, failure, after } = repair;
+  const writes = fitOf(repair, 'lost-write')?.subjects ?? [];
+  const reads = after.filter(
+    (step) => step.isRead && evidence.nodeOf(step) === evidence.nodeOf(failure),
+  );
+  const isServed = ({ sets }: Step): boolean =>
+    reads.some((read) => read.sees === sets && sourcesOf(history, sets, read).length === 1);
+  return writes.length > 0 && writes.every(isServed);
 }
 
 /** The repairs whose value a stale copy still served later. `repairs` are in order of time. */

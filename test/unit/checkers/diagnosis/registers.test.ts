@@ -56,6 +56,7 @@ it.each([
   ['w 1; w 2; r 1; r 2', [STALE]],
   ['w 1 n1; w 2 n3; r 1 n1; r 1 n2; w 3 n3; r 1 n2; r 3 n3', [STALE]],
   ['w 1; w 2; r 1', [EITHER]],
+  ['w 1 n1; w 2 n1; r 1 n1; r 1 n1; w 3 n1; r 2 n1; w 4 n1; r 3 n1; r 4 n1', [STALE]],
   ['w 1; w 2; r 1; r 1', [LOST]],
   ['w 1; w 2; r 2; cas [1,3]; r 3', [LOST]],
   ['w 1 n1; w 2 n2; r 2 n3; r null n1; r null n2; r null n3; w 4 n1', [LOST]],
