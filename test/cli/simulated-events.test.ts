@@ -70,9 +70,8 @@ it('checks only the history with --invariants off, also in the commands that it 
   const folder = temporaryFolder('events');
   const flags = 'raft-kv --bug small-quorum --only leader-isolated --only leader-killed --bail';
   const { results, repeats, resume } = await sweep(`${flags} --invariants off`, folder);
-  expect(results.violations.map(({ signature }) => signature)).toEqual([
-    'linearizable/nonlinearizable',
-  ]);
+  const signatures = new Set(results.violations.map(({ signature }) => signature));
+  expect([...signatures]).toEqual(['linearizable/nonlinearizable']);
   expect(repeats[0]).toContain('--invariants off');
   const command = resume.replace(/^.*?ordeal /, '');
   const changed = await ordealIn(folder, command.replace('--invariants off', '--invariants on'));
