@@ -19,6 +19,7 @@ import {
   type Classifier,
   classifierOfPart,
   type DiagnosisBudget,
+  type Occurrence,
   withClassifier,
 } from './diagnosis/classifier.ts';
 import { eventLoopTurn } from './linearizable/check.ts';
@@ -190,6 +191,13 @@ function ofKey(key: string, summary: string): string {
   return `in the history of key ${JSON.stringify(key)}: ${summary}`;
 }
 
+/** A transaction has keys of its own, inside the history of one independent key. */
+function occurrenceOn(key: string, occurrence: Occurrence): Occurrence {
+  if ((occurrence.key ?? key) === key) return { ...occurrence, key };
+  const where = `(in the history of key ${JSON.stringify(key)})`;
+  return { ...occurrence, assumption: `${occurrence.assumption} ${where}` };
+}
+
 async function classifyKeys(
   classifiers: ReadonlyMap<string, Classifier>,
   budget: DiagnosisBudget,
@@ -198,7 +206,7 @@ async function classifyKeys(
   for (const [key, classify] of classifiers) parts.push({ key, ...(await classify(budget)) });
   return {
     occurrences: parts.flatMap(({ key, occurrences }) =>
-      occurrences.map((each) => ({ key, ...each })),
+      occurrences.map((each) => occurrenceOn(key, each)),
     ),
     rest: parts.flatMap(({ key, rest }) =>
       rest.map(({ kind, summary }) => ({ kind, summary: ofKey(key, summary) })),

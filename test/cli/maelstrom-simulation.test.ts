@@ -65,7 +65,7 @@ describe('ordeal maelstrom test --runtime sim', { timeout: 240_000 }, () => {
   it('finds a planted bug with --seeds', async () => {
     const flags = '-w broadcast --nemesis partition --seeds 3 --bail -- --mistake tells-once';
     const { exitCode, stdout } = await simulate(example('broadcast'), flags);
-    expect(stdout).toMatch(/not-converged|lost/);
+    expect(stdout).toMatch(/^diverged-nodes {2}1 seed/m);
     expect(exitCode).toBe(1);
   });
 

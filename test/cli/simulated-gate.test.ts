@@ -21,7 +21,7 @@ const entry = (signature, more = {}) => ({
 const knownFile = (...known) => JSON.stringify({ known });
 
 /**
- * A register whose reads lag by one write, so the last write is lost. After this many requests, it
+ * A register whose reads lag by one write, so some writes never show. After this many requests, it
  * answers only with 503.
  */
 function staleStore(requestsMax, files) {
@@ -72,7 +72,7 @@ describe.each([
     });
     const red = await ordeal(folder, `${command} --reporter github,junit=red.xml`);
     expect(red.exitCode, red.stderr).toBe(1);
-    expect(red.stdout).toMatch(/^::error title=invalid%3A store lost-write/);
+    expect(red.stdout).toMatch(/^::error title=invalid%3A store stale-read/m);
     expect(read(folder, 'red.xml')).toContain('<failure');
 
     const reporters = 'terminal,junit=out/a.xml,json=out/a.json,markdown=out/a.md,html=out/a.html';
@@ -88,7 +88,7 @@ describe.each([
       exitCode: 0,
       limits: expect.any(Array),
     });
-    expect(read(folder, 'out/a.md')).toContain('known: store lost-write');
+    expect(read(folder, 'out/a.md')).toMatch(/known: store (lost-write|stale-read)/);
     const [, link] = /href="(\.\.\/runs[^"]*)"/.exec(read(folder, 'out/a.html'));
     expect(existsSync(join(folder, 'out', decodeURI(link)))).toBe(true);
   });
