@@ -1,12 +1,8 @@
 // The commands that a failed run suggests.
 
 import type { RunOutcome } from '../run/types.ts';
+import type { NextStep } from './next-step.ts';
 import { commandLine, configArguments, needsPrefix } from './repeat-command.ts';
-
-export interface NextStep {
-  readonly label: string;
-  readonly command: string;
-}
 
 const STEPS = { Shrink: 'shrink', Verify: 'verify' };
 

@@ -19,7 +19,7 @@ import { abridgedDoubts, faultLines, faultSummary, punctualityLine } from './fau
 import { limitsSuffix } from './gate.ts';
 import { latencyLine } from './latency.ts';
 import { indent, type Line, span } from './line.ts';
-import type { NextStep } from './next-steps.ts';
+import type { NextStep } from './next-step.ts';
 import { recoveryNotes } from './recovery.ts';
 import { terminalWarnings } from './run-warnings.ts';
 import { mainPhaseText, planTitle, reportedFaults, scenarioNotes } from './scenarios.ts';

@@ -25,7 +25,13 @@ test('a long run finds a late violation, and is checked again in a small heap', 
 
   const env = { NODE_OPTIONS: '--max-old-space-size=80' };
   const again = await ordeal(['check', join(out, 'latest'), '--json'], env);
-  expect(JSON.parse(again.stdout).results.checkers).toEqual(checkers);
+  // A diagnosis needs the whole history, which does not fit in this heap.
+  const { diagnoses, unclassified: _, ...undiagnosed } = checkers['list-append'];
+  expect(diagnoses).toMatchObject([{ id: 'lost-write' }]);
+  expect(JSON.parse(again.stdout).results.checkers).toEqual({
+    ...checkers,
+    'list-append': undiagnosed,
+  });
 
   const loaded = await ordeal(['check', join(out, 'latest'), '--json']);
   const whole = JSON.parse(loaded.stdout).results.checkers['list-append'];

@@ -8,7 +8,7 @@ import type { StoredTest } from '../../run/stored-run.ts';
 import type { RunResults } from '../../run/types.ts';
 import type { FaultPlan } from '../../runtime/faults.ts';
 import type { PlantedBug } from '../../system/system.ts';
-import type { NextStep } from '../next-steps.ts';
+import type { NextStep } from '../next-step.ts';
 import type { OutcomeCounts } from '../nodes.ts';
 import type { RequestLogLine } from '../request-logs.ts';
 import type { WitnessContext } from '../witness.ts';
