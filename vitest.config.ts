@@ -48,7 +48,7 @@ const PARALLEL_COMMANDS = [
   'test/sensitivity/{accepting,cases,correct,topology-broken,*.nightly}.test.ts',
   'test/cli/{code-coverage,coverage,express-kv,list,observe,report,workflows}.test.ts',
   'test/cli/{conclude,database-*,rule-evidence,service-lifetimes}.test.ts',
-  'test/cli/{build,completion,formats,licence-notices,simulation,soak,tutorials,usage}.test.ts',
+  'test/cli/{build,completion,formats,licence-notices,simulation,soak,tutorials,usage,validate}.test.ts',
 ];
 
 /** Set by scripts/testing/lanes.ts. */
