@@ -18,6 +18,9 @@ const setImmediate = unfaked(timers, 'setImmediate');
 const monotonicNs = unfaked(process, 'hrtime').bigint;
 const wallMs = unfaked(globalThis, 'Date').now;
 
+/** Node.js fires a longer timer at once. */
+export const TIMER_MS_MAX = 2 ** 31 - 1;
+
 /** A pending timer. */
 export interface ClockTimer {
   /** After this the callback never runs. Cancelling twice, or after it ran, does nothing. */

@@ -2,7 +2,7 @@
 
 import type { Anomaly, CheckResult } from '../../checkers/checker.ts';
 import { hypothesesOf } from '../../checkers/diagnosis/hypotheses.ts';
-import { type Finding, idOf } from '../verdict/outcome.ts';
+import { type Finding, idOf, signaturesOf } from '../verdict/outcome.ts';
 import { faultsOfAnomalies } from './finding-faults.ts';
 import { violationsOf } from './signature.ts';
 import type { RunResults } from './types.ts';
@@ -36,7 +36,7 @@ export function findingsShow(
   const id = idOf(wanted);
   const hypotheses: readonly string[] = hypothesesOf(id);
   const isSame = (finding: Finding): boolean =>
-    [idOf(finding), finding.signature, ...(finding.signatures ?? [])].includes(id) ||
+    [idOf(finding), finding.signature, ...signaturesOf(finding)].includes(id) ||
     hypotheses.includes(idOf(finding));
   const mayBeSame = (finding: Finding): boolean =>
     idOf(finding).startsWith(`${checkerOf(finding.signature)}/`)

@@ -1,7 +1,7 @@
 // Ends one run of a sweep after Ctrl-C or the time limit. A run that has injected faults first gets
 // time for its final checks, without which those faults would have to be tried again.
 
-import { createRealClock, sleep } from '../base/clock.ts';
+import { createRealClock, sleep, TIMER_MS_MAX } from '../base/clock.ts';
 import type { RunObserver } from '../run/types.ts';
 import type { Runtime } from '../runtime/types.ts';
 
@@ -11,8 +11,6 @@ const PATIENCE_MS = 15_000;
 const WIND_DOWN_MS = 20_000;
 /** How long a run may outlast the time limit. */
 export const OVERTIME_MS = PATIENCE_MS + WIND_DOWN_MS;
-/** The longest delay of a timer. */
-const DELAY_MS_MAX = 2 ** 31 - 1;
 
 export interface Ending {
   readonly runtime: Runtime;
@@ -64,7 +62,7 @@ export class RunLimit {
 
   #abortAfter(delayMs: number): void {
     const { signal } = this.#closed;
-    void sleep(createRealClock(), Math.min(Math.max(0, delayMs), DELAY_MS_MAX), signal).then(() => {
+    void sleep(createRealClock(), Math.min(Math.max(0, delayMs), TIMER_MS_MAX), signal).then(() => {
       if (!signal.aborted) this.#abort.abort();
     });
   }

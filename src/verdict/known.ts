@@ -1,7 +1,7 @@
 // Known failures, and the findings and gaps that they accept.
 
 import { hypothesesOf } from '../../checkers/diagnosis/hypotheses.ts';
-import { type Finding, type Gap, idOf, mergeFindings } from './outcome.ts';
+import { type Finding, type Gap, idOf, mergeFindings, signaturesOf } from './outcome.ts';
 import { reasonOf } from './reasons.ts';
 
 /** A failure that is reported, but passes the gate until its entry expires. */
@@ -42,8 +42,8 @@ export function matches(entry: KnownFailure, finding: Finding): boolean {
 
 /** The ways to accept a finding, the narrowest first. Each way needs entries for all of its names. */
 function namesOf(finding: Finding): readonly (readonly string[])[] {
-  const { id, signature, signatures = [signature] } = finding;
-  return id === undefined ? [[signature]] : [[id], hypothesesOf(id), signatures];
+  const { id, signature } = finding;
+  return id === undefined ? [[signature]] : [[id], hypothesesOf(id), signaturesOf(finding)];
 }
 
 /** Whether the entry accepts this diagnosed finding without naming its diagnosis. */

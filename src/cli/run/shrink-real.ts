@@ -2,7 +2,7 @@
 
 import { existsSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { createRealClock, hostMonotonicMs } from '../../base/clock.ts';
+import { createRealClock, hostMonotonicMs, TIMER_MS_MAX } from '../../base/clock.ts';
 import { formatDuration } from '../../base/duration.ts';
 import { InterruptedError, UsageError } from '../../base/errors.ts';
 import { count } from '../../base/text.ts';
@@ -39,8 +39,6 @@ import {
 
 /** With the runs in progress and the confirmation, a default search then ends within five minutes. */
 const SETTLE_AFTER_MS = 120_000;
-/** Node.js fires a longer timer at once. */
-const TIMER_MS_MAX = 2 ** 31 - 1;
 
 export async function shrinkRealRun(
   context: CommandContext,
