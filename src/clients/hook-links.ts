@@ -5,17 +5,19 @@ import type { NodeAccess } from '../system/node-access.ts';
 import { settled } from './options.ts';
 import { openHookLinks } from './own-links.ts';
 import { BEGIN_PREPARATION, type PreparingLinks } from './preparation.ts';
+import { tlsLinksOf } from './tls/context.ts';
 
 /** The time limit of a message from a hook that has no shorter one. */
 export const MESSAGE_MS = 60_000;
 
 /** `timeoutMs` limits messages, and `signal` ends commands. */
 export async function hookLinksOf(
-  { definition, implementation, shapeOf }: OwnSystem,
+  own: OwnSystem,
   { node: home, nodes, allNodes = nodes, options, ...access }: NodeAccess,
   timeoutMs: number,
   signal: AbortSignal,
 ): Promise<PreparingLinks> {
+  const { definition, implementation, shapeOf } = own;
   const { helpers = [], jobs = {} } = implementation.kind === 'server' ? implementation : {};
   const links = await openHookLinks({
     ...{ home, nodes, allNodes, timeoutMs, options: settled(definition, options) },
@@ -28,5 +30,9 @@ export async function hookLinksOf(
     secrets: () => access.secrets,
     asks: () => undefined,
   });
-  return { ...links, [BEGIN_PREPARATION]: access.beginPreparation };
+  return {
+    ...links,
+    ...tlsLinksOf(own, () => access),
+    [BEGIN_PREPARATION]: access.beginPreparation,
+  };
 }

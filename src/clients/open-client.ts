@@ -20,6 +20,7 @@ import { hookLinksOf } from './hook-links.ts';
 import { settled } from './options.ts';
 import { type ClientMistake, isSlip, OwnClient, type OwnClientParts } from './own-client.ts';
 import { openLinks } from './own-links.ts';
+import { tlsLinksOf } from './tls/context.ts';
 
 /** By operation; what is no function is as good as absent. */
 type Functions = Readonly<Record<string, unknown>>;
@@ -70,7 +71,16 @@ export async function openClient(own: OwnSystem, context: ClientContext): Promis
     const { run } = context;
     const inspect = (signal: AbortSignal): Promise<HookLinks> =>
       hookLinksOf(own, context.access(), context.timeoutMs, signal);
-    made = await definition.client({ ...links, process, workload, folder, run, inspect, routedTo });
+    made = await definition.client({
+      ...links,
+      ...tlsLinksOf(own, () => context.access()),
+      process,
+      workload,
+      folder,
+      run,
+      inspect,
+      routedTo,
+    });
   } catch (error) {
     links.close();
     if (error instanceof InputError) context.giveUp(error);

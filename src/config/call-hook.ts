@@ -4,6 +4,7 @@
 import { HookError, hintOf, messageOf } from '../base/errors.ts';
 import { hookLinksOf, MESSAGE_MS } from '../clients/hook-links.ts';
 import { AbsentPortError, UnknownNodeError } from '../clients/link-errors.ts';
+import { AccessError } from '../clients/tls/guard-access.ts';
 import type { NodeAccess } from '../system/node-access.ts';
 import type { HookLinks } from './definition.ts';
 import { WrongResultError } from './guard.ts';
@@ -69,6 +70,10 @@ function callsUnknownLink(source: string, path: readonly string[], { message }: 
 
 function located(own: OwnSystem, path: readonly string[], cause: unknown): HookError {
   const { name } = own.definition;
+  if (cause instanceof AccessError) {
+    const message = `${own.placeOfField(name, 'client')}: ${cause.message}`;
+    return new HookError({ message, ...(cause.hint && { hint: cause.hint }), cause });
+  }
   const place = firstPlaceIn(own.file.path, cause) ?? own.placeOfField(name, ...path);
   return new HookError({
     message: `${place}: ${name}: ${path.join('.')}() threw an error: ${messageOf(cause)}`,

@@ -4,6 +4,7 @@ import type { WorkloadClients } from '../../workloads/client-types.ts';
 import type { Workload } from '../../workloads/workload.ts';
 import type { Json, JsonObject } from '../base/json.ts';
 import type { Random } from '../base/random.ts';
+import type { TlsOptions } from '../clients/tls/settings.ts';
 import type { Body, CreateProgram, NodeId } from '../node/types.ts';
 import type { Target } from '../runtime/faults.ts';
 import type {
@@ -431,6 +432,8 @@ export interface Links {
   address(port: string, node?: NodeId): Address;
   /** Returns `http://host:port` for the named port. */
   url(port: string, node?: NodeId): string;
+  /** Returns the options for a TLS connection to a node. Set by `withTls`. */
+  readonly tls?: ((node?: NodeId) => TlsOptions) | undefined;
   /** All addresses, by node and port name, in definition order. */
   readonly addresses: Readonly<Record<NodeId, Readonly<Record<string, Address>>>>;
   /**

@@ -98,7 +98,10 @@ function variablesOf({
     ...(definition.nemeses ?? []).flatMap(
       ({ inject }) => (inject as Pick<OwnSystem, 'variables'>).variables ?? [],
     ),
-    ...ofClient.map((each) => ({ ...each, place: each.place || placeOfField(each.name) })),
+    ...ofClient.map((each) => ({
+      ...each,
+      place: each.place || placeOfField(...each.name.split('.')),
+    })),
   ];
 }
 

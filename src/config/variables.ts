@@ -17,12 +17,12 @@ export type { UsedVariable };
 /** Collects the variables that one system uses. A missing one is an error only when it runs. */
 export class ConfigVariables {
   readonly used: UsedVariable[] = [];
-  readonly #folder: string;
+  readonly folder: string;
   #fromFile: Readonly<Record<string, string>> | null = null;
 
   /** `folder` has the config, and may have a `.env` file. */
   constructor(folder: string) {
-    this.#folder = folder;
+    this.folder = folder;
   }
 
   /** Records the variables in `template`. If `amount` is a placeholder, `${amount}` is a price. */
@@ -35,7 +35,7 @@ export class ConfigVariables {
 
   valueOf(name: string): string | undefined {
     if (Object.hasOwn(process.env, name)) return process.env[name];
-    this.#fromFile ??= readEnvFile(join(this.#folder, '.env'));
+    this.#fromFile ??= readEnvFile(join(this.folder, '.env'));
     return Object.hasOwn(this.#fromFile, name) ? this.#fromFile[name] : undefined;
   }
 

@@ -65,6 +65,9 @@ export {
   readyClient,
   readyClients,
 } from '../clients/ready/ready-client.ts';
+export { guardAccess } from '../clients/tls/guard-access.ts';
+export type { TlsFields, TlsOptions, TlsSetting } from '../clients/tls/settings.ts';
+export { withTls } from '../clients/tls/with-tls.ts';
 export type { DatabaseStep } from '../config/databases/definition.ts';
 export {
   build,

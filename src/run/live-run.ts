@@ -37,6 +37,7 @@ import { TopologyWatch } from './topology/watch.ts';
 import type { Doubt, EarlyStop, RunResults, RunWarning } from './types.ts';
 import { changesState } from './untested.ts';
 import { ViolationWatch } from './violation-watch.ts';
+import { warn } from './warnings.ts';
 
 /** How long the last observation of connections may delay the end of a run. */
 const LAST_OBSERVATION_MS = 2_000;
@@ -168,6 +169,7 @@ export class LiveRun {
       giveUp: (error) => this.failures.failClient(error),
     });
     hook(this.monitor, 'giveUp', (error) => this.failures.failClient(error));
+    hook(this.monitor, 'warn', (warning) => warn(run, warning));
     hook(this.monitor, 'onPoll', (polled) => {
       this.crashLoops.polled(polled);
       invariants.polled(polled, clock.now());

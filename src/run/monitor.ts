@@ -36,6 +36,7 @@ export class Monitor {
   beginPreparation: NodeAccess['beginPreparation'];
   /** Receives the mistakes of hooks. */
   giveUp: NodeAccess['giveUp'];
+  warn: NodeAccess['warn'];
   /** Once `status` has worked for a whole start, an error in a rare state is only a failed poll. */
   hasStarted = false;
   #polling: Promise<Statuses> | null = null;
@@ -153,6 +154,7 @@ export class Monitor {
       secrets: this.#secrets,
       beginPreparation: this.beginPreparation,
       giveUp: this.giveUp,
+      warn: this.warn,
       connect: (other = node) => this.#connect(other),
       endpoint: (port, other = node) => endpointOf(this.#cluster, MONITOR, other, port),
       host: (other) => this.#cluster.servers?.host(other) ?? other,

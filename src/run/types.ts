@@ -297,6 +297,7 @@ export interface RunWarning {
     | 'option-ignored'
     | 'not-replayed'
     | 'not-saved'
+    | 'tls-unverified'
     | 'not-redacted'
     | 'not-removed'
     | RuntimeWarning['code'];

@@ -25,6 +25,10 @@ export interface NodeAccess {
   readonly beginPreparation?: ((services: readonly NodeId[]) => () => void) | undefined;
   /** Ends the run, because a hook has a mistake. */
   readonly giveUp?: ((error: OrdealError) => void) | undefined;
+  /** Adds a warning to the run, once for each text. */
+  readonly warn?:
+    | ((warning: { readonly code: 'tls-unverified'; readonly text: string }) => void)
+    | undefined;
   /** Where nodes speak in messages: one connection for as long as the node answers. */
   connect(node?: NodeId): Promise<Connection>;
   /** Where nodes have ports of their own. */

@@ -1,6 +1,6 @@
 // The environment variables that a system's config uses.
 
-import { InputError, InputErrorList } from '../base/errors.ts';
+import { errorAt, InputError, InputErrorList } from '../base/errors.ts';
 
 /** One use of an environment variable in a config. */
 export interface UsedVariable {
@@ -15,6 +15,8 @@ export interface UsedVariable {
   readonly isPublic?: boolean;
   /** True for a secret in a file that a service loads. The user does not have to set it. */
   readonly isFromFile?: boolean;
+  /** Why that file cannot be used. Like a missing variable, it is an error only in a run. */
+  readonly problem?: InputError;
 }
 
 /** Throws an `InputError` with the first use of each required variable that is not set. */
@@ -28,6 +30,8 @@ export function requireVariables(variables: readonly UsedVariable[] = []): void 
       }),
   );
   if (problems.length > 0) throw problems.length === 1 ? problems[0] : new InputErrorList(problems);
+  const unusable = variables.find(({ problem }) => problem !== undefined);
+  if (unusable !== undefined) throw errorAt(unusable.place, unusable.problem);
 }
 
 /** The sorted names of the variables that must be set again to reproduce a run. */

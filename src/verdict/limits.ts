@@ -74,6 +74,7 @@ export const limitLabels: Readonly<Record<LimitCode, Label | null>> = {
   'option-ignored': null,
   'not-replayed': null,
   'not-saved': null,
+  'tls-unverified': null,
   'not-redacted': null,
   'not-removed': null,
 };
@@ -89,6 +90,7 @@ export const ANNOUNCED: ReadonlySet<string> = new Set<RunWarning['code']>([
   'tunnel-stalled',
   'not-replayed',
   'not-saved',
+  'tls-unverified',
   'not-redacted',
   'not-removed',
 ]);

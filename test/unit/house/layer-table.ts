@@ -79,6 +79,7 @@ export const layers: readonly Layer[] = [
     builtins: [
       'node:http',
       'node:http2',
+      'node:https',
       'node:net',
       'node:stream/consumers',
       'node:timers/promises',

@@ -1,0 +1,68 @@
+// The facts of a run that TLS connections need. Links carry them under a symbol.
+
+import type { Links } from '../../config/definition.ts';
+import type { OwnSystem } from '../../config/own.ts';
+import type { NodeId } from '../../node/types.ts';
+import type { NodeAccess } from '../../system/node-access.ts';
+
+/** The same in every copy of this module. */
+const TLS_CONTEXT: unique symbol = Symbol.for('ordeal.tls-context') as never;
+
+export interface TlsContext {
+  /** The directory of the config. */
+  readonly folder: string;
+  /** Any object that lives as long as the run. */
+  readonly run: object;
+  /** Whether the servers were running before the run. */
+  readonly isAttached: boolean;
+  /** The run's time in nanoseconds. Null in a status request after the cluster has started. */
+  readonly startingAt: number | null;
+  /** A node's certificate must have one of these names. A tunnel's address is never among them. */
+  namesOf(node: NodeId): readonly string[];
+  /** `cause` is a clause such as "tls.verify is false". */
+  warnUnverified(cause: string): void;
+}
+
+export interface TlsLinks {
+  readonly [TLS_CONTEXT]?: () => TlsContext;
+}
+
+export function tlsLinksOf(
+  own: OwnSystem,
+  accessOf: () => Pick<NodeAccess, 'clock' | 'giveUp' | 'host' | 'warn'>,
+): TlsLinks {
+  return {
+    [TLS_CONTEXT]() {
+      const access = accessOf();
+      const isAttached = 'attach' in own.definition.node;
+      return {
+        isAttached,
+        startingAt: access.giveUp === undefined ? null : access.clock.now(),
+        folder: own.folder,
+        run: access.clock,
+        // The name of an attached node is only a label.
+        namesOf: (node) => [...(isAttached ? [] : [node]), access.host(node)],
+        warnUnverified: (cause) =>
+          access.warn?.({ code: 'tls-unverified', text: warningOf(cause) }),
+      };
+    },
+  };
+}
+
+/** Links that a user's test constructs have no run, and connect directly. */
+export function tlsContextOf(links: Links & TlsLinks & { readonly folder?: string }): TlsContext {
+  return (
+    links[TLS_CONTEXT]?.() ?? {
+      folder: links.folder ?? '.',
+      run: links.addresses ?? links,
+      isAttached: false,
+      startingAt: null,
+      namesOf: (node) => Object.values(links.addresses[node] ?? {}).map(({ host }) => host),
+      warnUnverified: (cause) => process.emitWarning(warningOf(cause)),
+    }
+  );
+}
+
+function warningOf(cause: string): string {
+  return `server certificates are not checked, because ${cause}; set tls.ca instead`;
+}

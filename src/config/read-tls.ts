@@ -1,0 +1,32 @@
+// Reads a `tls` setting of a config.
+
+import { fillKnown } from '../clients/template.ts';
+import type { TlsSetting } from '../clients/tls/settings.ts';
+import { tlsVariables } from '../clients/tls/variables.ts';
+import type { ConfigVariables } from './variables.ts';
+
+/**
+ * Fills in the variables of a setting that matches `tlsSchema`. Its key and any problem with its
+ * files are added to `variables`, so that only commands that run the system need the files.
+ */
+export function readTls(
+  written: TlsSetting | undefined,
+  variables: ConfigVariables,
+  placeOf: (field: string) => string = () => '',
+): TlsSetting | undefined {
+  if (typeof written !== 'object') return written;
+  const fields = Object.entries(written).map(([field, value]) => {
+    if (typeof value !== 'string') return [field, value];
+    const count = variables.used.length;
+    variables.use(value, placeOf(field));
+    if (field !== 'key' && field !== 'passphrase') {
+      // A host name or a path must stay readable in an error.
+      const added = variables.used.splice(count);
+      variables.used.push(...added.map((each) => ({ ...each, isPublic: true })));
+    }
+    return [field, fillKnown(value, variables.scope)];
+  });
+  const setting = Object.fromEntries(fields);
+  variables.used.push(...tlsVariables(setting, variables.folder, placeOf));
+  return setting;
+}
