@@ -17,8 +17,12 @@ export interface RequestFacts {
 /** Why a request is refused, or null. */
 export function refusal({ method, host, origin, site }: RequestFacts, port: number): string | null {
   if (method !== 'GET' && method !== 'HEAD') return 'only GET and HEAD requests are supported';
-  const own = [`127.0.0.1:${port}`, `localhost:${port}`];
-  if (host === undefined || !own.includes(host)) return 'the request is for another host';
+  // Clients omit HTTP's default port from `Host` and `Origin`.
+  const own = ['127.0.0.1', 'localhost'].flatMap((name) =>
+    port === 80 ? [name, `${name}:80`] : `${name}:${port}`,
+  );
+  if (host === undefined || !own.includes(host.toLowerCase()))
+    return 'the request is for another host';
   if (origin !== undefined && !own.some((each) => origin === `http://${each}`)) {
     return 'the request comes from another site';
   }
