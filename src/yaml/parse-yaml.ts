@@ -3,8 +3,17 @@
 
 import { Composer, CST, type Document, Lexer, LineCounter, Parser } from 'yaml';
 import { assert, InputError } from '../base/errors.ts';
+import { heapLimitBytes, overHeap } from '../base/input/heap-limit.ts';
 import { createMeter, LIMITS, type Limit, overLimit } from '../base/input/limits.ts';
 import { linkNodes, type PlaceAt } from './link-nodes.ts';
+
+/**
+ * The parser's measured heap use, rounded up: at most 660 bytes for a token with its spaces, 90 for a
+ * comment or line break, and 32 for each character of a quoted or block scalar. `base` is for Ordeal.
+ */
+const HEAP_BYTES = { base: 32 * 2 ** 20, token: 700, layout: 100, character: 32 };
+/** Such a file fits in any heap in which Ordeal can run. */
+const SMALL_FILE_LENGTH = 20_000;
 
 export interface ParsedYaml {
   readonly document: Document;
@@ -17,7 +26,7 @@ export interface ParsedYaml {
 export function parseYaml(path: string, text: string, tokens: Limit): ParsedYaml {
   // YAML allows a lone carriage return as a line break; the parser does not.
   const source = text.replaceAll(/\r(?!\n)/g, '\n');
-  if (source.length > tokens.max) countTokens(path, source, tokens);
+  if (source.length > Math.min(tokens.max, SMALL_FILE_LENGTH)) checkSize(path, source, tokens);
   const lines = new LineCounter();
   const placeAt: PlaceAt = (offset) => {
     const { line, col } = lines.linePos(offset);
@@ -36,12 +45,18 @@ export function parseYaml(path: string, text: string, tokens: Limit): ParsedYaml
   return { document, placeAt, valueCount: linkNodes(document, placeAt, tokens) };
 }
 
-/** Counts scalars, punctuation, comments and line breaks, in a tenth of the time of parsing. */
-function countTokens(path: string, source: string, limit: Limit): void {
+/** Counts the tokens and estimates their memory, in a tenth of the time of parsing. */
+function checkSize(path: string, source: string, limit: Limit): void {
   const meter = createMeter(limit);
+  let bytes = HEAP_BYTES.base;
   for (const token of new Lexer().lex(source)) {
-    if (token !== CST.SCALAR && !token.startsWith(' ')) meter(1, path);
+    if (/^["']|\n./.test(token)) bytes += token.length * HEAP_BYTES.character;
+    if (token === CST.SCALAR || token.startsWith(' ')) continue;
+    meter(1, path);
+    bytes += /^[#\r\n]/.test(token) ? HEAP_BYTES.layout : HEAP_BYTES.token;
   }
+  const limitBytes = heapLimitBytes();
+  if (bytes > limitBytes) throw overHeap(path, limitBytes, bytes);
 }
 
 function* syntaxTrees(source: string, lines: LineCounter, placeAt: PlaceAt): Generator<CST.Token> {

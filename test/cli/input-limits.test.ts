@@ -52,6 +52,20 @@ it.each([
   return expectAnswer(`${LIST} huge.yaml`, `huge.yaml: exceeds the limit of ${limit}`);
 });
 
+it.each([
+  [480_000, 254, 'values.yaml: its values exceed the Node.js heap limit of 128 MiB'],
+  // Just below the estimate for this heap.
+  [70_000, 0, 'many-values'],
+])('answers for a config of %i values, below the token limit', (length, exitCode, text) => {
+  const system = {
+    node: { program: `./${file('server.js', '')}`, ports: [3000] },
+    actions: { a: { post: '/x', body: { v: '{v}' }, values: { v: Array(length).fill(1) } } },
+    checks: { c: { noRows: 'always', get: '/y' } },
+  };
+  file('values.yaml', JSON.stringify({ systems: { 'many-values': system } }));
+  return expectAnswer(`${LIST} values.yaml`, text, { exitCode });
+});
+
 it('refuses an endless pipe', () =>
   expectAnswer(`${PLAN} /dev/stdin`, '/dev/stdin: exceeds the limit of 64 MiB', { feed: 'yes' }));
 

@@ -2,7 +2,8 @@
 // a deep value overflows the stack, so the text is measured first.
 
 import { getHeapStatistics } from 'node:v8';
-import { LIMITS, type Limit, overLimit, RefusedInputError } from './limits.ts';
+import { overHeap } from './heap-limit.ts';
+import { LIMITS, type Limit, overLimit } from './limits.ts';
 import { reading, readText } from './read-file.ts';
 
 /** The least that V8 allocates, so that no text is refused that would fit. */
@@ -36,13 +37,6 @@ export function checkJsonSize(text: string, name: string): void {
       heapBytes += text[at + 1] === '}' ? HEAP_BYTES.emptyObject : HEAP_BYTES.container;
     } else if (character === '}' || character === ']') depth--;
     else if (character === ',') heapBytes += HEAP_BYTES.member;
-    if (heapBytes > heapBytesMax) throw overHeap(name, Math.round(heapBytesMax / 2 ** 20));
+    if (heapBytes > heapBytesMax) throw overHeap(name, heapBytesMax, 2 * heapBytesMax);
   }
-}
-
-function overHeap(name: string, mebibytes: number): RefusedInputError {
-  return new RefusedInputError({
-    message: `${name}: its values exceed the Node.js heap limit of ${mebibytes} MiB`,
-    hint: `if this is the right file, set NODE_OPTIONS=--max-old-space-size=${2 * mebibytes}`,
-  });
 }
