@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Writes the images for testing --runtime attach into an archive for kubernetes.sh. Run it in a box that has iptables
-# and iproute2. pause:local, agent:local and etcd:local are one image, which has the programs of all three.
+# and iproute2. pause:local, ordeal-agent:latest and etcd:local are one image, with the programs of all three.
 # Usage: attach-images.sh ARCHIVE NODE ETCD
 set -euo pipefail
 archive=$(realpath "$1")
@@ -31,6 +31,6 @@ cat >config.json <<END
 }
 END
 cat >manifest.json <<END
-[{ "Config": "config.json", "RepoTags": ["pause:local", "agent:local", "etcd:local"], "Layers": ["layer.tar"] }]
+[{ "Config": "config.json", "RepoTags": ["pause:local", "ordeal-agent:latest", "etcd:local"], "Layers": ["layer.tar"] }]
 END
 tar -cf "$archive" config.json manifest.json layer.tar

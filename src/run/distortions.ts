@@ -32,6 +32,9 @@ function distortionOf({ doubts, warnings = [] }: Findings): Distortion | null {
   if (usedUnsimulatedFeature({ doubts })) {
     return { text: 'the simulator refused a feature of the program' };
   }
+  if (warnings.some(({ code }) => code === 'agent-memory-kill')) {
+    return { text: "Ordeal's agent may have caused an out-of-memory kill" };
+  }
   return warnings.some(({ code }) => code === 'syncs-untraced')
     ? { text: UNTRACED, cause: 'untraced' }
     : null;

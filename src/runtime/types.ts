@@ -83,7 +83,13 @@ export type Capabilities = Readonly<Record<Ability, Capability>> &
 
 /** Something that a runtime could not observe in this run, and that may affect the verdict. */
 export interface RuntimeWarning {
-  readonly code: 'output-unverified' | 'files-outside-volumes' | 'sync-assumed' | 'syncs-untraced';
+  readonly code:
+    | 'output-unverified'
+    | 'files-outside-volumes'
+    | 'sync-assumed'
+    | 'syncs-untraced'
+    | 'agent-memory-low'
+    | 'agent-memory-kill';
   /** One sentence. */
   readonly text: string;
 }

@@ -67,6 +67,8 @@ export const limitLabels: Readonly<Record<LimitCode, Label | null>> = {
   'request-unanswered': null,
   'output-unverified': null,
   'syncs-untraced': null,
+  'agent-memory-low': null,
+  'agent-memory-kill': null,
   'node-misspoke': null,
   'tunnel-stalled': null,
   'load-adjusted': null,
@@ -84,6 +86,7 @@ export const limitLabels: Readonly<Record<LimitCode, Label | null>> = {
  * the run ends without results. The terminal report does not repeat them.
  */
 export const ANNOUNCED: ReadonlySet<string> = new Set<RunWarning['code']>([
+  'agent-memory-low',
   'load-adjusted',
   'option-ignored',
   'node-misspoke',

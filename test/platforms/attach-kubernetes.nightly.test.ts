@@ -10,7 +10,8 @@ import { describeWithBox, labScript, startBox } from './support/box.ts';
 import { ETCD_PODS } from './support/etcd-pods.ts';
 
 const PATIENT = { timeout: 200_000, interval: 1_000 };
-const PODS = { context: 'lab', namespace: 'test', selector: 'app=etcd', agentImage: 'agent:local' };
+/** The default agent image is loaded into the cluster, and no registry has it. */
+const PODS = { context: 'lab', namespace: 'test', selector: 'app=etcd' };
 const READS = { name: 'reads', default: 'linearizable', choices: ['linearizable', 'serializable'] };
 const RULES =
   'for net in /run/netns/*; do nsenter --net=$net iptables-nft-save; nsenter --net=$net iptables-legacy-save; done';
@@ -73,6 +74,7 @@ describeWithBox('attaching to pods', { timeout: 600_000 }, () => {
   it('finds etcd valid under deletions and partitions, with a failover', async () => {
     const { exitCode, all } = await run('--time-limit 90s');
     expect(exitCode, all).toBe(0);
+    expect(all).toContain('pod etcd-0 uses an unknown part of its limit of 300 MiB');
     expect(all).toMatch(/\d failovers? seen/);
     for (const kind of ['partition', 'kill', 'restart'])
       expect(all).toMatch(new RegExp(`f\\d+ ${kind} n`));

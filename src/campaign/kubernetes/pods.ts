@@ -84,7 +84,7 @@ function containerObstacle(state: ContainerState, image: string): Obstacle | nul
   if (reason.includes('Image')) {
     return {
       message: `the cluster cannot pull the image ${image}: ${message.replace(/^Back-off .*ErrImagePull: /, '')}`,
-      hint: `${IMAGE_HINT}; a private registry needs --image-pull-secret`,
+      hint: `${IMAGE_HINT}; a private registry needs --image-pull-secret, and a loaded image with the tag latest needs --image-pull-policy IfNotPresent`,
       patienceMs: reason.includes('ImagePull') ? PULL_PATIENCE_MS : 0,
     };
   }

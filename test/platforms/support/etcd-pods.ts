@@ -25,6 +25,7 @@ export const ETCD_PODS = JSON.stringify({
             name: 'etcd',
             image: 'etcd:local',
             command: ['sh', '-c', START],
+            resources: { limits: { memory: '300Mi' } },
             env: [
               { name: 'NAME', valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } },
               { name: 'IP', valueFrom: { fieldRef: { fieldPath: 'status.podIP' } } },

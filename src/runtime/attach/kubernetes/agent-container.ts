@@ -6,6 +6,14 @@ export const LEASE_MS = 30_000;
 /** As the content of the lease file, it ends the lease at once. */
 export const RELEASED = 'released';
 
+/** The agent counts against the pod's memory limit, and V8 would size its heap for the machine. */
+export const NODE: readonly string[] = [
+  'node',
+  '--max-semi-space-size=1',
+  '--max-old-space-size=64',
+  '--v8-pool-size=1',
+];
+
 export const FILES = {
   lease: '/tmp/ordeal-lease',
   agent: '/tmp/ordeal-agent.mjs',
@@ -70,7 +78,7 @@ fs.writeFileSync('${FILES.agent}', code);
 fs.writeFileSync('${FILES.pid}', String(process.pid));
 const start = () => (fs.existsSync('${FILES.lease}') ? import(${JSON.stringify(FILES.agent)}) : setTimeout(start, 20));
 start();`;
-  return ['node', '-e', script];
+  return [...NODE, '-e', script];
 }
 
 /** It targets no other container, because it would end for good when that one restarts. */
@@ -83,7 +91,9 @@ export function agentContainer(
   return {
     name,
     image,
-    command: ['node', '-e', WATCHDOG, podUid],
+    // By default, Kubernetes pulls a `latest` tag even if the image was loaded into the node.
+    imagePullPolicy: 'IfNotPresent',
+    command: [...NODE, '-e', WATCHDOG, podUid],
     securityContext: {
       runAsUser: changesNetwork ? 0 : 65_534,
       runAsNonRoot: !changesNetwork,

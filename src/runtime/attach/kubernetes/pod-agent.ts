@@ -14,6 +14,7 @@ import {
   FILES,
   LEASE_MS,
   loaderCommand,
+  NODE,
   RELEASED,
 } from './agent-container.ts';
 import { execWords, type PodApi } from './pod-api.ts';
@@ -74,7 +75,7 @@ export class PodAgent {
     this.#agent = agent;
     agent.onLost((reason) => this.tunnel.break(reason));
     this.#renew(agent).catch((error) => this.tunnel.break(messageOf(error)));
-    const child = this.#exec(['node', FILES.agent, '--tunnel']);
+    const child = this.#exec([...NODE, FILES.agent, '--tunnel']);
     this.#tunnelProcess = child;
     child.stdout.on('data', this.tunnel.receive);
     child.stderr.resume();

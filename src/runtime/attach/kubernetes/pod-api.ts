@@ -3,7 +3,7 @@
 import { HarnessError, InputError } from '../../../base/errors.ts';
 import type { PodAttachment } from '../../attachment.ts';
 import { Kubectl } from '../../host/kubectl.ts';
-import { deletesPods, type Needs, type Pod } from './pods.ts';
+import { deletesPods, type Needs, type Pod, type PodMetrics } from './pods.ts';
 
 const PERMISSIONS = [
   'list pods',
@@ -45,6 +45,18 @@ export class PodApi {
   async list(): Promise<readonly Pod[]> {
     const words = ['get', 'pods', `--selector=${this.attachment.selector}`];
     return (await this.kubectl.json<{ items: Pod[] }>(words))?.items ?? [];
+  }
+
+  /** Empty if the cluster has no metrics API, or the user may not read it. */
+  async metrics(): Promise<readonly PodMetrics[]> {
+    const words = [
+      'get',
+      'pods.metrics.k8s.io',
+      `--selector=${this.attachment.selector}`,
+      '--output=json',
+    ];
+    const { stdout, failure } = await this.kubectl.call(words);
+    return failure === null ? (JSON.parse(stdout) as { items: PodMetrics[] }).items : [];
   }
 
   async checkPermissions(needs: Needs): Promise<void> {

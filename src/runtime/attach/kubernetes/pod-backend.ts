@@ -7,6 +7,7 @@ import { AGENT_PREFIX, LEASE_MS } from './agent-container.ts';
 import { addContainerWords, deleteWords, execWords, logWords, PodApi } from './pod-api.ts';
 import { PodCluster } from './pod-cluster.ts';
 import { NO_RELAY } from './pod-facilities.ts';
+import { headroomWarnings } from './pod-memory.ts';
 import {
   changesNetwork,
   choosePods,
@@ -56,6 +57,7 @@ export function podBackend(attachment: PodAttachment): AttachBackend {
         ...targets,
         ...commandsOf(api, needs),
         ...(deletesPods(needs) ? lostDirectories(pods) : []),
+        ...(await headroomWarnings(pods, api)),
       ];
     },
     async start(spec, signal) {
@@ -64,6 +66,9 @@ export function podBackend(attachment: PodAttachment): AttachBackend {
       );
       for (const text of deletesPods(spec.needs ?? []) ? lostDirectories(pods) : [])
         spec.onWarning?.({ code: 'files-outside-volumes', text });
+      for (const text of await headroomWarnings(pods, api))
+        spec.onWarning?.({ code: 'agent-memory-low', text });
+      signal.throwIfAborted();
       const cluster = new PodCluster(api, spec, pods);
       await cluster.attach(signal);
       return cluster;

@@ -27,6 +27,7 @@ import type { Cluster, ClusterSpec, NodeExit, NodeState } from '../../types.ts';
 import { LEASE_MS } from './agent-container.ts';
 import type { PodContext } from './pod-agent.ts';
 import { execWords, type PodApi } from './pod-api.ts';
+import { AGENT_MEMORY } from './pod-memory.ts';
 import { PodNetwork } from './pod-network.ts';
 import { PodNode } from './pod-node.ts';
 import { PodWatch } from './pod-watch.ts';
@@ -160,7 +161,12 @@ export class PodCluster implements Cluster {
       (output) => spec.onOutput?.(id, now(), output),
     );
     this.#logs.push(log);
-    const onExit = (reason: string): void => {
+    const onExit = (what: string, mayBeFromAgent: boolean): void => {
+      const reason = mayBeFromAgent ? `${what}, possibly because ${AGENT_MEMORY}` : what;
+      if (mayBeFromAgent) {
+        const text = `${reason}; give the pod more memory, and repeat the run`;
+        spec.onWarning?.({ code: 'agent-memory-kill', text });
+      }
       const lastLines = log.lastLines().map((line) => clip(sanitize(line), 400));
       log.note('exited', reason);
       this.#exits.send({ node: id, reason, lastLines });

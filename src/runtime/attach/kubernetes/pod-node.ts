@@ -10,6 +10,12 @@ import { LEASE_MS } from './agent-container.ts';
 import { PodAgent, type PodContext } from './pod-agent.ts';
 import { podFacilities } from './pod-facilities.ts';
 import { PodLog } from './pod-log.ts';
+import {
+  AGENT_MEMORY,
+  mayBeKilledForAgent,
+  mayHaveEndedForAgent,
+  memoryLimit,
+} from './pod-memory.ts';
 import type { PodNetwork } from './pod-network.ts';
 import { checkSafety, exitCount, isLive, type Pod, serverStatus } from './pods.ts';
 
@@ -20,8 +26,8 @@ export interface PodNodeParts extends PodContext {
   readonly id: NodeId;
   readonly log: NodeLog;
   readonly network: PodNetwork;
-  /** A container or pod ended, and Ordeal did not cause it. */
-  readonly onExit: (reason: string) => void;
+  /** A container or pod ended, and no fault caused it. */
+  readonly onExit: (reason: string, mayBeFromAgent: boolean) => void;
   readonly onFailure: (error: unknown) => void;
 }
 
@@ -101,7 +107,10 @@ export class PodNode {
     if (pod === undefined || !isLive(pod)) {
       current.isGone = true;
       if (!current.isDeletedByOrdeal)
-        onExit(`pod ${name} was deleted, evicted or relabelled, but not by Ordeal`);
+        onExit(
+          `pod ${name} was deleted, evicted or relabelled, but not by Ordeal`,
+          pod !== undefined && mayHaveEndedForAgent(pod),
+        );
       return;
     }
     current.pod = pod;
@@ -111,7 +120,10 @@ export class PodNode {
       const how = end === undefined ? '' : ` with code ${end.exitCode} (${end.reason})`;
       for (let count = current.exits.get(status.name) ?? 0; count < exitCount(status); count++) {
         current.exits.set(status.name, count + 1);
-        onExit(`container ${status.name} of pod ${name} exited${how}`);
+        onExit(
+          `container ${status.name} of pod ${name} exited${how}`,
+          mayBeKilledForAgent(pod, status),
+        );
       }
     }
     current.log.follow(pod);
@@ -238,9 +250,12 @@ export class PodNode {
     await this.#switchPorts();
     const isExplained = (): boolean => incarnation.isDeletedByOrdeal || incarnation.isGone;
     if (await this.#parts.watch.until(isExplained, EXPLANATION_MS)) return;
+    const memory = Number.isFinite(memoryLimit(incarnation.pod))
+      ? `, and the memory limit (${AGENT_MEMORY})`
+      : '';
     throw new HarnessError({
       message: `lost the connection to the agent in pod ${incarnation.pod.metadata.name}: ${reason}`,
-      hint: `check the connection to the cluster; the pod's network faults expire after ${LEASE_MS / 1_000} s`,
+      hint: `check the connection to the cluster${memory}; the pod's network faults expire after ${LEASE_MS / 1_000} s`,
     });
   }
 

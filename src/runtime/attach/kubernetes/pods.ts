@@ -23,6 +23,16 @@ export interface ContainerStatus {
   readonly lastState?: ContainerState;
 }
 
+export interface Limited {
+  readonly resources?: { readonly limits?: { readonly memory?: string } };
+}
+
+interface Container extends Limited {
+  readonly name: string;
+  /** `Always` makes an init container a sidecar. */
+  readonly restartPolicy?: string;
+}
+
 export interface Pod {
   readonly metadata: {
     readonly name: string;
@@ -35,9 +45,10 @@ export interface Pod {
       readonly controller?: boolean;
     }[];
   };
-  readonly spec: {
+  readonly spec: Limited & {
     readonly hostNetwork?: boolean;
-    readonly containers: readonly { readonly name: string }[];
+    readonly containers: readonly Container[];
+    readonly initContainers?: readonly Container[];
     readonly ephemeralContainers?: readonly object[];
     readonly volumes?: readonly {
       readonly name: string;
@@ -47,11 +58,19 @@ export interface Pod {
   };
   readonly status: {
     readonly phase?: string;
+    readonly reason?: string;
+    readonly message?: string;
     readonly podIP?: string;
     readonly podIPs?: readonly { readonly ip: string }[];
     readonly containerStatuses?: readonly ContainerStatus[];
     readonly ephemeralContainerStatuses?: readonly ContainerStatus[];
   };
+}
+
+/** An item of the metrics API. */
+export interface PodMetrics {
+  readonly metadata: { readonly name: string };
+  readonly containers: readonly { readonly usage: { readonly memory: string } }[];
 }
 
 export type Needs = readonly (Ability | ExtraAbility)[];
