@@ -10,6 +10,10 @@ export const processVariables: Variables = [
     '`1` reaches containers through [the tunnel](engines.md), even on a local engine',
   ],
   ['ORDEAL_PUBLISH_PORTS', 'an alias of `ORDEAL_TUNNEL`'],
+  [
+    'ORDEAL_SUBNET_RANGE',
+    "the range of the [nodes' addresses](clusters.md#addresses); default: `198.18.0.0/15`",
+  ],
   ['ORDEAL_BASE_IMAGE', 'a local base image for sandboxes and hosted nodes'],
   ['ORDEAL_DEBIAN_IMAGE', 'the image in which `debian(…)` runs `apt`'],
   [

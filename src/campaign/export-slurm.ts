@@ -1,6 +1,7 @@
 // A campaign as a Slurm array job: each task one shard, its blob in a file that all nodes share.
 // https://slurm.schedmd.com/job_array.html
 
+import { subnetEnvironment } from '../base/subnet-range.ts';
 import type { CampaignPlan } from './types.ts';
 
 export interface SlurmJob {
@@ -26,6 +27,7 @@ export function slurmJob({ plan, path, shards, deadlineMs, quote }: SlurmJob): s
     `#   npx --no ordeal merge ${blobs}/*.json`,
     'set -eu',
     `export ORDEAL_SHARDS=${shards}`,
+    ...Object.entries(subnetEnvironment()).map(([name, value]) => `export ${name}=${value}`),
     `mkdir -p ${quote(blobs)}`,
     '# --no: fail if Ordeal is not installed here. The npm package named ordeal is unrelated.',
     '# Exits 0 once the blob is written: `ordeal merge` checks the verdicts.',

@@ -1,6 +1,7 @@
 // Which runtime a run gets, and why.
 
 import { CapabilityError, HarnessError, InputError } from '../base/errors.ts';
+import { subnetRange } from '../base/subnet-range.ts';
 import { createAttachRuntime } from './attach/runtime.ts';
 import { checkAttachment, Deployment } from './deployment/deployment.ts';
 import { describeBaseImage, ensureBaseImage, isBaseDownloaded } from './docker/base-image.ts';
@@ -47,6 +48,8 @@ export async function chooseRuntime(
   asker: Asker,
 ): Promise<ChosenRuntime> {
   for (const kind of kinds) checkAttachment(kind, name);
+  // Reports an invalid setting before any image is built.
+  if (name !== 'sim' && name !== 'attach') subnetRange();
   switch (name) {
     case 'attach':
       if (asker.mayAttach) return { runtime: createAttachRuntime(), why: null };

@@ -1,6 +1,7 @@
 // A campaign as a Kubernetes Indexed Job, for both `export` and `submit`. Each index runs one shard.
 // https://kubernetes.io/docs/concepts/workloads/controllers/job/#completion-mode
 
+import { subnetEnvironment } from '../../base/subnet-range.ts';
 import { shardArguments } from '../shard.ts';
 import type { CampaignPlan } from '../types.ts';
 import { ENGINE_ADDRESS, ENGINE_MOUNT, ENGINE_VOLUMES, engineSidecar } from './engine-sidecar.ts';
@@ -139,6 +140,7 @@ function containerOf(job: KubernetesJob, submitted?: Submitted): object {
   if (submitted !== undefined && submitted.shards.length < shards) {
     env.push({ name: 'ORDEAL_SHARD_LIST', value: submitted.shards.join() });
   }
+  for (const [name, value] of Object.entries(subnetEnvironment())) env.push({ name, value });
   if (privilegedEngine) env.push({ name: 'DOCKER_HOST', value: ENGINE_ADDRESS });
   return {
     name: CONTAINER,

@@ -4,6 +4,7 @@ import { homedir } from 'node:os';
 import { resolve } from 'node:path';
 import { hostTimestamp } from '../../base/clock.ts';
 import { HarnessError, UsageError } from '../../base/errors.ts';
+import { subnetEnvironment } from '../../base/subnet-range.ts';
 import { shardArguments } from '../../campaign/shard.ts';
 import { runSwarmJob, type SwarmJob } from '../../campaign/submit-swarm.ts';
 import { BASE_IMAGE_VARIABLE } from '../../runtime/docker/base-image.ts';
@@ -24,6 +25,7 @@ export async function prepareSwarm({
   options,
   note,
 }: SubmitRequest): Promise<Scheduler> {
+  const subnet = subnetEnvironment();
   const search = await findEngine();
   if (!search.found) throw new HarnessError({ message: search.reason, hint: search.remedy });
   const { engine } = search;
@@ -44,6 +46,7 @@ export async function prepareSwarm({
       ORDEAL_SHARDS: String(options.shards),
       [BASE_IMAGE_VARIABLE]: image.baseTag,
       NO_COLOR: '1',
+      ...subnet,
     },
     mounts: options.corpus === null ? [] : [mountOf(options.corpus)],
     shards: options.shards,

@@ -2,6 +2,7 @@
 
 import { createRealClock } from '../../base/clock.ts';
 import { randomSeed } from '../../base/random.ts';
+import { SUBNET_VARIABLE, subnetRange } from '../../base/subnet-range.ts';
 import type { DoctorCheck } from '../host/doctor-check.ts';
 import { PROBE_PORT, sendProbe } from '../sandbox/prober.ts';
 import { nodeAddress } from '../sandbox/subnet.ts';
@@ -56,7 +57,7 @@ function describePath(isDirect: boolean, works: boolean): DoctorCheck {
     : 'through a tunnel in the engine’s API';
   if (works) return { name, state: 'ok', text };
   const remedy = isDirect
-    ? `allow traffic to 198.18.0.0/15 in this machine’s firewall and VPN, or set ${TUNNEL_VARIABLE}=1`
+    ? `allow traffic to ${subnetRange()} in this machine’s firewall and VPN, choose another range with ${SUBNET_VARIABLE}, or set ${TUNNEL_VARIABLE}=1`
     : 'allow traffic between containers in the firewall of the engine’s machine';
   return { name, state: 'failed', text: `a test connection failed (${text})`, remedy };
 }

@@ -1,15 +1,13 @@
 // A run's own network: a bridge with a subnet that nobody else uses, and no way out.
 
-import { networkInterfaces } from 'node:os';
 import { HarnessError, messageOf } from '../../base/errors.ts';
+import { SUBNET_REMEDY, subnetRange } from '../../base/subnet-range.ts';
 import { withDeadline } from '../host/with-deadline.ts';
-import { candidateSubnets, overlaps, type Subnet, tunnelAddress } from '../sandbox/subnet.ts';
+import { freeSubnets, type Subnet, tunnelAddress } from '../sandbox/subnet.ts';
 import { call, type Engine } from './engine.ts';
 import { runLabels } from './labels.ts';
 import type { Resources } from './resources.ts';
 
-/** Subnets to try before giving up: others may take one in the same moment. */
-const TRIES_MAX = 32;
 const CREATE_DEADLINE_MS = 60_000;
 
 export interface RunName {
@@ -37,11 +35,8 @@ export async function createNetwork(
   reserved: readonly string[] = [],
 ): Promise<Network> {
   const taken = [...reserved, ...(await takenNetworks(engine))];
-  const free = candidateSubnets(run.id).filter(
-    (subnet) => !taken.some((cidr) => overlaps(subnet, cidr)),
-  );
   let last: unknown = null;
-  for (const subnet of free.slice(0, TRIES_MAX)) {
+  for (const subnet of freeSubnets(run.id, taken)) {
     try {
       const made = resources.make('network', run.name, () =>
         engine.docker.createNetwork({
@@ -67,20 +62,15 @@ export async function createNetwork(
     }
   }
   throw new HarnessError({
-    message: `no subnet of 198.18.0.0/15 is free for the network ${run.name}`,
-    hint: 'remove unused networks: `ordeal clean`, then docker network prune',
+    message: `no subnet of ${subnetRange()} is free for the network ${run.name}`,
+    hint: `${SUBNET_REMEDY}, or remove unused networks: \`ordeal clean\`, then docker network prune`,
     cause: last,
   });
 }
 
-/** Networks of the engine and of this machine; some VPNs use addresses of 198.18.0.0/15 too. */
 async function takenNetworks(engine: Engine): Promise<readonly string[]> {
   const networks = await call('listing networks', engine.docker.listNetworks());
-  const inEngine = networks.flatMap((network) =>
+  return networks.flatMap((network) =>
     (network.IPAM?.Config ?? []).map((config) => config.Subnet ?? ''),
   );
-  const here = Object.values(networkInterfaces()).flatMap((list) =>
-    (list ?? []).map((face) => face.cidr ?? ''),
-  );
-  return [...inEngine, ...here];
 }

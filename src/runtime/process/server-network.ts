@@ -2,18 +2,16 @@
 // bridge has a network to itself, because Docker lets the firewall of a machine drop what goes from
 // one port of its bridges to another.
 
-import { networkInterfaces } from 'node:os';
 import { HarnessError, messageOf } from '../../base/errors.ts';
 import { shortHash } from '../../base/short-hash.ts';
+import { SUBNET_REMEDY, subnetRange } from '../../base/subnet-range.ts';
 import type { Agent } from '../sandbox/agent.ts';
 import { runTool } from '../sandbox/run-tool.ts';
-import { candidateSubnets, overlaps, type Subnet } from '../sandbox/subnet.ts';
+import { freeSubnets, type Subnet } from '../sandbox/subnet.ts';
 import { type EmptyNetwork, openNetwork } from './namespace.ts';
 
 /** Reads commands from its input. */
 const IP_BATCH = ['ip', '-batch', '-'] as const;
-/** Subnets to try before giving up: others may take one in the same moment. */
-const TRIES_MAX = 32;
 
 export class ServerNetwork {
   readonly subnet: Subnet;
@@ -80,14 +78,8 @@ export async function createServerNetwork(runId: string): Promise<ServerNetwork>
 }
 
 async function claimSubnet(runId: string, device: string): Promise<Subnet> {
-  const taken = Object.values(networkInterfaces()).flatMap((list) =>
-    (list ?? []).map((face) => face.cidr ?? ''),
-  );
-  const free = candidateSubnets(runId).filter(
-    (subnet) => !taken.some((cidr) => overlaps(subnet, cidr)),
-  );
   let last: unknown = null;
-  for (const subnet of free.slice(0, TRIES_MAX)) {
+  for (const subnet of freeSubnets(runId)) {
     try {
       // The kernel has each way once, so that of two runs only one gets it.
       await runTool(IP_BATCH, lines(`route add ${subnet.cidr} dev ${device}`));
@@ -99,8 +91,8 @@ async function claimSubnet(runId: string, device: string): Promise<Subnet> {
     }
   }
   throw new HarnessError({
-    message: 'no subnet of 198.18.0.0/15 is free for the network of the nodes',
-    hint: 'run `ip route` to see which subnets are in use',
+    message: `no subnet of ${subnetRange()} is free for the network of the nodes`,
+    hint: `${SUBNET_REMEDY}; \`ip route\` lists the subnets in use`,
     cause: last,
   });
 }

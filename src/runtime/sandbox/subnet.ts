@@ -1,8 +1,10 @@
-// The addresses of a run's network: one /24 of 198.18.0.0/15, which is reserved for benchmarks of
-// network devices (RFC 2544) and so belongs to nobody. 512 runs can share an engine.
+// The addresses of a run's network, which is one /24 of the configured range.
 
 import { isIPv4 } from 'node:net';
+import { networkInterfaces } from 'node:os';
+import { assert } from '../../base/errors.ts';
 import { shortHash } from '../../base/short-hash.ts';
+import { subnetRange } from '../../base/subnet-range.ts';
 
 /** Four parts of an IPv4 network `a.b.c.0/24`, as text: `198.18.7`. */
 export interface Subnet {
@@ -12,23 +14,38 @@ export interface Subnet {
   readonly gateway: string;
 }
 
-const SUBNET_COUNT = 512;
+/** The number of subnets to try, because another run may take one at the same moment. */
+const TRIES_MAX = 32;
 /** The first node's last part; 1 is the gateway. */
 const FIRST_NODE = 10;
 /** More nodes than this do not fit into one network. */
 export const NODE_COUNT_MAX = 240;
 
-/**
- * All subnets, from one that depends on the run on, so that runs that start together rarely want
- * the same.
- */
+/** All subnets of the range. The first depends on the run, so that concurrent runs rarely collide. */
 export function candidateSubnets(runId: string): readonly Subnet[] {
+  const range = parse(subnetRange());
+  assert(range !== null, 'the range was validated');
+  const count = 2 ** (24 - range.bits);
   const start = Number.parseInt(shortHash(runId).slice(0, 6), 16);
-  return Array.from({ length: SUBNET_COUNT }, (_, offset) => {
-    const index = (start + offset) % SUBNET_COUNT;
-    const prefix = `198.${18 + Math.floor(index / 256)}.${index % 256}`;
+  return Array.from({ length: count }, (_, offset) => {
+    const address = range.address + 256 * ((start + offset) % count);
+    const prefix = [24, 16, 8].map((shift) => (address >>> shift) & 255).join('.');
     return { prefix, cidr: `${prefix}.0/24`, gateway: `${prefix}.1` };
   });
+}
+
+/** The first candidates that overlap neither `reserved` nor an interface, such as a VPN's. */
+export function freeSubnets(runId: string, reserved: readonly string[] = []): readonly Subnet[] {
+  const local = Object.values(networkInterfaces()).flatMap((list = []) =>
+    list.flatMap(({ cidr }) => cidr ?? []),
+  );
+  const taken = [...reserved, ...local];
+  const free: Subnet[] = [];
+  for (const subnet of candidateSubnets(runId)) {
+    if (!taken.some((cidr) => overlaps(subnet, cidr))) free.push(subnet);
+    if (free.length === TRIES_MAX) break;
+  }
+  return free;
 }
 
 /** The address from which the tunnel connects to the nodes. */

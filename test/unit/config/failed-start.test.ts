@@ -5,7 +5,7 @@ import { plainProgress } from '../../../src/cli/run/plain-progress.ts';
 import { explainStart } from '../../../src/config/explain-start.ts';
 
 it.each([
-  ['==> No private IPv4 address found', /198\.18\.0\.0\/15.*ipv4_address/],
+  ['==> No private IPv4 address found', /198\.18\.0\.0\/15.*ORDEAL_SUBNET_RANGE.*ipv4_address/],
   ['unknown flag', /check its command/],
 ])('gives a remedy for %s', async (line, remedy) => {
   const { hint } = await explainStart(

@@ -54,6 +54,7 @@ describe('a network', () => {
     expect(outcome).toMatchObject({
       code: 'harness',
       message: 'no subnet of 198.18.0.0/15 is free for the network ordeal-run',
+      hint: expect.stringContaining('set ORDEAL_SUBNET_RANGE'),
     });
   });
 
