@@ -34,13 +34,14 @@ export function systemOf(own: OwnSystem): System {
   const { metrics, alerts, usualNemeses, application, statusTimeoutMs } = own.definition;
   const { faultSchedule = application === true ? 'sequential' : undefined } = own.definition;
   const setup = setupOf(own);
+  const notes = notesOf(own);
   return {
     name,
     summary: own.definition.summary ?? 'a user-defined system',
     roles: own.definition.roles ?? [],
     reportsRoles: own.definition.status !== undefined,
     nodes: own.nodes,
-    ...(own.notes.length === 0 ? {} : { notes: own.notes }),
+    ...(notes.length === 0 ? {} : { notes }),
     ...(own.source === null ? {} : { source: own.source }),
     ...timeTelling(own),
     missingPackages: own.missingPackages,
@@ -258,4 +259,18 @@ async function statusMistake(
 
 function isReady({ ready }: SystemDefinition, statuses: readonly (StatusAnswer | null)[]): boolean {
   return ready === undefined ? !statuses.includes(null) : ready(statuses);
+}
+
+/** The hooks that were read from commands in YAML carry the notes on those commands. */
+function notesOf({
+  notes,
+  definition: { nemeses = [], membership },
+}: OwnSystem): readonly string[] {
+  const hooks = [...nemeses.map(({ inject }) => inject), membership?.remove];
+  return [
+    ...notes,
+    ...hooks.flatMap(
+      (hook) => (hook as Partial<Pick<OwnSystem, 'notes'>> | undefined)?.notes ?? [],
+    ),
+  ];
 }

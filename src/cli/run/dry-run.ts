@@ -7,6 +7,7 @@ import { makePlan } from '../../faults/plan/make-plan.ts';
 import { nemesisNameOf } from '../../faults/plan/opening.ts';
 import { sampledNeeds } from '../../faults/possible.ts';
 import { nodeKindOf } from '../../registry/node-kind.ts';
+import { span } from '../../report/line.ts';
 import { backendOf } from '../../runtime/attach/runtime.ts';
 import { chooseRuntime } from '../../runtime/choose-runtime.ts';
 import type { Chosen } from '../../spec/choose-parts.ts';
@@ -23,6 +24,7 @@ export async function dryRun(output: Output, chosen: Chosen, json: boolean): Pro
       hint: 'other runtimes change only the clusters that they start',
     });
   }
+  for (const text of system.notes ?? []) output.progress([span('dim', 'note  '), ` ${text}`]);
   const kind = nodeKindOf(system, chosen);
   const progress = (text: string): void => output.progress([text]);
   const { runtime } = await chooseRuntime('attach', [kind], { progress, mayAttach: true });

@@ -6,6 +6,7 @@ import type { FaultCommands } from '../../system/own-fault.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
 import type { HookLinks, NemesisDefinition } from '../definition.ts';
 import { ConfigVariables } from '../variables.ts';
+import { checkPlaceholders } from '../yaml/command-placeholders.ts';
 import { fillNode } from '../yaml/read-membership.ts';
 import { runCommand } from './run-command.ts';
 
@@ -58,6 +59,7 @@ function readNemesis(at: LocatedValue, folder: string): NemesisDefinition {
     inject: Object.assign((node: HookLinks) => run('inject', inject, node), {
       commands,
       variables: variables.used,
+      notes: ['inject', 'heal', 'evidence'].flatMap((key) => checkPlaceholders(at.field(key))),
     }),
     ...(heal && { heal: (node) => run('heal', heal, node) }),
     ...(evidence && { evidence: (node) => run('evidence', evidence, node).then(() => true) }),

@@ -8,6 +8,7 @@ import type { Members } from '../../system/changes.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
 import type { MembershipDefinition, MembershipHook } from '../definition.ts';
 import { ConfigVariables } from '../variables.ts';
+import { checkPlaceholders } from './command-placeholders.ts';
 
 /** Other braces belong to the command, as in a shell variable or `awk '{print}'`. */
 const PLACEHOLDER = /(?<!\$)\{(node|host)\}/g;
@@ -30,7 +31,9 @@ export function readMembership(at: LocatedValue, folder: string): MembershipDefi
       parseMembers(await exec(argvOf(members)), allNodes, members),
     ...(add && { add: hookOf(add) }),
     ...(promote && { promote: hookOf(promote) }),
-    remove: hookOf(remove),
+    remove: Object.assign(hookOf(remove), {
+      notes: [add, promote, remove].flatMap(checkPlaceholders),
+    }),
     env: Object.assign(readEnvironment(at, variables), { variables: variables.used }),
   };
 }

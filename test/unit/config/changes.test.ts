@@ -273,6 +273,7 @@ describe('membership', () => {
     [{ spares: ['proxy'] }, /:8:\d+: app depends on proxy, which is a spare/],
     [{ spares: ['kv', 'app'] }, /:3: .*every node is a spare/],
     [{ remove: 'drop {nod}' }, /:3:\d+: remove: expected {node} or {host}/],
+    [{ add: 'join {Host}' }, /:3:\d+: add: unknown placeholder {Host}/],
     [{ environment: { A: '{peers}' } }, /:3:\d+: A: unknown placeholder {peers}/],
   ])('rejects %j', (fields, message) => {
     expect(() => commands(fields)).toThrow(message);
