@@ -10,9 +10,7 @@ export function listedWarnings({ warnings = [] }: RunResults): readonly RunWarni
   return warnings.filter(({ code }) => !SHOWN_ELSEWHERE.includes(code));
 }
 
-/** Omits the warnings that were printed as notes, before or during the run. */
+/** Omits the warnings that were printed as notes during the run. */
 export function terminalWarnings(results: RunResults): readonly RunWarning[] {
-  return listedWarnings(results).filter(
-    ({ code }) => !ANNOUNCED.has(code) && code !== 'nemesis-unavailable',
-  );
+  return listedWarnings(results).filter(({ code }) => !ANNOUNCED.has(code));
 }

@@ -4,6 +4,7 @@ import { findNemesis } from '../../nemeses/index.ts';
 import type { Workload, WorkloadSettings } from '../../workloads/workload.ts';
 import { UsageError } from '../base/errors.ts';
 import { borne } from '../faults/assumptions.ts';
+import { type Lack, missingFor } from '../faults/capabilities.ts';
 import { obstacleTo } from '../faults/possible.ts';
 import type { Nemesis } from '../faults/vocabulary/nemesis.ts';
 import type { Capabilities, RuntimeName } from '../runtime/types.ts';
@@ -41,10 +42,7 @@ export interface DefaultNemeses {
   readonly warnings?: readonly RunWarning[];
 }
 
-/**
- * The usual faults, and skewed clocks where the runtime can skew them in every way; of these what
- * the system must bear.
- */
+/** The default nemeses that the system tolerates and the runtime supports. */
 export function defaultNemeses(
   capabilities: Capabilities | null,
   { system, nodes, options }: Pick<RunSpec, 'nodes' | 'options'> & { readonly system: System },
@@ -66,9 +64,32 @@ export function defaultNemeses(
       hint: 'name the nemeses, such as kill, or none for a run without faults',
     });
   }
-  if (capabilities !== null) return availableDefaults(all, capabilities, { system, nodes });
+  if (capabilities !== null) {
+    const found = availableDefaults(all, capabilities, { system, nodes });
+    // Without `warnings`, no default is available, and the run is refused.
+    if (found.warnings === undefined) return found;
+    const warnings = [...found.warnings, ...unavailableClock(capabilities, system, options)];
+    return { nemeses: found.nemeses, notes: warnings.map(({ text }) => text), warnings };
+  }
   const kept = all.filter(({ isOptionalDefault }) => !isOptionalDefault);
   return { nemeses: kept.length > 0 ? kept : all, notes: [] };
+}
+
+/** A clock that is available only on request is not a default, so it has no warning. */
+function unavailableClock(
+  capabilities: Capabilities,
+  system: System,
+  options: RunSpec['options'],
+): readonly RunWarning[] {
+  const lack =
+    missingFor('skew-clock-offset', capabilities) ?? missingFor('skew-clock-rate', capabilities);
+  if (lack === null || system.usualNemeses !== undefined) return [];
+  return borne(['clock'], system, options).map((name) => leftOut(name, lack));
+}
+
+function leftOut(subject: string, { reason }: Lack): RunWarning {
+  const text = `leaving out the default nemesis ${subject}: ${reason}`;
+  return { code: 'nemesis-unavailable', text, subject };
 }
 
 /** Whether these are the defaults of `ordeal run`, or those of a campaign, which ignores the runtime. */
@@ -95,13 +116,13 @@ export function unavailableDefaults(
   capabilities: Capabilities,
   run: Parameters<typeof defaultNemeses>[1] & Pick<RunSpec, 'nemesis'>,
 ): readonly RunWarning[] {
-  if (Object.values(capabilities).every(({ available }) => available)) return [];
   try {
     const { nemeses, warnings = [] } = defaultNemeses(capabilities, run);
     // A campaign has only the defaults that do not depend on the machine.
     const portable = defaultNemeses(null, run).nemeses.map(({ name }) => name);
     const expected = nemeses.filter(({ name }) => portable.includes(name));
-    return expected.every(({ name }) => run.nemesis.includes(name)) ? warnings : [];
+    if (!expected.every(({ name }) => run.nemesis.includes(name))) return [];
+    return warnings.filter(({ subject = '' }) => !run.nemesis.includes(subject));
   } catch (error) {
     // The system has no default for this number of nodes.
     if (error instanceof UsageError) return [];
@@ -125,10 +146,7 @@ export function availableDefaults(
     const isOptional = nemesis.isOptionalDefault ?? !hasCustomNemeses(system);
     const obstacle = isOptional ? obstacleTo(nemesis, cluster, capabilities) : null;
     if (obstacle === null) nemeses.push(nemesis);
-    else {
-      const text = `leaving out the default nemesis ${nemesis.name}: ${obstacle.reason}`;
-      warnings.push({ code: 'nemesis-unavailable', text, subject: nemesis.name });
-    }
+    else warnings.push(leftOut(nemesis.name, obstacle));
   }
   const notes = warnings.map(({ text }) => text);
   // A run without any fault would test nothing, so a refusal is better.

@@ -13,7 +13,7 @@ import { nodeNames } from '../system/node-names.ts';
 import { isReplicated, type PlannedEvents, planEvents } from './events/plan-events.ts';
 import { namesOnlyScenarios } from './events/scenario-points.ts';
 import { isScenarioLevel } from './required-levels.ts';
-import type { SweepResults } from './types.ts';
+import type { SweepResults, SweepWarning } from './types.ts';
 
 const STEP_KINDS: readonly StepKind[] = ['calls', 'files'];
 /** Together, these mean all levels that apply. */
@@ -40,6 +40,8 @@ export interface SweptKinds {
   readonly kinds: readonly StepKind[];
   /** Set if the sweep covers events too. */
   readonly events?: PlannedEvents | undefined;
+  /** The default faults that the runtime lacks, with the reasons. */
+  readonly unavailable?: readonly SweepWarning[] | undefined;
   readonly notes: readonly string[];
 }
 
@@ -50,7 +52,9 @@ export function chooseKinds(request: KindRequest): SweptKinds {
     requireScenarios(request, undefined);
     return footprintKinds(request);
   }
-  const events = eventsOf(request);
+  const wantedEvents = eventsOf(request);
+  const hasAlternative = areAllKinds(selection.points) && hasServers(system);
+  const events = wantedEvents?.scenarios.length === 0 && hasAlternative ? undefined : wantedEvents;
   requireScenarios(request, events);
   const skipsSteps = events !== undefined && namesOnlyScenarios(selection.only);
   const isAll = selection.points?.length === pointKinds.length;
@@ -87,7 +91,14 @@ export function chooseKinds(request: KindRequest): SweptKinds {
   }
   refuseEmptyLevels(namedLevels, [...kinds, ...(events ? ['events'] : [])]);
   if (events === undefined) refuseEventSettings(chosen);
-  const notes = lacks.map(({ message, hint }) => `${message}; ${hint}`);
+  const unswept = lacks.map(
+    ({ kind, message, hint }): SweepWarning => ({
+      code: 'points-not-swept',
+      text: `${message}; ${hint}`,
+      subject: kind,
+    }),
+  );
+  const notes = unswept.map(({ text }) => text);
   if (
     events === undefined &&
     request.stored === null &&
@@ -97,6 +108,7 @@ export function chooseKinds(request: KindRequest): SweptKinds {
   return {
     kinds,
     events,
+    unavailable: [...(wantedEvents?.warnings ?? []), ...unswept],
     notes: [...notes, ...(skipsFiles ? [NO_FILES] : []), ...(events?.notes ?? [])],
   };
 }
@@ -160,9 +172,7 @@ function eventsOf({
 }: KindRequest): PlannedEvents | undefined {
   const isWanted = wantsEvents(chosen, spec, points);
   if (!(stored === null ? isWanted : stored.resume?.hasEvents)) return undefined;
-  const events = planEvents(chosen, spec, capabilities);
-  const hasAlternative = areAllKinds(points) && hasServers(chosen.system);
-  return events.scenarios.length === 0 && hasAlternative ? undefined : events;
+  return planEvents(chosen, spec, capabilities);
 }
 
 function requireScenarios(

@@ -66,7 +66,7 @@ export async function planSweep(
   const seed = stored?.seed ?? chosen.request.seed ?? randomSeed();
   const planned = baseRun(chosen, runtime, seed);
   if (earlier !== null) requireSameSettings(request, planned.spec, earlier);
-  const { kinds, events, notes } = chooseKinds({
+  const { kinds, events, unavailable, notes } = chooseKinds({
     chosen,
     spec: planned.spec,
     capabilities,
@@ -80,7 +80,7 @@ export async function planSweep(
     return planSweep({ ...request, settings: { ...settings, resume: opened.successor } }, observer);
   return {
     chosen: { ...chosen, request: { ...chosen.request, metrics: chosen.request.metrics ?? false } },
-    ...{ runtime, signal, planned, kinds, events, isApplication },
+    ...{ runtime, signal, planned, kinds, events, unavailable, isApplication },
     ...opened,
     prepare: canSnapshot({ chosen, planned, runtime }) ? prepareSnapshot : undefined,
     execute: executeRun,

@@ -3,10 +3,14 @@
 import type { PlannedSweep } from './plan-sweep.ts';
 import type { SweepWarning } from './types.ts';
 
-export function unsweptParts({ kinds, events, selection }: PlannedSweep): readonly SweepWarning[] {
-  const unavailable = events?.warnings ?? [];
+export function unsweptParts({
+  kinds,
+  unavailable = [],
+  selection,
+}: PlannedSweep): readonly SweepWarning[] {
   if (selection.points !== undefined || kinds.length !== 1) return unavailable;
   const subject = kinds.includes('calls') ? 'files' : 'calls';
+  if (unavailable.some((each) => each.subject === subject)) return unavailable;
   const text = `${subject} were not swept; a note gives the reason`;
   return [...unavailable, { code: 'points-not-swept', text, subject }];
 }

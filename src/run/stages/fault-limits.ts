@@ -14,10 +14,10 @@ export function faultLimits(
 ): readonly RunWarning[] {
   const { spec, plan, dependencies } = run;
   const { faults, moments: occurred } = live;
-  if (spec.profile !== null || run.points !== null || run.scenarios !== null) return [];
-  if (spec.nemesis.length === 0 || faults.length === 0 || live.stopped !== null) return [];
+  if (run.points !== null || run.scenarios !== null || spec.nemesis.length === 0) return [];
   // The faults of a finding or a fixed interval are in `spec.plan`.
-  if (spec.plan !== null) return unavailableNemeses(run);
+  const isPart = spec.profile !== null || spec.plan !== null;
+  if (isPart || faults.length === 0 || live.stopped !== null) return unavailableNemeses(run);
   const hasEndedEarly = Boolean(live.recovery?.failure) || dependencies.signal.aborted;
   return [
     ...untestedMoments(spec, dependencies.system, { plan, faults, occurred }),

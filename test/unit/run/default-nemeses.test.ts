@@ -63,3 +63,23 @@ it('keeps all if none is available, so that the run is refused', async () => {
     notes: [],
   });
 });
+
+it.each(['skew-clock-offset', 'skew-clock-rate'])(
+  'explains a clock without %s',
+  async (ability) => {
+    expect(await defaultsWithout([ability])).toEqual({
+      names: 'partition,kill,pause',
+      notes: ['leaving out the default nemesis clock: not here'],
+    });
+    expect((await defaultsWithout([ability], { usualNemeses: ['kill'] })).notes).toEqual([]);
+  },
+);
+
+it('has a limit for an ability that the runtime does not mention', async () => {
+  const { capabilities, run } = await runWithout([], { usualNemeses: APPLICATION_NEMESES });
+  const available = Object.entries(capabilities).filter(([, each]) => each.available);
+  const nemesis = APPLICATION_NEMESES.filter((name) => name !== 'recreate');
+  expect(unavailableDefaults(Object.fromEntries(available), { ...run, nemesis })).toMatchObject([
+    { subject: 'recreate' },
+  ]);
+});

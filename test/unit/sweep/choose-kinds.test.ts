@@ -5,12 +5,14 @@ import { registryFor } from '../../../src/registry/open.ts';
 import { sweepLevels } from '../../../src/run/points/types.ts';
 import { chooseParts } from '../../../src/spec/choose-parts.ts';
 import { planSweep } from '../../../src/sweep/plan-sweep.ts';
+import { unsweptParts } from '../../../src/sweep/unswept.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const ALL = ['calls', 'files', 'events'];
-const capabilities = new Proxy({}, { get: (_, name) => name !== 'then' && { available: true } });
 
-async function plan(request, settings) {
+async function plan(request, settings, lacking = []) {
+  const capabilityOf = (name) => ({ available: !lacking.includes(name), reason: 'not here' });
+  const capabilities = new Proxy({}, { get: (_, name) => name !== 'then' && capabilityOf(name) });
   return planSweep({
     chosen: chooseParts(request, await registryFor([request.system], null)),
     runtime: { name: 'process', capabilities: async () => capabilities },
@@ -58,4 +60,15 @@ it.each([
 it('accepts --level all for a system without scenarios', async () => {
   const { kinds } = await plan({ system: 'etcd', nodes: 1 }, { levels: sweepLevels });
   expect(kinds).toEqual(['calls', 'files']);
+});
+
+it.each([
+  [['file-faults'], 'files'],
+  [['file-faults', 'decode-calls', 'break-exchanges'], 'calls'],
+  [['pause'], 'pause'],
+])('without %j, has a limit with the reason for %s', async (lacking, subject) => {
+  const limits = unsweptParts(await plan({ system: 'etcd' }, {}, lacking));
+  expect(limits.filter((each) => each.subject === subject)).toMatchObject([
+    { text: expect.stringContaining('not here') },
+  ]);
 });
