@@ -47,6 +47,7 @@ export const processVariables: Variables = [
   ['DOCKER_HOST DOCKER_CONTEXT', 'select the [Docker engine](engines.md)'],
   ['DOCKER_TLS DOCKER_TLS_VERIFY DOCKER_CERT_PATH', 'TLS for `DOCKER_HOST`'],
   ['DOCKER_CONFIG', 'the directory with contexts and registry logins; default: `~/.docker`'],
+  ['DOCKER_DEFAULT_PLATFORM', 'the [platform](engines.md#platforms) of services that set none'],
   ['DOCKER_BUILDKIT', '`0` or `false` disables BuildKit'],
   [
     'COMPOSE_FILE COMPOSE_PATH_SEPARATOR COMPOSE_PROFILES',

@@ -1,7 +1,7 @@
 // The installed package on the Docker and `mount` of Debian unstable, as an ordinary user: on the
 // engine's machine, and from a network that reaches only the engine's API.
 
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
 import { startOrdeal } from '../cli/support/ordeal.ts';
@@ -46,6 +46,8 @@ describeWithBox('on the current Docker', () => {
     await machine.box.run(['install', '-d', '-o', 'tester', join(machine.home, name)]);
     return join(machine.home, name);
   };
+  const imagesIn = async (repository, format = '{{.Repository}}:{{.Tag}}') =>
+    (await machine.docker('images', repository, `--format=${format}`)).split('\n');
 
   beforeAll(async () => {
     machine = await startMachine();
@@ -78,13 +80,8 @@ describeWithBox('on the current Docker', () => {
     const cwd = await folder('mounts');
     mkdirSync(join(cwd, 'conf'));
     writeFileSync(join(cwd, 'conf/version'), 'old\n');
-    const images = await machine.docker(
-      'images',
-      'ordeal-base',
-      '--format={{.Repository}}:{{.Tag}}',
-    );
     const web = {
-      image: images.split('\n')[0],
+      image: (await imagesIn('ordeal-base'))[0],
       command: ['node', '-e', READER, 'hunter2'],
       environment: { PASSWORD: 'hunter2' },
       expose: [8080],
@@ -104,17 +101,32 @@ describeWithBox('on the current Docker', () => {
     expect(finished.all).not.toContain('hunter2');
   });
 
+  it('parallel stacks keep their images while the project is rebuilt', async () => {
+    const cwd = await folder('builds');
+    cpSync(join(import.meta.dirname, 'fixtures/parallel-builds'), cwd, { recursive: true });
+    const [NODE_IMAGE] = await imagesIn('ordeal-base');
+    const finished = await machine.node(['stacks.mjs'], { cwd, env: { NODE_IMAGE } });
+    expectExit(finished, 0, /^old\nold\nold\nnew$/m);
+    // One image for each version, from BuildKit.
+    const ids = [...new Set(await imagesIn('ordeal-own', '{{.ID}}'))];
+    expect(ids).toHaveLength(2);
+    expect(await machine.docker('history', ids[0])).toContain('buildkit');
+  });
+
   it('an engine that refuses the user gives its reason', async () => {
-    for (const [options, reason] of [
+    const refusals = [
       [overTls('expired'), /expired\/cert.pem expired at 2021-01-01.*renew the certificate/s],
       [overTls('client', 2377), /certificate has expired.*renew the certificate/s],
       [overTls('missing'), /missing\/cert.pem does not exist/],
       [overTls('client', 2375), /this port does not use TLS/],
       [{ env: { DOCKER_HOST: 'ssh://nobody@builder' } }, /ssh failed: .*Permission denied/],
       [{ env: { DOCKER_HOST: 'ssh://builder/no/such.sock' } }, /ssh failed: .*no\/such.sock/],
-    ]) {
-      expectExit(await machine.ordeal(RAFT, options), 255, reason);
-    }
+    ];
+    await Promise.all(
+      refusals.map(async ([options, reason]) =>
+        expectExit(await machine.ordeal(RAFT, options), 255, reason),
+      ),
+    );
   });
 
   nightlyTest.each([
@@ -145,4 +157,11 @@ describeWithBox('on the current Docker', () => {
     },
     600_000,
   );
+
+  it('clean --images removes only the tags of Ordeal', async () => {
+    await machine.docker('tag', (await imagesIn('ordeal-own'))[0], 'mine:1');
+    expectExit(await machine.ordeal(['clean', '--images']), 0, /image ordeal-own:/);
+    expect(await imagesIn('ordeal-*')).toEqual(['']);
+    expect(await imagesIn('mine')).toEqual(['mine:1']);
+  });
 });

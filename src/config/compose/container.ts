@@ -15,7 +15,7 @@ export function readContainer(service: ComposeValue, context: ComposeContext): C
   };
   const volumes = field('volumes', () => readVolumes(service, context));
   const workingDir = field('working_dir', (at) => at.text());
-  const platform = field('platform', (at) => at.text());
+  const platform = field('platform', (at) => at.text()) || projectPlatform(context);
   const hasInit = field('init', (at) => at.flag());
   const isReadOnly = field('read_only', (at) => at.flag());
   const shmBytes = field('shm_size', sizeOf);
@@ -38,6 +38,12 @@ export function readContainer(service: ComposeValue, context: ComposeContext): C
     ...(sysctls ? { sysctls } : {}),
     ...(securityOptions ? { securityOptions } : {}),
   };
+}
+
+/** Compose also reads the default from `.env`. The Docker runtime applies that of the shell. */
+function projectPlatform({ environment }: ComposeContext): string | undefined {
+  const platform = environment['DOCKER_DEFAULT_PLATFORM'];
+  return platform === process.env['DOCKER_DEFAULT_PLATFORM'] ? undefined : platform;
 }
 
 function tmpfsOf(at: ComposeValue): Readonly<Record<string, string>> {

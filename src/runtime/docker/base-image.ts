@@ -2,14 +2,12 @@
 // machine's own files, with no registry involved; elsewhere (or for an engine of another
 // architecture) from an official Node.js image.
 
-import type { Readable } from 'node:stream';
 import { HarnessError, messageOf } from '../../base/errors.ts';
 import { shortHash } from '../../base/short-hash.ts';
 import { sanitize } from '../../base/text.ts';
 import { afterBuildScript } from './build-script.ts';
 import { commitImage } from './commit-image.ts';
 import { call, type Engine } from './engine.ts';
-import { followProgress } from './engine-progress.ts';
 import { findImage } from './find-image.ts';
 import {
   describeHostFiles,
@@ -19,8 +17,10 @@ import {
   listImageEntries,
   TOOL_DIRECTORY,
 } from './host-files.ts';
+import { importImage } from './import-image.ts';
 import { imageChanges } from './labels.ts';
 import { pullImage } from './pull-image.ts';
+import { makeSharedImage } from './shared-image.ts';
 import { packTar } from './tar.ts';
 
 /** A base image that exists or can be made. */
@@ -28,8 +28,8 @@ export interface BaseImage {
   /** `repository:tag`; the tag changes with the content. */
   readonly tag: string;
   /**
-   * Makes it; resolves to its id. Rejects with a `HarnessError` that ends with the build's last
-   * output.
+   * Makes it without a tag; resolves to its id. Rejects with a `HarnessError` that ends with the
+   * build's last output.
    */
   build(progress: (text: string) => void): Promise<string>;
 }
@@ -54,7 +54,7 @@ export function describeBaseImage(engine: Engine): BaseImage {
     const tag = `ordeal-base:${shortHash(`${LAYOUT}${describeHostFiles(files)}`)}`;
     return {
       tag,
-      build: (progress) => importHostFiles(engine, files, tag, progress),
+      build: (progress) => importHostFiles(engine, files, progress),
     };
   }
   const major = process.versions.node.split('.')[0];
@@ -62,7 +62,7 @@ export function describeBaseImage(engine: Engine): BaseImage {
   const tag = `ordeal-base:${shortHash(`${LAYOUT}${official}${engine.architecture}`)}`;
   return {
     tag,
-    build: (progress) => extendOfficialImage(engine, official, tag, progress),
+    build: (progress) => extendOfficialImage(engine, official, progress),
   };
 }
 
@@ -82,7 +82,8 @@ export async function ensureBaseImage(
   base: BaseImage,
   progress: (text: string) => void,
 ): Promise<string> {
-  return (await findImage(engine, base.tag))?.Id ?? (await base.build(progress));
+  const found = await findImage(engine, base.tag);
+  return found?.Id ?? (await makeSharedImage(engine, base.tag, () => base.build(progress)));
 }
 
 function missingBase(tag: string): HarnessError {
@@ -96,29 +97,18 @@ function missingBase(tag: string): HarnessError {
 async function importHostFiles(
   engine: Engine,
   files: HostFiles,
-  tag: string,
   progress: (text: string) => void,
 ): Promise<string> {
   progress('building the container image from this machine’s Node.js and network tools (once)');
   const changes = [`ENV PATH=${SEARCH_PATH}`, ...imageChanges()];
   if (files.iptablesPlugins !== null) changes.push(`ENV XTABLES_LIBDIR=${files.iptablesPlugins}`);
   const archive = packTar(await listImageEntries(files));
-  const what = 'building the container image';
-  // An import rather than a build: one layer, half the time, and engines without the old builder
-  // know it too. The tag is part of `repo`, because Podman ignores the parameter `tag`.
-  const output = await call(
-    what,
-    engine.docker.importImage(archive, { repo: tag, changes }) as Promise<Readable>,
-    BUILD_DEADLINE_MS,
-  );
-  await finish(what, followProgress(output));
-  return (await call(what, engine.docker.getImage(tag).inspect())).Id;
+  return await finish('building the container image', importImage(engine, archive, changes));
 }
 
 async function extendOfficialImage(
   engine: Engine,
   official: string,
-  tag: string,
   progress: (text: string) => void,
 ): Promise<string> {
   if ((await findImage(engine, official))?.Architecture !== engine.architecture) {
@@ -141,17 +131,17 @@ async function extendOfficialImage(
     { what, image: official, script, failure },
     async (container) => {
       const changes = [`ENV PATH=${SEARCH_PATH}`, ...imageChanges()];
-      return await call(what, commitImage(container, tag, changes));
+      return await call(what, commitImage(container, null, changes));
     },
   );
 }
 
 /** Awaits a pull or an import; its failure is the build's. */
-async function finish(what: string, work: Promise<void>): Promise<void> {
+async function finish<T>(what: string, work: Promise<T>): Promise<T> {
   const told = work.catch((error: unknown) => {
     throw buildError(what, [messageOf(error)]);
   });
-  await call(what, told, BUILD_DEADLINE_MS);
+  return await call(what, told, BUILD_DEADLINE_MS);
 }
 
 function buildError(what: string, output: readonly string[]): HarnessError {

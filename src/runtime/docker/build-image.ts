@@ -5,10 +5,10 @@ import type Docker from 'dockerode';
 import { InputError, messageOf } from '../../base/errors.ts';
 import { LIMITS } from '../../base/input/limits.ts';
 import { readText } from '../../base/input/read-file.ts';
-import { shortHash } from '../../base/short-hash.ts';
 import { sanitize } from '../../base/text.ts';
 import type { ServerSource } from '../implementation.ts';
 import { buildContext } from './build-context.ts';
+import { keepBuild, newBuildTag } from './build-tags.ts';
 import { findBuildKit, needsBuildKit, runBuildKit } from './buildkit.ts';
 import type { Engine } from './engine.ts';
 import { followProgress } from './engine-progress.ts';
@@ -18,17 +18,28 @@ import { packTar } from './tar.ts';
 type BuildSource = Extract<ServerSource, { readonly kind: 'build' }>;
 
 /**
- * Resolves to the image's name; the engine caches what has not changed. Rejects with an
- * `InputError`.
+ * Resolves to a name that no other build replaces. The engine caches unchanged steps. Rejects with
+ * an `InputError` if the build fails.
  */
 export async function buildImage(
   engine: Engine,
-  { kind: _, ...source }: BuildSource,
+  source: BuildSource,
   platform?: string,
   variables: NodeJS.ProcessEnv = process.env,
 ): Promise<string> {
+  const name = newBuildTag(JSON.stringify([source, platform]));
+  await runBuild(engine, name, source, platform, variables);
+  return await keepBuild(engine, name);
+}
+
+async function runBuild(
+  engine: Engine,
+  name: string,
+  source: BuildSource,
+  platform: string | undefined,
+  variables: NodeJS.ProcessEnv,
+): Promise<void> {
   const { dockerfile, context = dirname(dockerfile), args = {}, target } = source;
-  const name = `ordeal-own:${shortHash(JSON.stringify({ ...source, platform }))}`;
   const settings = {
     ...(target === undefined ? {} : { target }),
     ...(platform === undefined ? {} : { platform }),
@@ -45,7 +56,7 @@ export async function buildImage(
         ...Object.entries(args).map(([key, value]) => `--build-arg=${key}=${value}`),
       ];
       await runBuildKit(engine, [...buildKit.words, ...flags], packTar(entries), variables);
-      return name;
+      return;
     }
     if (buildKit !== null && needsBuildKit(readText(dockerfile, LIMITS.settings))) {
       missing = buildKit.reason;
@@ -59,7 +70,6 @@ export async function buildImage(
       ...settings,
     };
     await followProgress(await engine.docker.buildImage(packTar(entries), options));
-    return name;
   } catch (error) {
     // No cause: a registry may quote the credentials that it refuses.
     const reason = sanitize(credentials.explain(messageOf(error).trim()));

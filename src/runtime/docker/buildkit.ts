@@ -56,7 +56,8 @@ export async function runBuildKit(
   const isSocket = engine.address.startsWith('unix://') && process.platform !== 'win32';
   const target = isSocket ? { DOCKER_HOST: engine.address, DOCKER_CONTEXT: undefined } : {};
   const child = spawn('docker', [...words, '--progress=plain', '-'], {
-    env: { ...variables, ...target, DOCKER_BUILDKIT: '1' },
+    // An attestation has the time of the build, so an unchanged image would get a new id.
+    env: { ...variables, ...target, DOCKER_BUILDKIT: '1', BUILDX_NO_DEFAULT_ATTESTATIONS: '1' },
     stdio: ['pipe', 'ignore', 'pipe'],
     timeout: IMAGE_DEADLINE_MS,
   });

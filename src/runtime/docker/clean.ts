@@ -2,6 +2,7 @@
 // on is left alone unless everything is asked for.
 
 import { createRealClock, sleep } from '../../base/clock.ts';
+import { BUILD_REPOSITORY } from './build-tags.ts';
 import { DISK_SUFFIX, DiskContainer } from './disk-container.ts';
 import { call, type Engine } from './engine.ts';
 import { BUILDING, IMAGE_LABEL, type Labels, ownerState, RUN_LABEL, TOOL_LABEL } from './labels.ts';
@@ -130,7 +131,7 @@ async function removeMounts(engine: Engine, due: readonly Leftover[]): Promise<r
 async function findImages(engine: Engine): Promise<readonly Leftover[]> {
   // Older versions gave images the label of everything else. Builds of a user's Dockerfile have none.
   const listed = await Promise.all(
-    [{ label: [IMAGE_LABEL] }, { label: [TOOL_LABEL] }, { reference: ['ordeal-own'] }].map(
+    [{ label: [IMAGE_LABEL] }, { label: [TOOL_LABEL] }, { reference: [BUILD_REPOSITORY] }].map(
       (filters) => call('listing images', engine.docker.listImages({ filters })),
     ),
   );

@@ -12,11 +12,13 @@ import { sanitize } from '../../base/text.ts';
 import type { ServerSource } from '../implementation.ts';
 import { afterBuildScript } from './build-script.ts';
 import { call, type Engine } from './engine.ts';
-import { followProgress, IMAGE_DEADLINE_MS } from './engine-progress.ts';
+import { IMAGE_DEADLINE_MS } from './engine-progress.ts';
 import { findImage } from './find-image.ts';
 import { hostAptRelease } from './host-apt.ts';
+import { importImage } from './import-image.ts';
 import { imageChanges } from './labels.ts';
 import { pullImage } from './pull-image.ts';
+import { makeSharedImage } from './shared-image.ts';
 
 export type DebianSource = Extract<ServerSource, { readonly kind: 'debian' }>;
 
@@ -93,19 +95,22 @@ export async function ensureDebianImage(
   const name = debianImageName(source, custom);
   if ((await findImage(engine, name)) !== null) return name;
   const release = custom === undefined ? await findRelease(engine.architecture) : null;
-  if (release === RELEASE) return await buildOnHost(build, name);
+  const buildAs = (tag: string, make: () => Promise<string>): Promise<string> =>
+    makeSharedImage(engine, tag, make).then(() => tag);
+  if (release === RELEASE) return await buildAs(name, () => buildOnHost(build));
   try {
-    return await buildInContainer(build, name, custom ?? APT_IMAGE);
+    return await buildAs(name, () => buildInContainer(build, custom ?? APT_IMAGE));
   } catch (error) {
     if (release === null || !(error instanceof InputError)) throw error;
     progress(`${error.message}; using the packages of ${release}, whose versions may differ`);
     // Under another name, so that the next run tries Debian 12 again.
     const other = debianImageName(source, release);
-    return (await findImage(engine, other)) === null ? await buildOnHost(build, other) : other;
+    if ((await findImage(engine, other)) !== null) return other;
+    return await buildAs(other, () => buildOnHost(build));
   }
 }
 
-async function buildOnHost(build: Build, name: string): Promise<string> {
+async function buildOnHost(build: Build): Promise<string> {
   const { packages } = build.source;
   const cwd = await mkdtemp(join(tmpdir(), 'ordeal-debian-'));
   try {
@@ -124,13 +129,13 @@ async function buildOnHost(build: Build, name: string): Promise<string> {
       ['--create', '--directory', join(cwd, 'root'), '--owner=0', '--group=0', '.'],
       { stdio: ['ignore', 'pipe', 'ignore'] },
     );
-    return await importRoot(build, name, archive.stdout);
+    return await importRoot(build, archive.stdout);
   } finally {
     await rm(cwd, { recursive: true, force: true });
   }
 }
 
-async function buildInContainer(build: Build, name: string, image: string): Promise<string> {
+async function buildInContainer(build: Build, image: string): Promise<string> {
   const { engine, source, progress } = build;
   const hint = `set ${APT_IMAGE_VARIABLE} to a Debian image that can download ${source.packages.join(' ')}, or use --image to select an existing image`;
   // A local image of another architecture would download packages for that one.
@@ -148,21 +153,21 @@ async function buildInContainer(build: Build, name: string, image: string): Prom
   const step = { what, image, script: UNPACK_IN_CONTAINER, args: source.packages, failure };
   return await afterBuildScript(engine, step, async (container) => {
     const archive = await call(what, container.getArchive({ path: `${BUILD_DIRECTORY}/root/.` }));
-    return await importRoot(build, name, archive);
+    return await importRoot(build, archive);
   });
 }
 
 async function importRoot(
   { engine, source, progress }: Build,
-  name: string,
   archive: NodeJS.ReadableStream,
 ): Promise<string> {
   progress('building an image from the packages (once)');
   const changes = [`ENTRYPOINT ["${source.program}"]`, `USER ${NOBODY}`, ...imageChanges()];
-  // The tag is part of `repo`, because Podman ignores the parameter `tag`.
-  const imported = engine.docker.importImage(archive, { repo: name, changes }).then(followProgress);
-  await call('importing the image', imported, IMAGE_DEADLINE_MS);
-  return name;
+  return await call(
+    'importing the image',
+    importImage(engine, archive, changes),
+    IMAGE_DEADLINE_MS,
+  );
 }
 
 /** The first error of apt, or else the last line. */

@@ -41,7 +41,7 @@ const KNOWN_FAILURES: readonly KnownFailure[] = [
   },
   {
     matches: /no such image/i,
-    hint: 'the image was removed while it was being used: try again',
+    hint: 'the image was removed, or replaced by `docker build`, while it was being used: try again',
   },
   {
     matches: /took longer than/,

@@ -9,28 +9,37 @@ import { withDeadline } from '../host/with-deadline.ts';
 export const IMAGE_DEADLINE_MS = 30 * 60_000;
 
 interface ProgressLine {
+  readonly status?: string;
   /** Deprecated; newer engines send only `errorDetail`. */
   readonly error?: string;
   readonly errorDetail?: { readonly code?: number; readonly message?: string } | null;
 }
 
-/** Resolves when the engine is done; rejects with the failure that it reports. */
-export function followProgress(input: NodeJS.ReadableStream): Promise<void> {
-  const read = async (): Promise<void> => {
+/** Resolves to the last status when the engine is done; rejects with the failure that it reports. */
+export function followProgress(input: NodeJS.ReadableStream): Promise<string> {
+  const read = async (): Promise<string> => {
     let failure: string | null = null;
-    for await (const line of createInterface({ input })) failure ??= failureIn(line);
+    let status = '';
+    for await (const text of createInterface({ input })) {
+      const line = parseLine(text);
+      failure ??= failureIn(line);
+      status = line.status ?? status;
+    }
     if (failure !== null) throw new Error(failure);
+    return status;
   };
   return withDeadline(read(), IMAGE_DEADLINE_MS, 'waiting for the engine');
 }
 
-function failureIn(line: string): string | null {
-  if (line.trim() === '') return null;
+function parseLine(text: string): ProgressLine {
   try {
-    const { error, errorDetail } = JSON.parse(line) as ProgressLine;
-    if (!error && !errorDetail) return null;
-    return errorDetail?.message || error || `error code ${errorDetail?.code ?? 'unknown'}`;
+    return text.trim() === '' ? {} : { ...JSON.parse(text) };
   } catch {
-    return `expected JSON from the engine, got ${clip(line, 200)}`;
+    return { error: `expected JSON from the engine, got ${clip(text, 200)}` };
   }
+}
+
+function failureIn({ error, errorDetail }: ProgressLine): string | null {
+  if (!error && !errorDetail) return null;
+  return errorDetail?.message || error || `error code ${errorDetail?.code ?? 'unknown'}`;
 }

@@ -13,6 +13,7 @@ import { commitImage } from './commit-image.ts';
 import { call, type Engine } from './engine.ts';
 import { findImage } from './find-image.ts';
 import { imageChanges } from './labels.ts';
+import { makeSharedImage } from './shared-image.ts';
 import { packTar, type TarEntry } from './tar.ts';
 import { withThrowaway } from './throwaway.ts';
 
@@ -48,7 +49,8 @@ export async function ensureHarnessImage(
       { kind: 'directory', path: FILES, mode: 0o755 },
       { kind: 'text', path: name, mode: 0o644, content },
     ];
-    await addFiles(engine, base.tag, tag, [...withFolders(entries), ...own]);
+    const files = [...withFolders(entries), ...own];
+    await makeSharedImage(engine, tag, () => addFiles(engine, base.tag, files));
   }
   const entry = ['node', `/${APP}/${packagePlace(packageRoot())}/dist/cli.mjs`];
   return { tag, baseTag: base.tag, entry, file: `/${name}` };
@@ -70,13 +72,12 @@ export async function copyImages(from: Engine, to: Engine, tags: readonly string
 async function addFiles(
   engine: Engine,
   base: string,
-  tag: string,
   entries: readonly TarEntry[],
-): Promise<void> {
+): Promise<string> {
   const what = 'building the harness image';
-  await withThrowaway(engine, what, { Image: base, Cmd: ['node'] }, async (container) => {
+  return await withThrowaway(engine, what, { Image: base, Cmd: ['node'] }, async (container) => {
     await call(what, container.putArchive(packTar(entries), { path: '/' }), 300_000);
-    await call(what, commitImage(container, tag, imageChanges()));
+    return await call(what, commitImage(container, null, imageChanges()));
   });
 }
 

@@ -4,6 +4,7 @@
 
 import { readFileSync } from 'node:fs';
 import type Docker from 'dockerode';
+import { assert } from '../../base/errors.ts';
 import { shortHash } from '../../base/short-hash.ts';
 import { type Facilities, WHAT_IS_TRIED } from '../sandbox/facilities.ts';
 import { attachAgent } from './attach-agent.ts';
@@ -14,6 +15,7 @@ import { findImage } from './find-image.ts';
 import { imageChanges } from './labels.ts';
 import type { Payload } from './package-files.ts';
 import { probeAgent } from './probe-agent.ts';
+import { makeSharedImage } from './shared-image.ts';
 import { packTar } from './tar.ts';
 import { withThrowaway } from './throwaway.ts';
 
@@ -75,17 +77,16 @@ export async function ensureNodeImage(
   }
   const baseId = await ensureBaseImage(engine, base, progress);
   progress('checking which faults this engine and kernel allow (once)');
-  const built = await addPrograms(engine, baseId, tag, files);
-  return { ...built, tag };
+  const make = (): Promise<string> => addPrograms(engine, baseId, files);
+  const id = await makeSharedImage(engine, tag, make, existing?.Id);
+  const { Config } = await call('inspecting the node image', engine.docker.getImage(id).inspect());
+  const facilities = decodeFacilities(Config.Labels?.[FACILITIES_LABEL]);
+  assert(facilities !== null, 'a new node image records its facilities');
+  return { id, tag, facilities };
 }
 
 /** One container serves for both: its file system becomes the image, and the probes run in it. */
-async function addPrograms(
-  engine: Engine,
-  baseId: string,
-  tag: string,
-  files: Files,
-): Promise<{ readonly id: string; readonly facilities: Facilities }> {
+async function addPrograms(engine: Engine, baseId: string, files: Files): Promise<string> {
   const what = 'building the node image';
   return await withThrowaway(engine, what, probeSpec(baseId), async (container) => {
     await call(what, container.putArchive(packTar(programs(files)), { path: '/' }));
@@ -94,7 +95,7 @@ async function addPrograms(
       ...imageChanges(),
       `LABEL ${FACILITIES_LABEL}=${encodeFacilities(facilities)}`,
     ];
-    return { id: await call(what, commitImage(container, tag, changes)), facilities };
+    return await call(what, commitImage(container, null, changes));
   });
 }
 

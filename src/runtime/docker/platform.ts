@@ -1,5 +1,7 @@
 // Platforms in Docker's notation: `linux/amd64`, `linux/arm/v7`, `arm64`.
 
+import type { ServerProcess } from '../implementation.ts';
+
 const ALIASES: Readonly<Record<string, string>> = {
   x86_64: 'amd64',
   'x86-64': 'amd64',
@@ -19,4 +21,11 @@ export function architectureOf(platform: string): string | null {
 /** Whether a platform, if there is one, has this architecture. */
 export function fitsPlatform(architecture: string, platform: string | undefined): boolean {
   return [null, architecture].includes(architectureOf(platform ?? ''));
+}
+
+/** The platform that the user requests. Images that Ordeal assembles always have the engine's. */
+export function platformOf({ sources, container }: ServerProcess): string | undefined {
+  const source = sources.find(({ kind }) => kind !== 'command');
+  if (source?.kind === 'node' || source?.kind === 'debian') return undefined;
+  return container?.platform ?? (process.env['DOCKER_DEFAULT_PLATFORM'] || undefined);
 }

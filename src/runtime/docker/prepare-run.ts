@@ -16,7 +16,7 @@ import type { ClusterSpec } from '../types.ts';
 import { fixedRanges } from './fixed-addresses.ts';
 import { runLabels } from './labels.ts';
 import { createNetwork, type Network, type RunName } from './network.ts';
-import { fitsPlatform } from './platform.ts';
+import { fitsPlatform, platformOf } from './platform.ts';
 import { copyProject, type ProjectCopy, type ProjectCopyParts } from './project-copy.ts';
 
 /** No node's name has a dot in this place. */
@@ -86,10 +86,11 @@ async function prepareLaunches({
 }
 
 /** A clock is set by patching the vDSO, which is known to work only without emulation. */
-function checkClock(id: NodeId, { container }: ServerProcess, architecture: string): void {
-  if (fitsPlatform(architecture, container?.platform)) return;
+function checkClock(id: NodeId, process: ServerProcess, architecture: string): void {
+  const platform = platformOf(process);
+  if (fitsPlatform(architecture, platform)) return;
   throw new CapabilityError({
-    message: `the clock of ${id} cannot be set: its platform is ${container?.platform}, and the engine's is ${architecture}`,
-    hint: 'remove the clock nemesis or the platform setting',
+    message: `the clock of ${id} cannot be set: its platform is ${platform}, and the engine's is ${architecture}`,
+    hint: 'remove the clock nemesis or the platform setting (platform: or DOCKER_DEFAULT_PLATFORM)',
   });
 }

@@ -30,7 +30,7 @@ import { call, type Engine, engineLost, findEngine, pingEngine } from './engine.
 import { findImage } from './find-image.ts';
 import { ensureNodeImage, type NodeImage } from './node-image.ts';
 import { findPayload, type Payload } from './package-files.ts';
-import { fitsPlatform } from './platform.ts';
+import { fitsPlatform, platformOf } from './platform.ts';
 import { ServerImages } from './server-image.ts';
 
 export interface DockerRuntimeOptions {
@@ -74,7 +74,7 @@ async function findCapabilities(
   for (const first of members.slice(0, 1)) await withPlace(server, () => servers.prepare(first));
   const isEmulated = members
     .flatMap(({ processes }) => processes)
-    .some(({ container }) => !fitsPlatform(engine.architecture, container?.platform));
+    .some((process) => !fitsPlatform(engine.architecture, platformOf(process)));
   // With a hook, `prepareRun` refuses by name, so that a default nemesis is not dropped silently.
   const clock =
     isEmulated && !server.tellsTime ? EMULATED_CLOCK : serverClock(server, engine.architecture);
@@ -92,7 +92,7 @@ async function findCapabilities(
 const EMULATED_CLOCK: Capability = {
   available: false,
   reason: 'the clock of a service with a foreign platform cannot be set',
-  remedy: 'remove the clock nemesis or the platform setting',
+  remedy: 'remove the clock nemesis or the platform setting (platform: or DOCKER_DEFAULT_PLATFORM)',
 };
 
 interface Prepared {

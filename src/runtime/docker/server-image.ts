@@ -1,14 +1,15 @@
 // Images of systems that are not Ordeal's: taken as they are, pulled or built by the engine.
 
 import { posix } from 'node:path';
+import type Docker from 'dockerode';
 import { assert, CapabilityError, InputError, messageOf } from '../../base/errors.ts';
 import type { ServerNode, ServerProcess, ServerSource } from '../implementation.ts';
 import { describeBaseImage, ensureBaseImage } from './base-image.ts';
 import { buildImage } from './build-image.ts';
 import { ensureDebianImage } from './debian-image.ts';
 import type { Engine } from './engine.ts';
-import { findImage } from './find-image.ts';
-import { fitsPlatform } from './platform.ts';
+import { findImage, findImageFor } from './find-image.ts';
+import { platformOf } from './platform.ts';
 import { pullImage } from './pull-image.ts';
 import { registryOf } from './registry-credentials.ts';
 
@@ -18,6 +19,8 @@ export interface ServerImage {
   /** As the user wrote it, or what was made of it. */
   readonly name: string;
   readonly bytes: number;
+  /** The platform with which its containers are created; absent: the engine chooses. */
+  readonly platform?: string;
   /** Where the image says that it keeps data. */
   readonly volumes: readonly string[];
   /** Its environment variables, as `NAME=value`. */
@@ -51,6 +54,12 @@ function commandOf([kind, ...words]: readonly string[]): readonly string[] {
   return kind === 'CMD-SHELL' ? ['/bin/sh', '-c', words.join(' ')] : [];
 }
 
+interface FoundImage {
+  readonly name: string;
+  readonly found: Docker.ImageInspectInfo;
+  readonly platform?: string | undefined;
+}
+
 type Progress = (text: string) => void;
 
 /** The images of a run's servers, each found once. */
@@ -70,7 +79,8 @@ export class ServerImages {
   }
 
   /** Rejects with an `InputError` where there is no such image and none can be had. */
-  of({ name, sources, container }: ServerProcess): Promise<ServerImage> {
+  of(process: ServerProcess): Promise<ServerImage> {
+    const { name, sources, container } = process;
     const source = sources.find(isImage);
     if (source === undefined) {
       return Promise.reject(
@@ -81,18 +91,19 @@ export class ServerImages {
       );
     }
     const key = JSON.stringify([source, container?.platform]);
-    const image = this.#images.get(key) ?? this.#ensure(source, container?.platform);
+    const image = this.#images.get(key) ?? this.#ensure(source, process);
     this.#images.set(key, image);
     return image;
   }
 
-  async #ensure(source: ImageSource, platform: string | undefined): Promise<ServerImage> {
-    const { name, found } = await this.#find(source, platform);
+  async #ensure(source: ImageSource, process: ServerProcess): Promise<ServerImage> {
+    const { name, found, platform } = await this.#find(source, process);
     const { Volumes: volumes, User: user, Healthcheck: health } = found.Config as ImageConfig;
     return {
       id: found.Id,
       name,
       bytes: found.Size,
+      ...(platform === undefined ? {} : { platform }),
       volumes: Object.keys(volumes ?? {}).map((path) => posix.resolve('/', path)),
       env: found.Config.Env ?? [],
       user: user ?? '',
@@ -102,26 +113,43 @@ export class ServerImages {
     };
   }
 
-  async #find(source: ImageSource, platform: string | undefined) {
+  async #find(source: ImageSource, process: ServerProcess): Promise<FoundImage> {
+    const platform = platformOf(process);
     switch (source.kind) {
       case 'build':
         this.#progress(`building ${source.dockerfile}`);
-        return this.#made(await buildImage(this.#engine, source, platform));
+        return {
+          ...(await this.#made(await buildImage(this.#engine, source, platform))),
+          platform,
+        };
       case 'node': {
         const base = describeBaseImage(this.#engine);
-        await ensureBaseImage(this.#engine, base, this.#progress);
-        return this.#made(base.tag);
+        const id = await ensureBaseImage(this.#engine, base, this.#progress);
+        return { ...(await this.#made(id)), name: base.tag };
       }
       case 'debian': {
         const build = { engine: this.#engine, source, progress: this.#progress };
         return this.#made(await ensureDebianImage(build));
       }
-      case 'image': {
-        const { name } = source;
-        const found = await findImage(this.#engine, name);
-        if (found !== null && fitsPlatform(found.Architecture, platform)) return { name, found };
-        return { name, found: await this.#pull(name, platform) };
-      }
+      case 'image':
+        return this.#findOrPull(source.name, process);
+    }
+  }
+
+  async #findOrPull(name: string, process: ServerProcess): Promise<FoundImage> {
+    const platform = platformOf(process);
+    const found = await findImageFor(this.#engine, name, platform);
+    try {
+      return { name, found: found ?? (await this.#pull(name, platform)), platform };
+    } catch (error) {
+      // The shell's default applies to every project, also to images that exist only locally.
+      const isDefault = platform !== process.container?.platform;
+      const local = isDefault ? await findImage(this.#engine, name) : null;
+      if (local === null) throw error;
+      this.#progress(
+        `${messageOf(error)}; ignoring DOCKER_DEFAULT_PLATFORM, and using the local image for ${local.Architecture}`,
+      );
+      return { name, found: local };
     }
   }
 
@@ -136,7 +164,8 @@ export class ServerImages {
     this.#progress(`pulling the image ${wanted} (once)`);
     try {
       await pullImage(this.#engine, name, platform);
-      const pulled = await findImage(this.#engine, name);
+      const pulled =
+        (await findImageFor(this.#engine, name, platform)) ?? (await findImage(this.#engine, name));
       if (pulled !== null) return pulled;
       throw new Error('the engine has no image with that name');
     } catch (cause) {

@@ -59,7 +59,7 @@ export function serverSpec(
   return {
     name,
     Image: image.id,
-    ...(container?.platform === undefined ? {} : { platform: container.platform }),
+    ...(image.platform === undefined ? {} : { platform: image.platform }),
     // An empty one takes the image's own away.
     ...(entrypoint === null
       ? {}

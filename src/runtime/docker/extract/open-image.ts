@@ -7,7 +7,7 @@ import { InputError, messageOf } from '../../../base/errors.ts';
 import type { ImageConfig, ImageOutcome, ImageRequest } from '../../deployment/image-files.ts';
 import { call, type Engine, findEngine } from '../engine.ts';
 import { findImage } from '../find-image.ts';
-import { ServerImages } from '../server-image.ts';
+import { type ServerImage, ServerImages } from '../server-image.ts';
 import { withThrowaway } from '../throwaway.ts';
 import { findForeignAddOn } from './add-ons.ts';
 import { CACHE_BYTES_MAX, cachedImage } from './image-cache.ts';
@@ -35,7 +35,7 @@ export async function openImage(request: ImageRequest): Promise<ImageOutcome> {
     if (!isAccepted) return { obstacle: 'it does not start Node.js' };
     const id = image.id.replace(/^.*:/, '');
     const { root, addOns } = await cachedImage(join(cacheDirectory(), 'images'), id, (target) =>
-      extract(engine, image.id, config, target),
+      extract(engine, image, config, target),
     );
     const foreign = findForeignAddOn(root, addOns);
     if (foreign === undefined) return { id, root, config };
@@ -62,7 +62,7 @@ function configOf({ Config }: Docker.ImageInspectInfo, program: string | undefin
 /** The container is never started. */
 function extract(
   engine: Engine,
-  image: string,
+  { id, platform }: ServerImage,
   { workingDir }: ImageConfig,
   root: string,
 ): Promise<Unpacked> {
@@ -70,7 +70,12 @@ function extract(
     !SYSTEM.test(`${path}/`) ||
     path.startsWith(`${workingDir}/`) ||
     /\/node_modules\/|\.sh$/.test(path);
-  const options = { Image: image, Entrypoint: ['true'], HostConfig: { NetworkMode: 'none' } };
+  const options = {
+    Image: id,
+    ...(platform === undefined ? {} : { platform }),
+    Entrypoint: ['true'],
+    HostConfig: { NetworkMode: 'none' },
+  };
   return withThrowaway(engine, 'extracting an image', options, async (container) =>
     unpack(await container.export(), root, { isWanted, bytesMax: CACHE_BYTES_MAX }),
   );

@@ -3,7 +3,7 @@
 
 import { readFileSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { failureLines } from '../../../../src/cli/failure.ts';
 import { credentialsOf } from '../../../../src/config/compose/credentials.ts';
 import { openProject } from '../../../../src/config/compose/open-project.ts';
@@ -237,3 +237,16 @@ describe('configs', () => {
     expect(nodesOf(await openRegistry(sourceOf(registry)))).toEqual(['a', 'b']);
   });
 });
+
+it.each([
+  ['', 'linux/s390x'],
+  ['platform: linux/arm64', 'linux/arm64'],
+])(
+  'DOCKER_DEFAULT_PLATFORM in .env gives a service with "%s" the platform %s',
+  (fields, expected) => {
+    vi.stubEnv('DOCKER_DEFAULT_PLATFORM', undefined);
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const { open } = project(service(fields), { '.env': 'DOCKER_DEFAULT_PLATFORM=linux/s390x' });
+    expect(open().services.get('a').process.container.platform).toBe(expected);
+  },
+);

@@ -94,7 +94,10 @@ describe("a sandbox's settings", () => {
 describe('a clock fault', () => {
   it('is refused for a foreign platform', async () => {
     const container = { platform: 'linux/arm64/v8' };
-    const implementation = { kind: 'server', node: () => ({ processes: [{ container }] }) };
+    const implementation = {
+      kind: 'server',
+      node: () => ({ processes: [{ sources: [], container }] }),
+    };
     const spec = { implementation, nodes: ['db'], needs: ['skew-clock-offset'] };
     await expect(
       prepareRun({

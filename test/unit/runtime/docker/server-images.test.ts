@@ -131,11 +131,12 @@ describe('a build', () => {
     ['28.2.2', true, 'build --load'],
   ])('goes through docker %s to the engine in use', async (version, buildx, words) => {
     const { engine, seen } = await engineSaying();
-    const record = 'echo "$DOCKER_HOST $DOCKER_BUILDKIT $*" > "$DOCKER_CONFIG/asked"';
+    const record =
+      'echo "$DOCKER_HOST $DOCKER_BUILDKIT $BUILDX_NO_DEFAULT_ATTESTATIONS $*" > "$DOCKER_CONFIG/asked"';
     const variables = user(command(version, buildx, record));
     const name = await buildImage(engine, source(), 'linux/arm64', variables);
     expect(readFileSync(join(variables.DOCKER_CONFIG, 'asked'), 'utf8')).toBe(
-      `${engine.address} 1 ${words} --tag=${name} --file=Dockerfile --target=last --platform=linux/arm64 --build-arg=A=b c --progress=plain -\n`,
+      `${engine.address} 1 1 ${words} --tag=${name} --file=Dockerfile --target=last --platform=linux/arm64 --build-arg=A=b c --progress=plain -\n`,
     );
     expect(seen).toEqual([]);
   });
