@@ -6,6 +6,16 @@ import { explainStart } from '../../../src/config/explain-start.ts';
 
 it.each([
   ['==> No private IPv4 address found', /198\.18\.0\.0\/15.*ORDEAL_SUBNET_RANGE.*ipv4_address/],
+  ...[
+    'Error: /Users/ann/app/node_modules/bcrypt/bcrypt_lib.node: invalid ELF header',
+    "Error: Cannot find module '@node-rs/argon2-linux-arm64-gnu'",
+    "Error: Cannot find module '../build/Release/sharp-linux-x64.node'",
+    'Error: Cannot find native binding.',
+    'Error: No native build was found for platform=linux arch=arm64',
+    'Error: Could not load the "sharp" module using the linux-arm64 runtime',
+  ].map((line) => [line, /native add-on.*macOS: use a Dockerfile that runs npm ci/]),
+  ["Error: Cannot find module '/opt/linux-x64/server.js'", /check its command/],
+  ['Error: libpq.so.5: cannot open shared object file', /failed with this error/],
   ['unknown flag', /check its command/],
 ])('gives a remedy for %s', async (line, remedy) => {
   const { hint } = await explainStart(
