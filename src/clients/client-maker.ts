@@ -19,6 +19,8 @@ export interface ClientMaker {
   readonly variables?: (folder: string) => readonly UsedVariable[];
   /** The external program that implements the client, if any. It cannot be simulated. */
   readonly program?: string | undefined;
+  /** Whether it connects with TLS, which cannot be simulated. */
+  readonly usesTls?: boolean;
   /** Returns the reason why a workload is not supported, or null if it is. */
   readonly check?: (workload: Workload) => ClientProblem | null;
   /** Returns a problem if the client uses an option that the system does not declare. */

@@ -2,6 +2,7 @@
 
 import type { OwnSystem } from '../config/own.ts';
 import type { NodeAccess } from '../system/node-access.ts';
+import { httpLinksOf } from './http/access.ts';
 import { settled } from './options.ts';
 import { openHookLinks } from './own-links.ts';
 import { BEGIN_PREPARATION, type PreparingLinks } from './preparation.ts';
@@ -32,6 +33,7 @@ export async function hookLinksOf(
   });
   return {
     ...links,
+    ...httpLinksOf(links, own.http),
     ...tlsLinksOf(own, () => access),
     [BEGIN_PREPARATION]: access.beginPreparation,
   };

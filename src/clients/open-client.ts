@@ -17,6 +17,7 @@ import type { NodeId } from '../node/types.ts';
 import type { Client, ClientContext } from '../system/system.ts';
 import { ClientDefinitionError } from './client-maker.ts';
 import { hookLinksOf } from './hook-links.ts';
+import { httpLinksOf } from './http/access.ts';
 import { settled } from './options.ts';
 import { type ClientMistake, isSlip, OwnClient, type OwnClientParts } from './own-client.ts';
 import { openLinks } from './own-links.ts';
@@ -73,6 +74,7 @@ export async function openClient(own: OwnSystem, context: ClientContext): Promis
       hookLinksOf(own, context.access(), context.timeoutMs, signal);
     made = await definition.client({
       ...links,
+      ...httpLinksOf(links, own.http),
       ...tlsLinksOf(own, () => context.access()),
       process,
       workload,

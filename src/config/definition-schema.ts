@@ -6,6 +6,7 @@ import type { JsonObject } from '../base/json.ts';
 import { attachSchema } from './attach/schema.ts';
 import { loadSchema } from './default-load.ts';
 import { disksSchema } from './disks.ts';
+import { httpAccessSchema } from './http-access.ts';
 import { recoverySchemas } from './recovery.ts';
 import { stubsSchema } from './stubs/stubs-schema.ts';
 
@@ -194,6 +195,7 @@ export const systemSchema = object(
     bugs: listOf(bug),
     findings: listOf(finding),
     invariants: listOf(invariant),
+    http: httpAccessSchema,
     metrics: object({ port: name }, { path: name, only: listOf(string) }),
     alerts: listOf(object({ name, rule: name })),
     faultSchedule: { enum: ['overlapping', 'sequential'] },

@@ -4,7 +4,7 @@ import type { WorkloadClients } from '../../workloads/client-types.ts';
 import type { Workload } from '../../workloads/workload.ts';
 import type { Json, JsonObject } from '../base/json.ts';
 import type { Random } from '../base/random.ts';
-import type { TlsOptions } from '../clients/tls/settings.ts';
+import type { TlsOptions, TlsSetting } from '../clients/tls/settings.ts';
 import type { Body, CreateProgram, NodeId } from '../node/types.ts';
 import type { Target } from '../runtime/faults.ts';
 import type {
@@ -126,6 +126,8 @@ export interface ClusterDefinition {
     readonly path?: string;
     readonly only?: readonly string[];
   };
+  /** TLS and the login for all HTTP requests. In a list, the first match applies. */
+  readonly http?: HttpDefinition | readonly HttpDefinition[];
   /** Alerting rules, for `ordeal observe`. */
   readonly alerts?: readonly Alert[];
   /**
@@ -187,6 +189,18 @@ export interface ClusterDefinition {
   readonly versions?: readonly VersionDefinition[];
   /** Commands that a sweep triggers to reach more file operations, such as a compaction. */
   readonly maintenance?: readonly MaintenanceDefinition[];
+}
+
+/** How mappings, steps, status requests and metrics reach HTTP ports. Values may contain `${NAME}`. */
+export interface HttpDefinition {
+  readonly tls?: TlsSetting;
+  readonly basicAuth?: { readonly user: string; readonly password: string };
+  /** Sent with every request that does not set them itself. */
+  readonly headers?: Readonly<Record<string, string>>;
+  /** Names of ports; with Compose or `attach`, also numbers. Default: all. */
+  readonly ports?: readonly (number | string)[];
+  /** Names of services or nodes. Default: all but stubs. */
+  readonly services?: readonly string[];
 }
 
 /** A maintenance command. It has either `run` or `post`, and must not change what clients read. */

@@ -111,7 +111,7 @@ export function registryOf(
 
 function withOrigin(
   system: System,
-  { name, status, client }: SystemDefinition,
+  { name, status, client, http }: SystemDefinition,
   module: SystemOrigin['module'] | undefined,
 ): System {
   if (module === undefined || system.implementation.kind !== 'server') return system;
@@ -121,6 +121,8 @@ function withOrigin(
     env: { ...process.env },
     cwd: process.cwd(),
     hasStatus: status !== undefined,
+    usesTls:
+      [http].flat().some((each) => each?.tls) || (client as ClientMaker | undefined)?.usesTls,
     clientProgram: (client as ClientMaker | undefined)?.program,
   };
   return { ...system, origin: () => origin };

@@ -71,7 +71,7 @@ export function systemOf(own: OwnSystem): System {
       (await statusMistake(own, failure)) ?? explainStart(own, failure),
     ...(metrics === undefined
       ? {}
-      : { metrics: (access, timeoutMs) => scrape(metrics, access, timeoutMs) }),
+      : { metrics: (access, timeoutMs) => scrape(metrics, access, timeoutMs, own) }),
     ...(statusTimeoutMs === undefined ? {} : { statusTimeoutMs }),
     status: (access, timeoutMs) => statusOf(own, access, timeoutMs),
     isReady: (statuses) => isReady(own.definition, [...statuses.values()]),

@@ -2,6 +2,7 @@
 
 import type { Workload } from '../../workloads/workload.ts';
 import type { JsonObject } from '../base/json.ts';
+import type { HttpAccess } from '../clients/http/access.ts';
 import type { NodeId } from '../node/types.ts';
 import type { Implementation } from '../runtime/implementation.ts';
 import type { System, SystemSource } from '../system/system.ts';
@@ -34,6 +35,8 @@ export interface OwnSystem {
   readonly differs?: (node: NodeId, from: string, to: string) => boolean;
   /** What of its definition is not done, each with its place and why. */
   readonly notes: readonly string[];
+  /** Present if it has an `http` setting, or is attached. */
+  readonly http?: HttpAccess;
   /** The environment variables that its nodes use. */
   readonly variables?: readonly UsedVariable[];
   /** What a node is made of; nodes may be of several kinds. */

@@ -14,6 +14,7 @@ import { withJoiningEnv } from './changes/membership.ts';
 import { withVersions } from './changes/versions.ts';
 import { composedNodes } from './compose/composed-nodes.ts';
 import type { NodeDefinition, NodePlace, SystemDefinition } from './definition.ts';
+import { withHttpAccess } from './http-access.ts';
 import { checkMaintenance } from './maintenance.ts';
 import { withProgramPaths } from './node-programs.ts';
 import { type NodeShape, nodeCount, type OwnNodes, type OwnSystem } from './own.ts';
@@ -39,7 +40,7 @@ export function systemIn(
   checkNode: CheckNode = unchecked,
 ): System {
   const { path, text } = file;
-  const own: OwnSystem = {
+  const own = withHttpAccess({
     definition,
     file,
     workloads,
@@ -49,7 +50,7 @@ export function systemIn(
     ...withStubs(file, definition, nodesOf(file, definition, checkNode)),
     placeOf: (error) => placeIn(path, error),
     placeOfField: (...fields) => placeOfPath({ path, text }, fields),
-  };
+  });
   checkMaintenance(file, own);
   const { node } = definition;
   return 'attach' in node ? attachedSystem(systemOf(own), node, own.folder) : systemOf(own);

@@ -33,6 +33,12 @@ export class ConfigVariables {
     }
   }
 
+  /** Hides a credential that is written in the config, or is only part of a variable. */
+  addSecret(name: string, value: string, place: string): void {
+    if (value === '' || this.used.some((each) => each.value === value && !each.isPublic)) return;
+    this.used.push({ name, value, place, isRequired: false, isFromFile: true });
+  }
+
   valueOf(name: string): string | undefined {
     if (Object.hasOwn(process.env, name)) return process.env[name];
     this.#fromFile ??= readEnvFile(join(this.folder, '.env'));

@@ -93,6 +93,7 @@ export type {
   DisksDefinition,
   FaultCall,
   HookLinks,
+  HttpDefinition,
   Links,
   MaintenanceDefinition,
   MaintenanceHook,

@@ -10,6 +10,8 @@ export interface SystemOrigin {
   readonly cwd: string;
   /** Whether `status` runs a function of the definition. Otherwise it only probes a port. */
   readonly hasStatus: boolean;
+  /** Whether its client or its requests connect with TLS. */
+  readonly usesTls?: boolean | undefined;
   /** Present if the client is an external program. */
   readonly clientProgram?: string | undefined;
 }

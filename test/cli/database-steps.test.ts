@@ -2,10 +2,12 @@
 
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { InputError } from '../../src/base/errors.ts';
+import { attachedSystem } from '../support/attached-system.ts';
+import { createAuthority } from '../support/certificates.ts';
 import { SERVICES, startDatabase } from '../support/database-servers.ts';
 import { clusterAt, databaseStep } from '../support/database-step.ts';
 import { isThere } from '../support/requirements.ts';
-import { nightlyTest, tier } from '../support/tiers.ts';
+import { nightlyRows, nightlyTest, tier } from '../support/tiers.ts';
 
 const UUID = '0b7e6f3c-8f0e-4c57-9a44-6d1f0c2b9e11';
 const HEX = UUID.replaceAll('-', '');
@@ -185,3 +187,48 @@ withServer('mongo', 'mongo', { ping: 1 }, (read) => {
   it('rejects a misspelt command', () =>
     expect(read({ fnd: 'n' })).rejects.toBeInstanceOf(InputError));
 });
+
+const SECURED = [
+  ['postgres', 'postgres://shop:a%20b@HOST/shop?sslmode=require', { sql: 'SELECT 1' }],
+  ['redis', 'rediss://:a%20b@HOST', { redis: 'PING' }],
+  ...nightlyRows(
+    ['mariadb', 'mysql://shop:a%20b@HOST/shop?ssl-mode=REQUIRED', { sql: 'SELECT 1' }],
+    ['mongo', 'mongodb://root:a%20b@HOST/shop?tls=true&authSource=admin', { mongo: { ping: 1 } }],
+  ),
+];
+
+for (const [name, url, query] of SECURED) {
+  describe.runIf(isThere(PROGRAMS[name], 'steps with TLS'))(`${name} with TLS`, () => {
+    const { ca, issue } = createAuthority();
+    const tls = { ca, ...issue() };
+    const otherCa = createAuthority('Other CA').ca;
+    let server: Awaited<ReturnType<typeof startDatabase>>;
+    const attach = (fields) => {
+      const { host, port } = server.address;
+      const step = { ...query, url: url.replace('HOST', `${host}:${port}`), tls, ...fields };
+      const rules = { actions: { ping: step }, checks: { none: { noRows: 'always', ...step } } };
+      return attachedSystem([port], { setup: [step, step], ...rules });
+    };
+    beforeAll(async () => {
+      server = await startDatabase(name, { ca, ...issue() });
+    });
+    afterAll(() => server?.stop());
+    it.each([
+      [tls, []],
+      [{ ...tls, ca: otherCa, verify: false }, ['tls-unverified']],
+    ])('connects, and warns if it checks no certificate (%#)', async (tls, expected) => {
+      const { setUp, errors, warnings } = await attach({ tls });
+      await setUp();
+      expect([errors, [...warnings]]).toEqual([[], expected]);
+    });
+    it.each([
+      ['not signed by a trusted CA', { tls: { ...tls, ca: otherCa } }],
+      ['is for another host', { tls: { ...tls, serverName: 'other.test' } }],
+      ['refused the login', { password: 'wrong' }],
+    ])('ends the run: %s', async (cause, fields) => {
+      const { setUp, errors } = await attach(fields);
+      await setUp();
+      expect(errors).toEqual([expect.stringContaining(cause)]);
+    });
+  });
+}

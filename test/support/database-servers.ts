@@ -1,6 +1,6 @@
 // Real database servers on this machine, set up as their official images would for `SERVICES`.
 
-import { chmodSync, readdirSync, writeFileSync } from 'node:fs';
+import { chmodSync, chownSync, readdirSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { execa } from 'execa';
 import { MongoClient } from 'mongodb';
@@ -81,12 +81,37 @@ const COMMANDS = {
   ],
 };
 
-export async function startDatabase(name: keyof typeof SERVICES) {
+type Certificates = Readonly<Record<'ca' | 'cert' | 'key', string>>;
+
+/** Each server then requires a client certificate on a TLS connection, except MariaDB. */
+function tlsArguments(
+  name: string,
+  folder: string,
+  port: number,
+  { ca, cert, key }: Certificates,
+): string[] {
+  const [caFile, own, rules] = ['ca.pem', 'server.pem', 'hba.conf'].map(
+    (file) => `${folder}/${file}`,
+  );
+  writeFileSync(caFile, ca);
+  writeFileSync(own, cert + key, { mode: 0o600 });
+  if (process.getuid() === 0) chownSync(own, 65_534, 65_534);
+  writeFileSync(rules, 'hostssl all all all md5 clientcert=verify-ca\n');
+  return {
+    postgres: `--ssl=on --ssl_ca_file=${caFile} --ssl_cert_file=${own} --ssl_key_file=${own} --hba_file=${rules}`,
+    mariadb: `--ssl-ca=${caFile} --ssl-cert=${own} --ssl-key=${own} --require-secure-transport`,
+    mongo: `--tlsMode=preferTLS --tlsCAFile=${caFile} --tlsCertificateKeyFile=${own}`,
+    redis: `--port 0 --tls-port ${port} --tls-ca-cert-file ${caFile} --tls-cert-file ${own} --tls-key-file ${own}`,
+  }[name].split(' ');
+}
+
+export async function startDatabase(name: keyof typeof SERVICES, certificates?: Certificates) {
   const folder = temporaryFolder(name);
   chmodSync(folder, 0o777);
   const run = execa({ cwd: folder, ...(process.getuid() === 0 && { uid: 65_534, gid: 65_534 }) });
   const address = { host: '127.0.0.1', port: await freePort() };
   const [program, ...args] = await COMMANDS[name](run, folder, address.port);
+  if (certificates) args.push(...tlsArguments(name, folder, address.port, certificates));
   const server = run(program, args, { stdout: 'ignore' });
   await Promise.race([server, vi.waitUntil(() => acceptsConnection(address, 1_000), 120_000)]);
   if (name === 'mongo') {

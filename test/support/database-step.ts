@@ -5,6 +5,7 @@ import { stringify } from 'yaml';
 import { openProject } from '../../src/config/compose/open-project.ts';
 import { readDatabaseStep } from '../../src/config/databases/read-database-step.ts';
 import { composeTargets } from '../../src/config/rules/targets.ts';
+import { ConfigVariables } from '../../src/config/variables.ts';
 import { LocatedFile } from '../../src/yaml/located-file.ts';
 import { LocatedValue } from '../../src/yaml/located-value.ts';
 import { projectWith } from './project-files.ts';
@@ -17,7 +18,12 @@ export function projectOfServices(services) {
 
 export function databaseStep(step, services) {
   const at = new LocatedValue(new LocatedFile('ordeal.yaml', stringify(step)));
-  return readDatabaseStep(at, composeTargets(at, projectOfServices(services)), 'noRows' in step);
+  return readDatabaseStep(at, {
+    system: at,
+    targets: composeTargets(at, projectOfServices(services)),
+    variables: new ConfigVariables(projectWith({})),
+    expectsNoRows: 'noRows' in step,
+  });
 }
 
 /** A cluster in which every service has this address. */

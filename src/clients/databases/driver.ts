@@ -6,6 +6,18 @@ import type { Json } from '../../base/json.ts';
 import type { Credentials } from '../../config/compose/credentials.ts';
 import type { Address } from '../../runtime/types.ts';
 import type { Scope } from '../template.ts';
+import type { TlsOptions } from '../tls/settings.ts';
+
+export interface Login extends Credentials {
+  /** MongoDB only. */
+  readonly authSource?: string;
+  readonly authMechanism?: string;
+}
+
+export interface Target extends Address, Login {
+  /** Default: the choice of the client library. */
+  readonly tls?: TlsOptions | false | undefined;
+}
 
 export interface Query {
   readonly template: Json;
@@ -25,7 +37,7 @@ export interface DatabaseConnection {
 
 /** Loads the client library. The connection calls `abort` if a result exceeds a limit. */
 export type Driver<Connection extends DatabaseConnection = DatabaseConnection> = (
-  target: Address & Credentials,
+  target: Target,
   abort: (reason: Error) => void,
 ) => Promise<Connection>;
 

@@ -1,6 +1,12 @@
 // MongoDB steps, through the npm package `mongodb`.
 
-import type { BSON, MongoClient as Client, Document, MongoServerError } from 'mongodb';
+import type {
+  AuthMechanism,
+  BSON,
+  MongoClient as Client,
+  Document,
+  MongoServerError,
+} from 'mongodb';
 import type { Json, JsonObject } from '../../base/json.ts';
 import {
   CONNECT_TIMEOUT_MS,
@@ -34,12 +40,18 @@ export const mongodb: Driver<MongoConnection> = async ({
   user,
   password = '',
   database,
+  authSource: namedSource,
+  authMechanism,
+  tls,
 }) => {
   const { BSON: bson, MongoClient } = await import('mongodb');
   const closing = new AbortController();
   const create = (authSource: string): Client =>
-    new MongoClient(`mongodb://${host}:${port}`, {
-      ...(user !== undefined && { auth: { username: user, password }, authSource }),
+    new MongoClient(`mongodb://${host.includes(':') ? `[${host}]` : host}:${port}`, {
+      ...(user !== undefined &&
+        authMechanism !== 'MONGODB-X509' && { auth: { username: user, password }, authSource }),
+      ...(authMechanism && { authMechanism: authMechanism as AuthMechanism }),
+      ...(tls && { ...tls, tls: true }),
       // This machine may not reach the addresses that members advertise.
       directConnection: true,
       retryReads: false,
@@ -48,11 +60,12 @@ export const mongodb: Driver<MongoConnection> = async ({
       connectTimeoutMS: CONNECT_TIMEOUT_MS,
       serverSelectionTimeoutMS: CONNECT_TIMEOUT_MS,
     });
-  let client = create('admin');
+  let client = create(namedSource ?? 'admin');
   return {
     async open() {
       await connect(client).catch((error: MongoServerError) => {
-        if (error.codeName !== 'AuthenticationFailed' || closing.signal.aborted) throw error;
+        if (error.codeName !== 'AuthenticationFailed' || namedSource || closing.signal.aborted)
+          throw error;
         // An application's user is usually defined in its own database.
         client = create(database ?? 'admin');
         return connect(client);

@@ -1,6 +1,7 @@
 // SQL steps in MySQL and MariaDB, through the npm package `mysql2`.
 
 import { connect } from 'node:net';
+import type { TLSSocket } from 'node:tls';
 import type { Connection, FieldPacket, TypeCast } from 'mysql2';
 import type { Json } from '../../base/json.ts';
 import {
@@ -21,12 +22,14 @@ const PREPARE = `SET NAMES utf8mb4,
   sql_select_limit = ${MAX_ROWS + 1}, group_concat_max_len = ${MAX_BYTES}, autocommit = 1;
   SELECT CONCAT(@@read_only) IN ('0', 'OFF')`;
 
-export const mysql: Driver = async (target, abort) => {
+export const mysql: Driver = async ({ tls, ...target }, abort) => {
   const { default: mysql2 } = await import('mysql2');
   // mysql2's destroy() only half-closes a socket of its own.
   const socket = connect({ host: target.host, port: target.port, noDelay: true });
   const connection = mysql2.createConnection({
     ...target,
+    // With a stream, `host` is only the name that the handshake announces.
+    ...(tls && { ssl: { ...tls }, host: tls.servername ?? target.host }),
     stream: socket,
     connectTimeout: CONNECT_TIMEOUT_MS,
     multipleStatements: true,
@@ -37,7 +40,15 @@ export const mysql: Driver = async (target, abort) => {
     typeCast,
   });
   connection.on('error', () => undefined);
-  const restartCount = limitBytes(socket, abort);
+  let restartCount = limitBytes(socket, abort);
+  if (tls) {
+    beforeLogin(connection, (secured) => {
+      restartCount = limitBytes(secured, abort);
+      return tls.rejectUnauthorized
+        ? tls.checkServerIdentity(target.host, secured.getPeerCertificate())
+        : undefined;
+    });
+  }
   return {
     open: async () => (await execute(connection, PREPARE))[0] === 1,
     async query({ template, scope }) {
@@ -51,6 +62,21 @@ export const mysql: Driver = async (target, abort) => {
     },
   };
 };
+
+interface UpgradingConnection {
+  readonly stream: TLSSocket;
+  startTLS(onSecure: (error?: Error) => void): void;
+}
+
+/** mysql2 ignores `checkServerIdentity`. An error from `check` prevents sending the password. */
+function beforeLogin(
+  connection: Connection,
+  check: (socket: TLSSocket) => Error | undefined,
+): void {
+  const upgrading = connection as unknown as UpgradingConnection;
+  const start = upgrading.startTLS.bind(upgrading);
+  upgrading.startTLS = (onSecure) => start((error) => onSecure(error ?? check(upgrading.stream)));
+}
 
 const typeCast: TypeCast = (field, next) => {
   if (field.type === 'BIT') {

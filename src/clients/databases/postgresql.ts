@@ -19,9 +19,14 @@ const TEXT_ARRAY: number = 1009;
 const PREPARE =
   "SELECT pg_is_in_recovery() AS standby, set_config('standard_conforming_strings', 'on', false)";
 
-export const postgresql: Driver = async (target, abort) => {
+export const postgresql: Driver = async ({ tls, ...target }, abort) => {
   const { default: pg } = await import('pg');
-  const client = new pg.Client({ ...target, connectionTimeoutMillis: CONNECT_TIMEOUT_MS });
+  const client = new pg.Client({
+    ...target,
+    // `pg` hides the key by changing the object.
+    ssl: tls && { ...tls },
+    connectionTimeoutMillis: CONNECT_TIMEOUT_MS,
+  });
   // The pending query rejects with the same error.
   client.on('error', () => undefined);
   const { builtins: types, getTypeParser } = pg.types;

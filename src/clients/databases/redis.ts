@@ -17,11 +17,12 @@ import { jsonOf } from './values.ts';
 const WRONG_COMMAND = /^ERR (unknown (sub)?command|wrong number of arguments|syntax error)/i;
 const SCAN_COUNT = '1000';
 
-export const redis: Driver = async ({ user, database, ...target }, abort) => {
+export const redis: Driver = async ({ user, database, tls, ...target }, abort) => {
   const { Redis } = await import('ioredis');
   const client = new Redis({
     ...target,
     ...(user !== undefined && { username: user }),
+    ...(tls && { tls }),
     protocol: 2,
     stringNumbers: true,
     lazyConnect: true,

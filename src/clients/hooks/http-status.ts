@@ -2,10 +2,11 @@
 
 import { epochMsOf } from '../../base/clock.ts';
 import type { Json } from '../../base/json.ts';
-import type { HookLinks, StatusAnswer } from '../../config/definition.ts';
+import type { HookLinks, Links, StatusAnswer } from '../../config/definition.ts';
 import { HAS_TERM, hasTerm, MISSING_ROLE, MISSING_SHARD } from '../../system/roles.ts';
+import { Endpoint } from '../http/endpoint.ts';
 import { outlineOf } from '../http/responses.ts';
-import { get, type HttpResponse, wholeText } from '../http/send.ts';
+import { type HttpResponse, wholeText } from '../http/send.ts';
 import { parsePath, pathFrom, valueAt } from '../json-path.ts';
 import { portName } from '../known-servers.ts';
 
@@ -98,11 +99,11 @@ function ask(
   node: HookLinks,
   signal: AbortSignal,
 ): Promise<HttpResponse> {
-  return get(urlOf(node, port) + http, signal);
+  return endpointOf(node, port).get(http, signal);
 }
 
 /** The default is the node's first port. */
-export function urlOf(node: HookLinks, port: YamlPort | undefined): string {
-  const [first = ''] = Object.keys(node.addresses[node.home] ?? {});
-  return node.url(port === undefined ? first : portOf(port));
+export function endpointOf(links: Links, port: YamlPort | undefined, node = links.home): Endpoint {
+  const [first = ''] = Object.keys(links.addresses[node] ?? {});
+  return new Endpoint(links, node, port === undefined ? first : portOf(port));
 }

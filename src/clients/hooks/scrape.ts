@@ -1,10 +1,13 @@
-// Reads what a server tells Prometheus of itself. Whatever is there, a run goes on: an endpoint
-// that is slow, huge or no text gives less, or nothing.
+// Reads a server's Prometheus metrics. A slow, huge or malformed response gives fewer metrics, and
+// does not end the run.
 
 import { bucketName } from '../../base/growth.ts';
 import type { ClusterDefinition } from '../../config/definition.ts';
+import type { OwnSystem } from '../../config/own.ts';
 import type { MetricValues } from '../../node/types.ts';
 import type { NodeAccess } from '../../system/node-access.ts';
+import { hookLinksOf } from '../hook-links.ts';
+import { Endpoint } from '../http/endpoint.ts';
 import { get } from '../http/send.ts';
 
 const BYTES_MAX = 4 << 20;
@@ -15,10 +18,17 @@ export async function scrape(
   { port, path = '/metrics', only }: NonNullable<ClusterDefinition['metrics']>,
   access: NodeAccess,
   timeoutMs: number,
+  own?: OwnSystem,
 ): Promise<MetricValues | null> {
   const { host, port: number } = await access.endpoint(port);
   const signal = AbortSignal.timeout(timeoutMs);
-  const { ok, text, cut } = await get(`http://${host}:${number}${path}`, signal, BYTES_MAX);
+  const { ok, text, cut } = await (own?.http?.find(access.node, port)
+    ? new Endpoint(await hookLinksOf(own, access, timeoutMs, signal), access.node, port).get(
+        path,
+        signal,
+        BYTES_MAX,
+      )
+    : get(`http://${host}:${number}${path}`, signal, BYTES_MAX));
   if (!ok || cut === 'broken') return null;
   // Of a line that was cut the number would be another.
   return readExposition(cut === 'too-large' ? text.slice(0, text.lastIndexOf('\n')) : text, only);

@@ -1,5 +1,5 @@
 // The cookies of one client. All services count as one secure site, because a test reaches them by
-// address and without TLS: `Domain` and `Secure` are ignored, and `Path` and expiry apply.
+// address, often without TLS: `Domain` and `Secure` are ignored, and `Path` and expiry apply.
 
 import type { CookieJar } from 'tough-cookie';
 import type { HttpResponse } from './send.ts';

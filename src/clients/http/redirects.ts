@@ -2,7 +2,13 @@
 // look like a refused write, and a login page like an acknowledgement.
 
 import { messageOf } from '../../base/errors.ts';
-import { type FilledRequest, type HttpResponse, REDIRECTS, REDIRECTS_MAX, send } from './send.ts';
+import {
+  type FilledRequest,
+  type HttpResponse,
+  REDIRECTS,
+  REDIRECTS_MAX,
+  type Send,
+} from './send.ts';
 
 /** Only these statuses say that the request was not performed. */
 const RESEND = [307, 308];
@@ -10,6 +16,7 @@ const RESEND = [307, 308];
 const CREDENTIALS = ['authorization', 'proxy-authorization', 'cookie', 'host'];
 
 export interface RedirectSettings {
+  readonly send: Send;
   readonly signal: AbortSignal;
   /** Statuses to which the config gives a meaning. They are not followed. */
   readonly listed: readonly unknown[];
@@ -21,7 +28,7 @@ export interface RedirectSettings {
 /** After a redirect, rejects only with errors that `attempt` treats as indeterminate. */
 export async function followRedirects(
   request: FilledRequest,
-  { signal, listed, hasResult, onRedirect }: RedirectSettings,
+  { send, signal, listed, hasResult, onRedirect }: RedirectSettings,
 ): Promise<HttpResponse> {
   let response = await send(request, signal);
   if (!REDIRECTS.includes(response.status)) return response;

@@ -3,6 +3,7 @@
 
 import { Agent, type ClientRequest, type IncomingMessage, request as requestHttp } from 'node:http';
 import { messageOf } from '../../base/errors.ts';
+import type { TlsOptions } from '../tls/settings.ts';
 
 export const REDIRECTS = [301, 302, 303, 307, 308];
 export const REDIRECTS_MAX = 20;
@@ -10,7 +11,23 @@ export const BODY_BYTES_MAX = 64 << 20;
 export const TOO_LARGE = `is larger than ${BODY_BYTES_MAX >> 20} MiB`;
 
 /** Closes an idle connection before most servers do, so that no request races with their close. */
-const agent = new Agent({ keepAlive: true, timeout: 4_000 });
+const POOLING = { keepAlive: true, timeout: 4_000 };
+const plainAgent = new Agent(POOLING);
+/** A connection that was verified with one set of options must not serve another. */
+const tlsAgents = new WeakMap<TlsOptions, Agent>();
+
+/** The TLS handshake did not complete, so no part of the request was sent. */
+export class HandshakeError extends Error {
+  readonly code: string;
+
+  constructor(cause: NodeJS.ErrnoException) {
+    super(cause.message, { cause });
+    // A certificate's error code would count as an answer of the server.
+    this.code = (cause.syscall === 'connect' && cause.code) || 'unreachable';
+  }
+}
+
+export type Send = typeof send;
 
 export interface FilledRequest {
   readonly url: string;
@@ -18,6 +35,8 @@ export interface FilledRequest {
   /** With names in lower case. */
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string | Buffer | undefined;
+  /** For an `https:` URL. Default: the CAs of Node.js. */
+  readonly tls?: TlsOptions | undefined;
   /** Takes over a request that was sent but has no response when the signal aborts. */
   readonly onOverdue?: ((request: ClientRequest) => void) | undefined;
 }
@@ -45,12 +64,13 @@ export interface HttpResponse {
 
 /** Rejects if there is no status. */
 export async function send(
-  { url, method = 'GET', headers, body, onOverdue }: FilledRequest,
+  { url, method = 'GET', headers, body, tls, onOverdue }: FilledRequest,
   signal: AbortSignal,
   bytesMax = BODY_BYTES_MAX,
 ): Promise<HttpResponse> {
   const isTls = url.startsWith('https:');
   const start = isTls ? (await import('node:https')).request : requestHttp;
+  const agent = isTls ? tls && (await agentFor(tls)) : plainAgent;
   signal.throwIfAborted();
   // Node.js copies these options several times, and would derive many more from a URL.
   const { hostname, port, pathname, search } = new URL(url);
@@ -59,7 +79,7 @@ export async function send(
     port,
     path: pathname + search,
     method,
-    agent: isTls ? undefined : agent,
+    agent,
     headers: {
       accept: '*/*',
       'user-agent': 'node',
@@ -67,10 +87,11 @@ export async function send(
       ...(body !== undefined && { 'content-length': Buffer.byteLength(body) }),
     },
   });
+  const isUnsent = isTls ? watchHandshake(request) : null;
   let abandon: ((error: Error) => void) | null = null;
   const abort = (): void => {
     const error = new Error(messageOf(signal.reason));
-    if (onOverdue === undefined || abandon === null || !request.writableFinished)
+    if (onOverdue === undefined || abandon === null || !request.writableFinished || isUnsent?.())
       return void request.destroy(error);
     onOverdue(request);
     abandon(error);
@@ -94,22 +115,46 @@ export async function send(
     const { text, cut } = await decodeBody(response, await received, bytesMax);
     const ok = status >= 200 && status < 300;
     return { url, status, ok, headers: new ResponseHeaders(response), text, cut };
+  } catch (error) {
+    throw isUnsent?.() ? new HandshakeError(error as Error) : error;
   } finally {
     signal.removeEventListener('abort', abort);
   }
 }
 
-/** A request without an effect or credentials, such as a health check. Follows redirects. */
+async function agentFor(tls: TlsOptions): Promise<Agent> {
+  const https = await import('node:https');
+  // A resumed session would skip the checks of the certificate.
+  const agent = tlsAgents.get(tls) ?? new https.Agent({ ...POOLING, ...tls, maxCachedSessions: 0 });
+  tlsAgents.set(tls, agent);
+  return agent;
+}
+
+/** The returned function reports whether the request still waits for a new connection's handshake. */
+function watchHandshake(request: ClientRequest): () => boolean {
+  let isWaiting = false;
+  request.once('socket', (socket) => {
+    isWaiting = socket.connecting;
+    if (!isWaiting) return;
+    socket.once('secureConnect', () => {
+      isWaiting = false;
+    });
+  });
+  return () => isWaiting;
+}
+
+/** A request without an effect, such as a health check. Follows redirects. */
 export async function get(
   url: string,
   signal: AbortSignal,
   bytesMax?: number,
+  transport: Send = send,
 ): Promise<HttpResponse> {
-  let response = await send({ url }, signal, bytesMax);
+  let response = await transport({ url }, signal, bytesMax);
   for (let redirects = 0; redirects < REDIRECTS_MAX; redirects++) {
     const location = response.headers.get('location');
     if (!REDIRECTS.includes(response.status) || location === null) break;
-    response = await send({ url: new URL(location, response.url).href }, signal, bytesMax);
+    response = await transport({ url: new URL(location, response.url).href }, signal, bytesMax);
   }
   return response;
 }

@@ -88,8 +88,8 @@ function compileStep({
     typeof each === 'number' ? each : each['status'],
   );
   const onRedirect = (target: URL): void => noteRedirect(links, target);
-  return httpStep(step, links.folder, classify, (filled, signal) =>
-    followRedirects(filled, { signal, listed, hasResult, onRedirect }),
+  return httpStep(step, links.folder, classify, (filled, signal, send) =>
+    followRedirects(filled, { send, signal, listed, hasResult, onRedirect }),
   );
 }
 
@@ -136,7 +136,8 @@ function partsIn(value: Json, names: readonly string[]): Scope {
 /** Servers refer to each other by name or by address. */
 function noteRedirect({ nodes, addresses, routedTo }: ClientLinks, target: URL): void {
   const isTarget = ({ host, port }: Address): boolean =>
-    host === target.hostname && port === Number(target.port || 80);
+    host === target.hostname &&
+    port === Number(target.port || (target.protocol === 'https:' ? 443 : 80));
   const node = nodes.find(
     (id) => id === target.hostname || Object.values(addresses[id] ?? {}).some(isTarget),
   );

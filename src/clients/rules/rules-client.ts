@@ -63,6 +63,7 @@ export function rulesClient(parts: RulesParts): ClientMaker {
     workloads: [workload],
     packages: [...new Set(users.flatMap(({ packages = [] }) => packages))],
     program: steps.find(({ program }) => program !== undefined)?.program,
+    usesTls: steps.some(({ usesTls }) => usesTls),
     variables: () => variables.used,
     setupMs: prepareLimitMs(setup, checks),
     async setup(cluster: HookLinks, signal: AbortSignal): Promise<void> {

@@ -1,12 +1,17 @@
 // Performs a step that is an HTTP request. Each operation of an HTTP mapping is such a step too.
 
+import { namesCredential } from '../../base/secrets/credential-name.ts';
 import type { StepDefinition } from '../../config/steps/definition.ts';
-import { attempt, isOutcome } from '../../system/outcome.ts';
+import { type AttemptOptions, attempt, isOutcome } from '../../system/outcome.ts';
+import { DOUBTFUL_MS, FirstUse } from '../first-use.ts';
+import { HTTP_ACCESS } from '../http/access.ts';
 import type { Classify } from '../http/classify.ts';
+import { loginProblem } from '../http/endpoint.ts';
 import { overdueHandler } from '../http/overdue.ts';
 import { fillRequest } from '../http/request.ts';
-import { type FilledRequest, type HttpResponse, send } from '../http/send.ts';
-import { urlOf } from './instances.ts';
+import { type FilledRequest, HandshakeError, type HttpResponse, type Send } from '../http/send.ts';
+import { targetOf } from '../mapping/http-mapping.ts';
+import { stepEndpoint } from './instances.ts';
 import type { Identity, StepInput, StepResult } from './step.ts';
 
 export interface HttpInput extends Omit<StepInput, 'identity' | 'inspect'> {
@@ -14,27 +19,64 @@ export interface HttpInput extends Omit<StepInput, 'identity' | 'inspect'> {
   readonly identity?: Identity;
 }
 
+type Transport = (request: FilledRequest, signal: AbortSignal, send: Send) => Promise<HttpResponse>;
+
+const UNSENT: AttemptOptions = { definite: (error) => error instanceof HandshakeError };
+
 /** `folder` has the files that the request uploads. By default, redirects are not followed. */
 export function httpStep(
   step: StepDefinition,
   folder: string,
   classify: Classify,
-  transport: (request: FilledRequest, signal: AbortSignal) => Promise<HttpResponse> = send,
+  transport: Transport = (request, signal, send) => send(request, signal),
 ): (input: HttpInput) => Promise<StepResult> {
+  const watchLogin = loginWatcher(step);
   return async (input) => {
     const { links, node, identity, scope, mapPath = String, signal } = input;
     const request = fillRequest(step, scope, folder);
-    const url = urlOf(links, node, step.port) + mapPath(request.url);
+    const endpoint = stepEndpoint(links, node, step.port);
+    const url = endpoint.url + mapPath(request.url);
     const headers = { ...identity?.headers, ...request.headers };
     const cookie = identity?.cookies.header(url);
     if (cookie) headers['cookie'] = [headers['cookie'], cookie].filter(Boolean).join('; ');
     const onOverdue = overdueHandler(links);
-    const sent = await attempt(() => transport({ ...request, url, headers, onOverdue }, signal));
+    const sent = await attempt(
+      () => transport({ ...request, url, headers, onOverdue }, signal, endpoint.send),
+      UNSENT,
+    );
     if (isOutcome(sent) && sent.type !== 'ok') return { kind: 'unsent', ...sent.error };
     const response = sent as HttpResponse;
     if (identity !== undefined && response.headers.has('set-cookie')) {
       for (const value of await identity.cookies.store(response)) links.conceal?.(value);
     }
-    return classify(response, input);
+    const result = classify(response, input);
+    // A session renews its own tokens and cookies.
+    if (!cookie && Object.keys(identity?.captures ?? {}).length === 0)
+      watchLogin(input, headers, result);
+    return result;
+  };
+}
+
+/** Ends the run if the servers refuse a step's fixed login, and have never accepted it. */
+function loginWatcher(
+  step: StepDefinition,
+): (input: HttpInput, headers: object, result: StepResult) => void {
+  const { method, path } = targetOf(step);
+  // Each client compiles its own copy of a mapping's step.
+  const subject = JSON.stringify(step);
+  return ({ links, node }, headers, { kind, code, reply }) => {
+    const isConfigured = HTTP_ACCESS in links;
+    // Setup steps and the first observations, which have no process, report a refusal themselves.
+    if (!isConfigured && !('process' in links && Object.keys(headers).some(namesCredential)))
+      return;
+    const status = reply?.http?.status ?? 0;
+    // A status that `ok`, `fail` or `absent` lists is a regular answer.
+    const problem =
+      kind !== 'ok' && code === `http-${status}` ? loginProblem(`${method} ${path}`, status) : null;
+    const login = new FirstUse(links, subject);
+    // A follower may answer a write with 403, while the leader accepts it.
+    if (problem !== null)
+      login.refuse(node, problem, isConfigured && status === 401 ? 0 : DOUBTFUL_MS);
+    else if (status < 500) login.accept();
   };
 }

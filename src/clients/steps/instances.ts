@@ -2,7 +2,8 @@
 
 import type { Links } from '../../config/definition.ts';
 import type { NodeId } from '../../node/types.ts';
-import { portOf } from '../hooks/http-status.ts';
+import { endpointOf } from '../hooks/http-status.ts';
+import type { Endpoint } from '../http/endpoint.ts';
 import type { Step } from './step.ts';
 
 /** The instance `turn` places after the client's own. Spares and removed nodes are left out. */
@@ -14,9 +15,10 @@ export function chooseNode(nodes: Step['nodes'], links: Links, turn: number): No
 }
 
 export function urlOf(links: Links, node: NodeId, port?: number | string): string {
-  const [first = ''] = Object.keys(links.addresses[node] ?? {});
-  return links.url(
-    port === undefined ? first : portOf(/^\d+$/.test(`${port}`) ? Number(port) : port),
-    node,
-  );
+  return stepEndpoint(links, node, port).url;
+}
+
+/** A step may write the number of its port as a string. */
+export function stepEndpoint(links: Links, node: NodeId, port?: number | string): Endpoint {
+  return endpointOf(links, /^\d+$/.test(`${port}`) ? Number(port) : port, node);
 }

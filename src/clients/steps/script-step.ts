@@ -66,8 +66,9 @@ async function serviceAddresses(
 }
 
 function addressScope(prefix: string, url: string): Scope {
-  const { hostname, port } = new URL(url);
-  return { [`${prefix}url`]: url, [`${prefix}host`]: hostname, [`${prefix}port`]: port || '80' };
+  const { hostname, port, protocol } = new URL(url);
+  const usual = protocol === 'https:' ? '443' : '80';
+  return { [`${prefix}url`]: url, [`${prefix}host`]: hostname, [`${prefix}port`]: port || usual };
 }
 
 /** Hurl reads its `{{variables}}` from the environment, with a prefix that depends on its version. */

@@ -3,7 +3,7 @@
 import { readExactly } from '../http/responses.ts';
 import type { CommandLine } from './command-line.ts';
 import { fillCommand } from './command-line.ts';
-import type { RowSource } from './source.ts';
+import { type RowSource, UnsentError } from './source.ts';
 import type { Perform } from './step.ts';
 
 export function commandStep(line: CommandLine): Perform {
@@ -22,7 +22,12 @@ export function commandStep(line: CommandLine): Perform {
 
 export function sourceStep(source: RowSource): Perform {
   return async ({ inspect, scope, signal }) => {
-    const body = await source.read(await inspect(signal), scope, signal);
-    return { kind: 'ok', code: 'ok', text: 'done', reply: { text: JSON.stringify(body), body } };
+    try {
+      const body = await source.read(await inspect(signal), scope, signal);
+      return { kind: 'ok', code: 'ok', text: 'done', reply: { text: JSON.stringify(body), body } };
+    } catch (error) {
+      if (!(error instanceof UnsentError)) throw error;
+      return { kind: 'unsent', code: 'unreachable', text: error.message };
+    }
   };
 }

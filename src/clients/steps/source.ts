@@ -4,7 +4,11 @@ import type { Json } from '../../base/json.ts';
 import type { HookLinks } from '../../config/definition.ts';
 import type { Scope } from '../template.ts';
 
+/** No part of the step reached the service. */
+export class UnsentError extends Error {}
+
 export interface RowSource {
+  readonly usesTls?: boolean;
   /** The npm packages that it loads. */
   readonly packages: readonly string[];
   /**

@@ -66,6 +66,7 @@ export interface StepKind {
   /** The placeholders that it sends. */
   readonly uses: readonly string[];
   readonly packages?: readonly string[];
+  readonly usesTls?: boolean | undefined;
   /** The program on this machine that it starts. */
   readonly program?: string;
   /** Whether it is an HTTP request. */

@@ -17,6 +17,8 @@ export interface TlsContext {
   readonly isAttached: boolean;
   /** The run's time in nanoseconds. Null in a status request after the cluster has started. */
   readonly startingAt: number | null;
+  /** Ends the run. */
+  readonly giveUp?: NodeAccess['giveUp'];
   /** A node's certificate must have one of these names. A tunnel's address is never among them. */
   namesOf(node: NodeId): readonly string[];
   /** `cause` is a clause such as "tls.verify is false". */
@@ -39,6 +41,7 @@ export function tlsLinksOf(
         isAttached,
         startingAt: access.giveUp === undefined ? null : access.clock.now(),
         folder: own.folder,
+        giveUp: access.giveUp,
         run: access.clock,
         // The name of an attached node is only a label.
         namesOf: (node) => [...(isAttached ? [] : [node]), access.host(node)],

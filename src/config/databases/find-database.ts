@@ -22,7 +22,7 @@ export interface Database {
   readonly images: RegExp;
 }
 
-const DATABASES: readonly Database[] = [
+export const DATABASES: readonly Database[] = [
   {
     name: 'postgresql',
     kind: 'sql',
@@ -75,7 +75,10 @@ export function findDatabase(
 ): FoundDatabase {
   const all = targets.services.filter(isComposed);
   if (all.length === 0) {
-    throw step.problem(`${query.key} needs a database in a Compose file`, 'use get or post');
+    throw step.problem(
+      `${query.key} needs a database in a Compose file`,
+      'use get or post; with attach, add url',
+    );
   }
   const driver = step.field('driver');
   const possible = DATABASES.filter(

@@ -6,11 +6,10 @@ import { databaseSource } from '../../clients/databases/database-source.ts';
 import { fillMongo } from '../../clients/databases/mongo-template.ts';
 import { fillRedis } from '../../clients/databases/redis-template.ts';
 import type { RowSource } from '../../clients/steps/source.ts';
+import { tlsSchema } from '../../clients/tls/settings.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
-import { instancesOf } from '../compose/composed-nodes.ts';
-import { type Credentials, credentialsOf } from '../compose/credentials.ts';
-import type { RuleTargets } from '../rules/targets.ts';
-import { databaseInUrls, findDatabase, findPort } from './find-database.ts';
+import type { StepContext } from '../steps/context.ts';
+import { readConnection } from './read-connection.ts';
 
 export const DATABASE_KINDS = ['sql', 'mongo', 'redis'] as const;
 
@@ -35,6 +34,12 @@ export const databaseSchemas: JsonObject = {
     enum: ['postgresql', 'mysql'],
     description: "the protocol of sql; default: by the service's image or port, else postgresql",
   },
+  url: {
+    type: 'string',
+    minLength: 1,
+    description: "the database's URL; its host is a Compose service, or with attach any server",
+  },
+  tls: tlsSchema,
   user: { type: 'string', description: "the database user; default: from the service's variables" },
   password: {
     type: 'string',
@@ -48,40 +53,28 @@ export const databaseSchemas: JsonObject = {
 };
 
 /** `at` is the whole step. Throws an `InputError` with the position. */
-export function readDatabaseStep(
-  at: LocatedValue,
-  targets: RuleTargets,
-  expectsNoRows = false,
-): RowSource {
+export function readDatabaseStep(at: LocatedValue, context: StepContext): RowSource {
+  const { expectsNoRows = false, role } = context;
   const [query] = DATABASE_KINDS.flatMap((kind) => at.field(kind) ?? []);
   assert(query !== undefined, 'a database step has a query');
   checkQuery(query);
   if (expectsNoRows && query.key === 'mongo' && query.isList) refuseDiscardedReads(query);
-  const { database, services } = findDatabase(at, query, targets);
-  const instances = services.flatMap((service) => {
-    const port = findPort(at, service, database);
-    return instancesOf(service).map((node) => ({ node, port }));
-  });
-  // In a replica set, often only one member has the variables.
-  const inferred: Credentials = Object.assign(
-    {},
-    ...services.map((service) => {
-      const name = query.key === 'mongo' ? databaseInUrls(service, targets) : undefined;
-      const user = at.field('user')?.text();
-      return { ...credentialsOf(database.name, service, user), ...(name && { database: name }) };
-    }),
-  );
+  const access = readConnection(at, query, context);
+  if (access === null)
+    return { packages: [], read: () => Promise.reject(at.problem('url: a variable is not set')) };
+  const password = at.field('password');
+  if (password !== null && !password.text().includes('{'))
+    context.variables.addSecret('the password', password.text(), password.place);
   // MongoDB treats a database that does not exist as empty, so a guess could hide a violation.
-  if (query.key === 'mongo' && (at.field('database') ?? inferred.database) === undefined) {
+  if (query.key === 'mongo' && (at.field('database') ?? access.inferred.database) === undefined) {
     throw at.problem('mongo needs the name of a database', 'add database: NAME');
   }
   const overrides = ['user', 'password', 'database']
     .flatMap((name) => at.field(name) ?? [])
     .map((field) => [field.key, field.text()] as const);
   return databaseSource({
-    database,
-    instances,
-    inferred,
+    ...access,
+    isAction: role === 'action',
     overrides,
     template: query.value as Json,
     expectsNoRows,

@@ -32,6 +32,7 @@ export function readSourceStep(
   return {
     label: kind,
     uses: knownNamesIn(at, template, context),
+    usesTls: source.usesTls,
     packages: source.packages,
     perform: sourceStep(source),
   };

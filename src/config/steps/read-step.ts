@@ -31,9 +31,8 @@ const request: KindReader = {
   read: readHttpStep,
 };
 const query: KindReader = {
-  fields: ['port', 'driver', 'user', 'password', 'database'],
-  read: (at, context, kind) =>
-    readSourceStep(at, kind, readDatabaseStep(at, context.targets, context.expectsNoRows), context),
+  fields: ['port', 'driver', 'url', 'tls', 'user', 'password', 'database'],
+  read: (at, context, kind) => readSourceStep(at, kind, readDatabaseStep(at, context), context),
 };
 const readers: Readonly<Record<string, KindReader>> = {
   ...Object.fromEntries(METHODS.map((method) => [method, request])),

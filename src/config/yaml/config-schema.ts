@@ -6,6 +6,7 @@ import { processClientSchema } from '../../clients/process/process-client.ts';
 import { attachSchema, commandNemesesSchema } from '../attach/schema.ts';
 import { loadSchema } from '../default-load.ts';
 import { disksSchema } from '../disks.ts';
+import { httpAccessSchema } from '../http-access.ts';
 import { httpClientSchema } from '../mapping/http-schema.ts';
 import { recoverySchemas } from '../recovery.ts';
 import { rulesSchemas } from '../rules/rules-schema.ts';
@@ -274,6 +275,7 @@ const system: JsonObject = {
         readyClient,
       ],
     },
+    http: httpAccessSchema,
     ...rulesSchemas,
     workloads: texts('supported workloads; the first is the default'),
     options: { type: 'array', items: option, description: 'options that are passed to clients' },

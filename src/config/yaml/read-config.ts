@@ -296,6 +296,7 @@ interface YamlSystem {
   readonly automaticFailover?: boolean;
   readonly failoverWithin?: string;
   readonly disks?: DisksDefinition;
+  readonly http?: SystemDefinition['http'];
   readonly panics?: SystemDefinition['panics'];
   readonly stubs?: SystemDefinition['stubs'];
   readonly progress?: 'majority' | 'all';
@@ -345,6 +346,7 @@ function definitionOf(
     ...(moments && { moments: moments.map((moment) => ({ summary: moment.event, ...moment })) }),
     ...(disks === undefined ? {} : { disks }),
     ...(system.load === undefined ? {} : { load: system.load }),
+    ...(system.http === undefined ? {} : { http: system.http }),
     ...(system.panics === undefined ? {} : { panics: system.panics }),
     ...(system.stubs === undefined ? {} : { stubs: system.stubs }),
     ...(nemesis === undefined ? {} : { usualNemeses: nemesis }),

@@ -85,6 +85,12 @@ function simulatedOrigin({
       hint: 'use --runtime process or --runtime docker, or write the client in JavaScript',
     });
   }
+  if (origin.usesTls) {
+    throw new CapabilityError({
+      message: `${system.name} cannot be simulated: it sets tls, and the simulator has no TLS handshakes`,
+      hint: 'use --runtime process or --runtime docker, or turn off TLS for the test',
+    });
+  }
   return origin;
 }
 

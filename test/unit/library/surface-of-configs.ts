@@ -104,6 +104,7 @@ export const ordealNames: Names = {
     'LookAtStatuses',
     'LookInside',
     'MaelstromSettings',
+    'HttpDefinition',
     'MaintenanceDefinition',
     'MaintenanceHook',
     'Members',

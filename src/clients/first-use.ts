@@ -1,0 +1,50 @@
+// Ends a run whose requests or queries have a wrong certificate or login. Once a server has accepted
+// them, a refusal may come from a fault, and is an ordinary error.
+
+import type { Links } from '../config/definition.ts';
+import type { NodeId } from '../node/types.ts';
+import type { AccessProblem } from './tls/access-problem.ts';
+import { tlsContextOf } from './tls/context.ts';
+import { AccessError } from './tls/guard-access.ts';
+
+/** How long a new server may take to create its accounts. Checks wait as long for their tables. */
+export const STARTING_MS = 15_000;
+/** For a refusal that may have a temporary cause. Shorter than the main phase of most runs. */
+export const DOUBTFUL_MS = 2_000;
+
+type State = 'accepted' | { readonly refusedAt: number };
+
+const runs = new WeakMap<object, Map<unknown, State>>();
+
+export class FirstUse {
+  readonly #links: Links;
+  readonly #subject: unknown;
+  readonly #states: Map<unknown, State>;
+
+  /** `subject` identifies an address or a step within the run. */
+  constructor(links: Links, subject: unknown) {
+    const { run = links } = tlsContextOf(links);
+    this.#links = links;
+    this.#subject = subject;
+    this.#states = runs.get(run) ?? new Map();
+    runs.set(run, this.#states);
+  }
+
+  get isAccepted(): boolean {
+    return this.#states.get(this.#subject) === 'accepted';
+  }
+
+  accept(): void {
+    this.#states.set(this.#subject, 'accepted');
+  }
+
+  /** Ends the run if the subject was never accepted, and was first refused at least `graceMs` ago. */
+  refuse(node: NodeId, problem: AccessProblem, graceMs = 0): void {
+    const { startingAt: now, giveUp } = tlsContextOf(this.#links);
+    if (now === null) return;
+    const state = this.#states.get(this.#subject) ?? { refusedAt: now };
+    if (state === 'accepted') return;
+    this.#states.set(this.#subject, state);
+    if (now - state.refusedAt >= graceMs * 1e6) giveUp?.(new AccessError(node, problem));
+  }
+}
