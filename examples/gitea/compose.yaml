@@ -28,6 +28,8 @@ services:
     volumes: ["db:/var/lib/postgresql/data"]
     healthcheck:
       test: [CMD, pg_isready, -h, 127.0.0.1, -U, gitea]
+      interval: 1s
+      retries: 60
 
 volumes:
   data:

@@ -90,6 +90,10 @@ export interface ServerImplementation {
   readonly absentHosts?: readonly string[];
   /** For nodes and helpers. A service without an entry has no policy. */
   readonly restartPolicies?: Readonly<Record<NodeId, RestartPolicy>>;
+  /** A service without an entry is checked at once, and not on Docker's schedule. */
+  readonly healthTimings?: Readonly<Record<NodeId, Partial<HealthTiming>>>;
+  /** The start continues without these helpers if they fail. */
+  readonly optionalHelpers?: readonly NodeId[];
   /** The IPv4 subnets, in CIDR notation, that the definition expects its nodes to be in. */
   readonly subnets?: readonly string[];
   /** Whether the system has a hook that returns a node's time. */
@@ -148,6 +152,15 @@ export interface Dependency {
   readonly on: NodeId;
   /** That it was started, that its health check is content, or that it ended with exit code 0. */
   readonly until: 'started' | 'healthy' | 'completed';
+}
+
+/** The schedule of a health check. The fields have the same meaning as in Docker. */
+export interface HealthTiming {
+  readonly intervalMs: number;
+  readonly timeoutMs: number;
+  readonly startPeriodMs: number;
+  readonly startIntervalMs: number;
+  readonly retries: number;
 }
 
 export interface ServerProcess {

@@ -84,6 +84,8 @@ export type Capabilities = Readonly<Record<Ability, Capability>> &
 /** Something that a runtime could not observe in this run, and that may affect the verdict. */
 export interface RuntimeWarning {
   readonly code:
+    | 'dependency-skipped'
+    | 'retries-exhausted'
     | 'output-unverified'
     | 'files-outside-volumes'
     | 'sync-assumed'

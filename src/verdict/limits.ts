@@ -62,6 +62,8 @@ export const limitLabels: Readonly<Record<LimitCode, Label | null>> = {
     general: 'protocol faults on opaque links',
     of: (name) => `protocol faults on ${name}`,
   },
+  'dependency-skipped': { general: 'optional services' },
+  'retries-exhausted': null,
   'start-abandoned': null,
   'late-effect': null,
   'request-unanswered': null,

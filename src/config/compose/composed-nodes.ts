@@ -20,6 +20,7 @@ import type { ComposeDefinition, SystemDefinition } from '../definition.ts';
 import type { OwnNodes } from '../own.ts';
 import { type FoundFile, placeOfField } from '../place-in.ts';
 import { checkSpares, checkVersion } from './changing-services.ts';
+import { isOptional } from './dependencies.ts';
 import { type Lifetime, lifetimeOf, longRunning } from './jobs.ts';
 import { imageNameOf, knownServer } from './known-images.ts';
 import { projectOf } from './open-project.ts';
@@ -86,6 +87,7 @@ export function composedNodes(
         ),
       helpers: [...members.keys()].filter((id) => !withSpares.includes(id)),
       ...jobsIn(project, nodeServices),
+      ...healthIn(project, nodeServices),
       stockServers: nodeServices
         .filter((service) => knownServer(imageNameOf(service) ?? ''))
         .flatMap(instancesOf),
@@ -155,6 +157,21 @@ function jobsIn(
     return instancesOf(service).map((id) => [id, timeoutMs === undefined ? {} : { timeoutMs }]);
   });
   return { jobs: Object.fromEntries(jobs), possibleJobs: helpers('unknown').flatMap(instancesOf) };
+}
+
+function healthIn(
+  { services }: ComposeProject,
+  nodes: readonly ComposeService[],
+): Pick<ServerImplementation, 'healthTimings' | 'optionalHelpers'> {
+  const all = [...services.values()];
+  return {
+    healthTimings: Object.fromEntries(
+      all.flatMap((service) => instancesOf(service).map((id) => [id, service.healthTiming])),
+    ),
+    optionalHelpers: all
+      .filter((service) => !nodes.includes(service) && isOptional(service, all))
+      .flatMap(instancesOf),
+  };
 }
 
 /** `when` is the system's default for nodes. */

@@ -37,6 +37,12 @@ export function readDependencies(
   ];
 }
 
+/** Whether other services depend on it, and all of them with `required: false`. */
+export function isOptional({ name }: ComposeService, all: readonly ComposeService[]): boolean {
+  const uses = all.flatMap(({ after }) => after).filter(({ service }) => service === name);
+  return uses.length > 0 && uses.every(({ isNeeded }) => !isNeeded);
+}
+
 /** `db`, or `db:alias`. */
 function linksOf(service: ComposeValue) {
   return (service.field('links')?.items() ?? []).map((at) => {

@@ -15,7 +15,7 @@ export const FIELDS: Table = {
   'expose, ports': 'The container ports are the ports for clients. Host ports are ignored.',
   volumes: 'Named volumes, bind mounts and `tmpfs`. See [Files and volumes](#files-and-volumes).',
   'secrets, configs': 'From `file`, `environment` or `content`.',
-  healthcheck: 'The run starts when all health checks pass.',
+  healthcheck: 'The run starts when all [health checks](#health-checks) pass.',
   depends_on: 'Orders the first start, with its conditions.',
   links: 'A dependency and an alias.',
   extends: 'From the same file or another file of the project.',

@@ -10,6 +10,7 @@ import { readDependencies } from './dependencies.ts';
 import { readEnvironment } from './environment.ts';
 import { checkKeys, checkServiceFields } from './fields.ts';
 import { readGranted } from './granted.ts';
+import { readHealthcheck, readHealthTiming } from './healthcheck.ts';
 import { checkIsolation, HOST_DEVICES } from './isolation.ts';
 import { readJobSettings } from './jobs.ts';
 import { readNetworks } from './networks.ts';
@@ -18,7 +19,6 @@ import { readRestartPolicy } from './restart-policy.ts';
 import { readSource } from './source.ts';
 import type { ComposeContext, ComposeService } from './types.ts';
 
-const HEALTH_TIMING = ['interval', 'timeout', 'retries', 'start_period', 'start_interval'];
 const SWARM_FIELDS = [
   'mode',
   'placement',
@@ -78,6 +78,7 @@ export function readService(at: ComposeValue, context: ComposeContext): ComposeS
     ...(fixedAddresses.length === 0 ? {} : { fixedAddresses }),
     grantedTargets: granted.mounts.map(({ target }) => target),
     restartPolicy: part(readRestartPolicy) ?? null,
+    healthTiming: part(readHealthTiming) ?? {},
     job: part(readJobSettings) ?? null,
     after: part(readDependencies) ?? [],
   };
@@ -126,31 +127,4 @@ function readDeployment(service: ComposeValue, { findings }: ComposeContext) {
     replicas: (deploy?.field('replicas') ?? service.field('scale'))?.whole(0, 99) ?? 1,
     memoryBytes: memory === null ? 0 : sizeOf(memory),
   };
-}
-
-/** Undefined: the image's health check. Empty: none. */
-function readHealthcheck(
-  service: ComposeValue,
-  { findings }: ComposeContext,
-): readonly string[] | undefined {
-  const at = service.field('healthcheck');
-  if (at === null) return undefined;
-  checkKeys(at, ['test', 'disable', ...HEALTH_TIMING]);
-  const [, timing] = at.fields().find(([name]) => HEALTH_TIMING.includes(name)) ?? [];
-  if (timing !== undefined) {
-    findings.note(
-      timing,
-      'the timing of health checks is ignored: they are repeated until they pass',
-    );
-  }
-  if (at.field('disable')?.flag() === true) return [];
-  const test = at.field('test');
-  if (test === null) return undefined;
-  if (!test.isList) return ['/bin/sh', '-c', test.text()];
-  const [kind, ...words] = test.words();
-  if (kind === undefined) return undefined;
-  if (kind === 'NONE') return [];
-  if (kind === 'CMD') return words;
-  if (kind === 'CMD-SHELL') return ['/bin/sh', '-c', ...words];
-  throw test.problem('test: expected CMD, CMD-SHELL or NONE as the first item', 'write ["CMD", …]');
 }

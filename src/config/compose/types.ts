@@ -1,6 +1,11 @@
 // A Compose file as it was understood.
 
-import type { Dependency, RestartPolicy, ServerProcess } from '../../runtime/implementation.ts';
+import type {
+  Dependency,
+  HealthTiming,
+  RestartPolicy,
+  ServerProcess,
+} from '../../runtime/implementation.ts';
 import type { UsedVariable } from '../../system/variables.ts';
 import type { FilePath, LocatedFile } from '../../yaml/located-file.ts';
 import type { ComposeValue, Environment } from './compose-value.ts';
@@ -50,6 +55,7 @@ export interface ComposeService {
   /** The mount targets of its secrets and configs. */
   readonly grantedTargets: readonly string[];
   readonly restartPolicy: RestartPolicy | null;
+  readonly healthTiming: Partial<HealthTiming>;
   readonly job: JobSettings | null;
   readonly after: readonly ServiceDependency[];
 }

@@ -98,7 +98,11 @@ export class PointRun {
     const gate: typeof common = Object.assign(common, ...this.#explorers.map((each) => each.gate));
     const { call } = gate;
     this.#tls = new TlsGate(session.spec, (server) => this.#announceRefusal(server));
-    this.gate = { ...gate, call: call && ((held) => this.#tls.take(held) || call(held)) };
+    this.gate = {
+      ...gate,
+      hasInjected: () => this.session.injections.length > 0,
+      call: call && ((held) => this.#tls.take(held) || call(held)),
+    };
   }
 
   op(op: Op): void {

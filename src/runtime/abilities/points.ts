@@ -151,6 +151,8 @@ export interface PointGate<Exit> {
   attach(control: PointControl): void;
   /** Gets each exit first. If it returns true, it restarts the service, and the exit is not reported. */
   absorbs(exit: Exit): boolean;
+  /** Whether it has injected a fault yet. */
+  hasInjected?(): boolean;
   /** Needs `break-exchanges`. A reply is reported before its caller's next request. */
   readonly call?: ((call: HeldCall) => void) | undefined;
   /** Needs `file-faults`. Called before each operation that changes a volume. */

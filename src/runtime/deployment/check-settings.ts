@@ -76,6 +76,8 @@ function valuesOfNode(deployment: Deployment, node: DeployedNode): Values {
     helpers: services.helpers?.includes(node.id),
     jobs: Object.hasOwn(services.jobs ?? {}, node.id),
     possibleJobs: services.possibleJobs?.includes(node.id),
+    optionalHelpers: services.optionalHelpers?.includes(node.id),
+    healthTimings: services.healthTimings?.[node.id],
     after: node.after?.filter(({ on }) => !isStub(deployment, on)),
   };
 }

@@ -240,8 +240,7 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
       implementation: deployment.services,
       clock: this.clock,
       pollMs: STARTUP_POLL_MS,
-      startWithinMs: this.#spec.startWithinMs,
-      completedJobs: this.#spec.snapshot?.completedJobs,
+      spec: this.#spec,
       start: (id) => this.control.start(id),
       isAbandoned: () => this.isStopping || this.hasFailed,
     });

@@ -9,6 +9,7 @@ import { buildImage } from './build-image.ts';
 import { ensureDebianImage } from './debian-image.ts';
 import type { Engine } from './engine.ts';
 import { findImage, findImageFor } from './find-image.ts';
+import { type ImageHealth, imageHealthOf } from './image-health.ts';
 import { platformOf } from './platform.ts';
 import { pullImage } from './pull-image.ts';
 import { registryOf } from './registry-credentials.ts';
@@ -31,8 +32,7 @@ export interface ServerImage {
   readonly program?: string;
   /** For a `nodeProgram`: the file of this machine that the image's Node.js runs. */
   readonly mainModule?: string;
-  /** A command that ends with code 0 while it is well; empty where the image names none. */
-  readonly healthcheck: readonly string[];
+  readonly health: ImageHealth;
 }
 
 type ImageSource = Exclude<ServerSource, { readonly kind: 'command' }>;
@@ -45,13 +45,6 @@ function isImage(source: ServerSource): source is ImageSource {
 interface ImageConfig {
   readonly Volumes?: Readonly<Record<string, unknown>> | null;
   readonly User?: string;
-  readonly Healthcheck?: { readonly Test?: readonly string[] } | null;
-}
-
-/** `["CMD-SHELL", "pg_isready"]` as it is run. */
-function commandOf([kind, ...words]: readonly string[]): readonly string[] {
-  if (kind === 'CMD') return words;
-  return kind === 'CMD-SHELL' ? ['/bin/sh', '-c', words.join(' ')] : [];
 }
 
 interface FoundImage {
@@ -98,7 +91,7 @@ export class ServerImages {
 
   async #ensure(source: ImageSource, process: ServerProcess): Promise<ServerImage> {
     const { name, found, platform } = await this.#find(source, process);
-    const { Volumes: volumes, User: user, Healthcheck: health } = found.Config as ImageConfig;
+    const { Volumes: volumes, User: user } = found.Config as ImageConfig;
     return {
       id: found.Id,
       name,
@@ -107,7 +100,7 @@ export class ServerImages {
       volumes: Object.keys(volumes ?? {}).map((path) => posix.resolve('/', path)),
       env: found.Config.Env ?? [],
       user: user ?? '',
-      healthcheck: commandOf(health?.Test ?? []),
+      health: imageHealthOf(found.Config),
       ...(source.kind === 'image' && source.program ? { program: source.program } : {}),
       ...(source.kind === 'node' ? { mainModule: source.file } : {}),
     };

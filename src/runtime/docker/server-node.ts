@@ -3,7 +3,7 @@
 // than the one before.
 
 import type Docker from 'dockerode';
-import { assert, InputError, messageOf, NodeError } from '../../base/errors.ts';
+import { assert, NodeError } from '../../base/errors.ts';
 import type { JsonObject } from '../../base/json.ts';
 import type { MetricValues, NodeId } from '../../node/types.ts';
 import type { Launch } from '../abilities/launches.ts';
@@ -16,6 +16,7 @@ import { fingerprintOf, programDigest } from '../deployment/server-versions.ts';
 import { mountsOf } from '../deployment/volumes.ts';
 import type { ControlGroup } from '../host/with-pressure.ts';
 import type { Dependency, ServerNode as ServerDescription } from '../implementation.ts';
+import type { HealthProbe } from '../lifecycle/health-monitor.ts';
 import type { StartingService } from '../lifecycle/startup.ts';
 import { reportRedirection } from '../observation/assertion-output.ts';
 import type { DataFile } from '../observation/data-files.ts';
@@ -23,11 +24,13 @@ import type { NodeLog } from '../observation/node-log.ts';
 import type { ClusterSpec, NodeState } from '../types.ts';
 import type { ClusterNode } from './cluster-node.ts';
 import { withoutProjectFiles } from './container-data.ts';
+import { containerHealth } from './container-health.ts';
 import type { NodePlace } from './container-specs.ts';
 import type { ContainerVolumes } from './container-volumes.ts';
 import { createContainer } from './create-container.ts';
 import { call, type Engine } from './engine.ts';
 import { fixedHosts } from './fixed-addresses.ts';
+import type { ImageHealth } from './image-health.ts';
 import { networkSettingsOf } from './network-settings.ts';
 import { NodeContainer } from './node-container.ts';
 import type { ProjectCopy } from './project-copy.ts';
@@ -46,8 +49,6 @@ import { packTar, type TarEntry } from './tar.ts';
 import { translateAddresses } from './translate-addresses.ts';
 import { VolumeOwners } from './volume-owners.ts';
 
-const HEALTH_CHECK_MS = 30_000;
-
 export interface ServerNodeParts {
   readonly engine: Engine;
   readonly resources: Resources;
@@ -58,7 +59,7 @@ export interface ServerNodeParts {
   readonly addresses: AddressPlan;
   /** Null without storage faults. */
   readonly volumes: ContainerVolumes | null;
-  readonly spec: LaunchSpec & Pick<ClusterSpec, 'needs' | 'onWarning' | 'snapshot'>;
+  readonly spec: LaunchSpec & Pick<ClusterSpec, 'needs' | 'onWarning' | 'snapshot' | 'secrets'>;
   readonly launches: LaunchTable;
   /** The address under which nodes reach a node. */
   readonly hostOf: (node: NodeId) => string;
@@ -81,7 +82,8 @@ export class ServerNode implements ClusterNode, StartingService {
   readonly #imageVolumes = new Map<string, readonly string[]>();
   #owners = new VolumeOwners();
   readonly #volumes = new Set<string>();
-  #checking: Promise<string | null> | null = null;
+  /** That of its first process. */
+  #imageHealth: ImageHealth | null = null;
   #lives = 0;
   #ports: ServerDescription['ports'];
   #processes: ServerDescription['processes'] = [];
@@ -205,6 +207,7 @@ export class ServerNode implements ClusterNode, StartingService {
     for (const [index, process] of processes.entries()) {
       const image = await images.of(process);
       this.#images.add(image.id);
+      if (index === 0) this.#imageHealth = image.health;
       reportRedirection(customAssertionPath(process, image), this.log.reportAssertion);
       const name = index === 0 ? place.containerName : `${place.containerName}-${process.name}`;
       const mounts = process.container?.mounts ?? [];
@@ -324,32 +327,17 @@ export class ServerNode implements ClusterNode, StartingService {
     return (this.#processes[0]?.healthcheck ?? []).length > 0;
   }
 
-  /** All services that wait for it share one execution of its health check. */
-  illness(): Promise<string | null> {
-    this.#checking ??= this.#runCheck().finally(() => {
-      this.#checking = null;
+  probeHealth(): HealthProbe {
+    assert(this.#imageHealth !== null, `${this.id} has been started`);
+    return containerHealth({
+      id: this.id,
+      command: this.#processes[0]?.healthcheck,
+      image: this.#imageHealth,
+      hasPorts: Object.keys(this.#ports).length > 0,
+      agent: this.sandbox.agent,
+      secrets: this.#parts.spec.secrets,
+      container: () => this.#commandContainer,
     });
-    return this.#checking;
-  }
-
-  async #runCheck(): Promise<string | null> {
-    const check = await this.#check();
-    if (check.length === 0) {
-      throw new InputError({
-        message: `other services wait for ${this.id} to be healthy, but it has no health check`,
-        hint: 'add a health check, or use the condition service_started',
-      });
-    }
-    return this.#commandContainer
-      .execute(check, AbortSignal.timeout(HEALTH_CHECK_MS))
-      .then(() => null, messageOf);
-  }
-
-  /** That of its definition goes before that of its image. */
-  async #check(): Promise<readonly string[]> {
-    const [process] = this.#processes;
-    assert(process !== undefined, 'a node has a process');
-    return process.healthcheck ?? (await this.#parts.images.of(process)).healthcheck;
   }
 
   lastLines(): readonly string[] {

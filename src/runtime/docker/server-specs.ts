@@ -71,6 +71,8 @@ export function serverSpec(
     ),
     ...(user === undefined ? {} : { User: user }),
     Labels: { ...labels, [PART_LABEL]: 'node' },
+    // The engine must not run an image's check that the service has replaced or disabled.
+    ...(process.healthcheck !== undefined && { Healthcheck: { Test: ['NONE'] } }),
     ...(stop.prefersImage !== true && { StopSignal: stop.signal }),
     HostConfig: {
       CapDrop: ['NET_RAW', ...(container?.capDrop ?? [])],

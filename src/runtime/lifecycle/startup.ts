@@ -8,7 +8,13 @@ import { START_WITHIN_HINT, START_WITHIN_MS } from '../../base/start-limit.ts';
 import { clip, count, sanitize } from '../../base/text.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { Dependency, ServerImplementation } from '../implementation.ts';
-import type { NodeExit } from '../types.ts';
+import type { ClusterSpec, NodeExit } from '../types.ts';
+import {
+  HealthMonitor,
+  type HealthPace,
+  type HealthProbe,
+  type HealthProblem,
+} from './health-monitor.ts';
 import { RepeatedExits } from './repeated-exits.ts';
 import { restartDelayMs, shouldRestart } from './restart-policy.ts';
 
@@ -17,18 +23,19 @@ export interface StartingService {
   readonly after: readonly Dependency[];
   /** Whether the run waits for its health check, even if no service does. */
   readonly isChecked: boolean;
-  /** Why its health check fails; null if it passes. */
-  illness(): Promise<string | null>;
+  /** Called once for each incarnation. */
+  probeHealth(): HealthProbe;
   lastLines(): readonly string[];
 }
 
 export interface StartupParts {
-  readonly implementation: Pick<ServerImplementation, 'helpers' | 'jobs' | 'restartPolicies'>;
+  readonly implementation: Pick<
+    ServerImplementation,
+    'helpers' | 'jobs' | 'restartPolicies' | 'healthTimings' | 'optionalHelpers'
+  >;
   readonly clock: Clock;
   readonly pollMs: number;
-  readonly startWithinMs: number | undefined;
-  /** These are not started again, but their dependents still wait for their dependencies. */
-  readonly completedJobs?: readonly NodeId[] | undefined;
+  readonly spec: Pick<ClusterSpec, 'startWithinMs' | 'snapshot' | 'gate' | 'onWarning'>;
   start(id: NodeId): Promise<void>;
   /** True once the cluster is stopping or has failed, which its owner reports. */
   isAbandoned(): boolean;
@@ -41,6 +48,7 @@ const CRASH_LOOP = { ms: 60_000, restartsMin: 3 };
 const QUOTED = { lines: 5, length: 200 };
 const JOB_HINT =
   'if it is a long-running service, add `x-ordeal: { job: false }` to it; if it needs more time, raise startWithin or set `x-ordeal: { job: true, timeout: 10m }`';
+const HEALTH_HINT = 'correct the health check, or the problem that it reports';
 
 interface Progress {
   readonly service: StartingService;
@@ -48,7 +56,13 @@ interface Progress {
   startedAt: number | null;
   /** When it first reached its goal. */
   upAt: number | null;
+  /** Null before its first start, and between an exit and the restart. */
+  health: HealthMonitor | null;
+  /** The condition that the run waits for. */
+  goal: Dependency['until'];
   isCompleted: boolean;
+  /** It is optional and has failed, so nothing waits for it. */
+  isSkipped: boolean;
   /** It is down, and a gate will restart it. */
   isSuspended: boolean;
   restarts: number;
@@ -76,7 +90,10 @@ export class Startup {
     const initial = {
       startedAt: null,
       upAt: null,
+      health: null,
+      goal: 'started' as const,
       isCompleted: false,
+      isSkipped: false,
       isSuspended: false,
       restarts: 0,
       restarting: null,
@@ -88,7 +105,7 @@ export class Startup {
       await Promise.all(all.map((progress) => this.#bringUp(progress)));
       for (const progress of this.#interrupted) {
         this.#interrupted.delete(progress);
-        await this.#waitFor(progress, this.#goalOf(progress.service));
+        await this.#waitFor(progress, progress.goal);
       }
     } finally {
       this.#isOver = true;
@@ -112,6 +129,7 @@ export class Startup {
     if (progress?.isSuspended !== true) return;
     progress.isSuspended = false;
     progress.startedAt = this.#parts.clock.now();
+    if (progress.health !== null) this.#monitor(progress);
   }
 
   /** Returns true if the exit is part of the startup, so that the cluster need not report it. */
@@ -126,12 +144,15 @@ export class Startup {
       progress.isCompleted = true;
       return true;
     }
+    progress.health = null;
     if (!isCovered) {
-      this.#fatalExit ??= this.#exitError(progress, exit);
+      const error = this.#exitError(progress, exit);
+      if (this.#skips(progress, error)) return true;
+      this.#fatalExit ??= error;
       return false;
     }
     // A service may keep exiting until a slow one has started.
-    const loopMs = this.#parts.startWithinMs ?? CRASH_LOOP.ms;
+    const loopMs = (this.#parts.spec.startWithinMs ?? CRASH_LOOP.ms) + this.#delayMs(progress);
     this.#exits.note(exit, this.#parts.clock.now());
     const isOverdue =
       progress.restarts >= CRASH_LOOP.restartsMin && this.#elapsedMs(progress) > loopMs;
@@ -152,7 +173,7 @@ export class Startup {
     return this.#exits.isPermanent(id, {
       now,
       since: Math.max(0, ...others.map(({ upAt }) => upAt ?? now)),
-      declaredMs: this.#parts.startWithinMs,
+      declaredMs: this.#parts.spec.startWithinMs,
       hasDependencies: others.length > 0,
       isFirstStart: true,
     });
@@ -160,7 +181,9 @@ export class Startup {
 
   async #restart(progress: Progress): Promise<void> {
     await sleep(this.#parts.clock, restartDelayMs(progress.restarts++));
-    if (!this.#parts.isAbandoned()) await this.#parts.start(progress.service.id);
+    if (this.#parts.isAbandoned()) return;
+    await this.#parts.start(progress.service.id);
+    this.#monitor(progress);
   }
 
   async #bringUp(progress: Progress): Promise<void> {
@@ -169,49 +192,120 @@ export class Startup {
       const other = this.#services.get(on);
       if (other !== undefined) await this.#waitFor(other, until);
     }
-    if (this.#isOver || this.#parts.isAbandoned()) return;
-    if (this.#parts.completedJobs?.includes(service.id)) {
+    if (this.#hasEnded) return;
+    // The dependents of a job that a snapshot replaces still wait for the job's dependencies.
+    if (this.#parts.spec.snapshot?.completedJobs.includes(service.id)) {
       progress.isCompleted = true;
       return;
     }
     await this.#parts.start(service.id);
     progress.startedAt = this.#parts.clock.now();
-    const goal = this.#goalOf(service);
-    if (goal !== 'started') await this.#waitFor(progress, goal);
+    this.#monitor(progress);
+    if (progress.goal !== 'started') await this.#waitFor(progress, progress.goal);
     progress.upAt = this.#parts.clock.now();
+    if (progress.health?.hasPassedLate) {
+      const text = `${service.id} became healthy only after its health check had used up its retries; docker compose would have given up`;
+      this.#parts.spec.onWarning?.({ code: 'retries-exhausted', text });
+    }
   }
 
-  #goalOf({ id, isChecked }: StartingService): Dependency['until'] {
-    if (this.#isJob(id)) return 'completed';
-    return isChecked ? 'healthy' : 'started';
+  /** Begins to follow the health of a new incarnation. */
+  #monitor(progress: Progress): void {
+    if (this.#hasEnded) return;
+    const { clock, implementation, spec } = this.#parts;
+    const { id, isChecked } = progress.service;
+    const probe = progress.service.probeHealth();
+    const timing = implementation.healthTimings?.[id];
+    const isAwaited = [...this.#services.values()].some(({ service }) =>
+      service.after.some(({ on, until }) => on === id && until === 'healthy'),
+    );
+    const ordersStart = isAwaited && probe.hasCheck && timing !== undefined;
+    progress.health = new HealthMonitor({
+      clock,
+      probe,
+      timing: timing ?? {},
+      runsCheck: isAwaited || isChecked,
+      startWithinMs: spec.startWithinMs,
+      pace: () => (ordersStart ? this.#pace : 'immediate'),
+    });
+    if (this.#isJob(id)) progress.goal = 'completed';
+    else if (isChecked || ordersStart || probe.isInitializing) progress.goal = 'healthy';
+  }
+
+  get #pace(): HealthPace {
+    const { gate, snapshot } = this.#parts.spec;
+    // After a fault, the time to start is checked, and an interval must not count against the system.
+    if (gate?.hasInjected?.()) return 'immediate';
+    return snapshot === undefined ? 'scheduled' : 'restored';
   }
 
   async #waitFor(progress: Progress, until: Dependency['until']): Promise<void> {
-    const { clock, pollMs, isAbandoned, implementation } = this.#parts;
-    const { service } = progress;
-    const timeoutMs = implementation.jobs?.[service.id]?.timeoutMs;
-    const limitMs = timeoutMs ?? this.#parts.startWithinMs ?? START_WITHIN_MS;
-    while (!this.#isOver && !isAbandoned()) {
-      const obstacle = await obstacleTo(until, progress);
-      if (obstacle === null) return;
+    const { clock, pollMs } = this.#parts;
+    while (!this.#hasEnded && !progress.isSkipped) {
+      try {
+        if (await this.#hasReached(progress, until)) return;
+      } catch (error) {
+        // A job that is still running could change the data during the test.
+        const maySkip = error instanceof InputError && progress.goal !== 'completed';
+        if (maySkip && this.#skips(progress, error)) return;
+        throw this.#failure?.error ?? this.#fatalExit ?? error;
+      }
       if (this.#failure !== null) throw this.#failure.error;
       if (this.#fatalExit !== null) throw this.#fatalExit;
-      if (progress.crashLoop !== null && timeoutMs === undefined) throw progress.crashLoop;
-      if (this.#elapsedMs(progress) > limitMs) {
-        const within = `within ${Math.floor(this.#elapsedMs(progress) / 1_000)} s`;
-        throw new InputError(
-          until === 'completed'
-            ? failed(service, `the job ${service.id} did not finish ${within}`, JOB_HINT)
-            : failed(
-                service,
-                `${service.id} did not become healthy ${within}: ${obstacle}`,
-                START_WITHIN_HINT,
-              ),
-        );
-      }
-      const ranCheck = until === 'healthy' && progress.startedAt !== null;
-      await sleep(clock, ranCheck ? pollMs : Math.min(pollMs, QUICK_POLL_MS));
+      const mayCheck = until === 'healthy' && progress.startedAt !== null;
+      await sleep(clock, mayCheck ? pollMs : Math.min(pollMs, QUICK_POLL_MS));
     }
+  }
+
+  /** Throws an `InputError` if the service has run out of time. */
+  async #hasReached(progress: Progress, until: Dependency['until']): Promise<boolean> {
+    const { service, health } = progress;
+    if (progress.isCompleted) return true;
+    if (progress.startedAt === null) return false;
+    const isRunning = !progress.isSuspended;
+    if (isRunning && until === 'started') return true;
+    const { implementation, spec } = this.#parts;
+    const timeoutMs = implementation.jobs?.[service.id]?.timeoutMs;
+    if (isRunning && until === 'healthy' && health !== null) {
+      const problem = await health.poll();
+      if (health !== progress.health) return false;
+      if (problem === null) return true;
+      if (timeoutMs === undefined && health.isOverdue(this.#delayMs(progress)))
+        throw this.#healthError(progress, problem);
+    }
+    if (progress.crashLoop !== null && timeoutMs === undefined) throw progress.crashLoop;
+    if (isRunning && until === 'healthy') return false;
+    const limitMs = timeoutMs ?? spec.startWithinMs ?? START_WITHIN_MS;
+    if (this.#elapsedMs(progress) <= limitMs + this.#delayMs(progress)) return false;
+    const within = this.#within(progress);
+    throw new InputError(
+      until === 'completed'
+        ? failed(service, `the job ${service.id} did not finish ${within}`, JOB_HINT)
+        : failed(service, `${service.id} was not restarted ${within}`),
+    );
+  }
+
+  /** Extends a service's limits: it may need one that waits for another's next health check. */
+  #delayMs(progress: Progress): number {
+    const since = progress.startedAt ?? 0;
+    return [...this.#services.values()]
+      .filter((other) => other !== progress && (other.upAt === null || other.upAt > since))
+      .reduce((sum, { health }) => sum + (health?.delayMs ?? 0), 0);
+  }
+
+  /** Returns true if the start can continue without a service that has failed. */
+  #skips(progress: Progress, { message }: InputError): boolean {
+    const { implementation, spec } = this.#parts;
+    const { id } = progress.service;
+    if (!implementation.optionalHelpers?.includes(id)) return false;
+    const text = `the start continued without the optional service ${id}: ${message}`;
+    if (!progress.isSkipped) spec.onWarning?.({ code: 'dependency-skipped', text });
+    progress.isSkipped = true;
+    return true;
+  }
+
+  get #hasEnded(): boolean {
+    return this.#isOver || this.#parts.isAbandoned();
   }
 
   #isJob(id: NodeId): boolean {
@@ -220,6 +314,17 @@ export class Startup {
 
   #elapsedMs({ startedAt }: Progress): number {
     return startedAt === null ? 0 : (this.#parts.clock.now() - startedAt) / 1e6;
+  }
+
+  #within(progress: Progress): string {
+    return `within ${Math.floor(this.#elapsedMs(progress) / 1_000)} s`;
+  }
+
+  #healthError(progress: Progress, { kind, text }: HealthProblem): InputError {
+    const { service } = progress;
+    const what = `${service.id} did not become healthy ${this.#within(progress)}: ${text}`;
+    const remedy = kind === 'initializing' ? START_WITHIN_HINT : HEALTH_HINT;
+    return new InputError(failed(service, what, remedy));
   }
 
   #exitError({ service, restarts }: Progress, { node, reason, code }: NodeExit): InputError {
@@ -231,18 +336,6 @@ export class Startup {
         : startHint(reason, process.cwd());
     return new StartExitError(failed(service, `${what}${after}: ${reason}`, remedy));
   }
-}
-
-/** Why a condition does not hold yet; null if it does. */
-async function obstacleTo(
-  until: Dependency['until'],
-  { service, startedAt, isCompleted, isSuspended }: Progress,
-): Promise<string | null> {
-  if (isCompleted) return null;
-  if (isSuspended) return 'it has not been restarted';
-  if (startedAt === null) return 'it has not started';
-  if (until === 'completed') return 'it is still running';
-  return until === 'healthy' ? await service.illness() : null;
 }
 
 function failed(service: StartingService, what: string, remedy?: string): ErrorParts {

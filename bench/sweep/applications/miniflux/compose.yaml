@@ -20,6 +20,8 @@ services:
     volumes: ["db:/var/lib/postgresql/data"]
     healthcheck:
       test: [CMD, pg_isready, -h, 127.0.0.1, -U, miniflux]
+      interval: 1s
+      retries: 60
 
 volumes:
   db:

@@ -28,6 +28,8 @@ services:
     volumes: ["db:/var/lib/mysql"]
     healthcheck:
       test: [CMD, mariadb-admin, ping, -h, 127.0.0.1, -pexample]
+      interval: 1s
+      retries: 60
 
 volumes:
   html:

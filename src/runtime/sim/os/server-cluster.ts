@@ -78,7 +78,7 @@ export class SimServerCluster implements Cluster {
       implementation: deployment.services,
       clock: this.clock,
       pollMs: STARTUP_POLL_MS,
-      startWithinMs: spec.startWithinMs,
+      spec,
       start: (id) => this.#control.start(id),
       isAbandoned: () => this.#isStopped || this.#failures.hasPending,
     });

@@ -12,11 +12,14 @@ export function startingMachine(machine: Machine, network: TcpNetwork): Starting
     after: described.after ?? [],
     isChecked: false,
     lastLines: () => machine.lastLines(),
-    async illness() {
-      if (machine.state().status === 'down') return 'it is down';
-      const [port] = Object.values(machine.described.ports);
-      const isHealthy = port === undefined || network.isListening(id, port);
-      return isHealthy ? null : `nothing is listening on port ${port}`;
-    },
+    probeHealth: () => ({
+      hasCheck: (described.processes[0]?.healthcheck ?? []).length > 0,
+      async check() {
+        if (machine.state().status === 'down') return { kind: 'failed', text: 'it is down' };
+        const [port] = Object.values(machine.described.ports);
+        const isHealthy = port === undefined || network.isListening(id, port);
+        return isHealthy ? null : { kind: 'failed', text: `nothing is listening on port ${port}` };
+      },
+    }),
   };
 }
