@@ -38,6 +38,12 @@ const RECIPES = {
     addFiles: (context) => addDebian13Program(context, 'miniflux'),
   },
   mariadb: { packages: LAMP },
+  mysql: { packages: ['mariadb-server', 'sed', 'grep'], directory: 'images/mariadb' },
+  mongo: {
+    packages: ['bash'],
+    addFiles: (context) =>
+      execa`micromamba create -qy -p ${join(context, 'conda')} -c conda-forge mongodb`,
+  },
   wordpress: { packages: LAMP },
 } satisfies Record<string, Recipe>;
 

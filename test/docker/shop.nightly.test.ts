@@ -126,7 +126,7 @@ describeWithEngine('the shop', () => {
   it('is inconclusive if the new image does not start', async () => {
     const text = config.replace(
       'environment: { SHOP_VERSION: 2 }',
-      'image: "ordeal-test/postgres:15"',
+      'image: "ordeal-stand-in/postgres:15"',
     );
     const { exitCode, stdout, stderr } = await run('none', text, UPGRADE, '12s');
     expect(exitCode, stdout + stderr).toBe(2);

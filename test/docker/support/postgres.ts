@@ -1,36 +1,31 @@
-// A stand-in for the official PostgreSQL image, made from Debian's package.
+// A stand-in for the official PostgreSQL image, made from Debian's package. Like the official one,
+// it first runs a temporary server.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse, stringify } from 'yaml';
+import { buildImage } from '../../../src/runtime/docker/build-image.ts';
 import type { Engine } from '../../../src/runtime/docker/engine.ts';
 import { startOrdeal } from '../../cli/support/ordeal.ts';
+import { root } from '../../support/imports.ts';
 
-/** What the official image's entry point does. */
-const START_POSTGRES = `export PATH=/usr/lib/postgresql/15/bin:$$PATH PGDATA=/var/lib/postgresql/data
-if [ ! -s $$PGDATA/PG_VERSION ]; then
-  initdb --username=$$POSTGRES_USER --auth=trust --no-locale --no-sync
-  echo 'host all all all md5' >> $$PGDATA/pg_hba.conf
-  printf "CREATE DATABASE $$POSTGRES_USER;\\nALTER ROLE $$POSTGRES_USER PASSWORD '$$POSTGRES_PASSWORD';\\n" |
-    postgres --single postgres
-fi
-exec postgres -c listen_addresses='*' -c unix_socket_directories=`;
-
-const AS_NOBODY =
-  'chown nobody /var/lib/postgresql/data && exec chroot --userspec=nobody / sh -ec "$$0"';
-
-/** Rewrites the service `db` in the folder's compose.yaml. */
-export async function useLocalPostgres(engine: Engine, folder: string) {
+/** Returns the image's name. */
+export async function buildPostgresImage(engine: Engine): Promise<string> {
   const { stdout } = await startOrdeal(['images', 'build', 'postgresql', '--json'], {
     DOCKER_HOST: engine.address,
   });
-  const [postgres] = JSON.parse(stdout).images;
-  await engine.docker.getImage(postgres.name).tag({ repo: 'ordeal-test/postgres', tag: '15' });
+  const [base] = JSON.parse(stdout).images;
+  const dockerfile = join(root, 'bench/support/images/postgres/Dockerfile');
+  // Syncing the thousand files of a new database would slow down every test.
+  const args = { BASE: base.name, INITDB_ARGS: '--no-sync' };
+  const built = await buildImage(engine, { kind: 'build', dockerfile, args });
+  await engine.docker.getImage(built).tag({ repo: 'ordeal-stand-in/postgres', tag: '15' });
+  return 'ordeal-stand-in/postgres:15';
+}
+
+/** Replaces the image of the service `db` in the folder's compose.yaml. */
+export async function useLocalPostgres(engine: Engine, folder: string) {
   const compose = parse(readFileSync(join(folder, 'compose.yaml'), 'utf8'));
-  Object.assign(compose.services.db, {
-    image: 'ordeal-test/postgres:15',
-    user: 'root',
-    entrypoint: ['/bin/sh', '-c', AS_NOBODY, START_POSTGRES],
-  });
+  compose.services.db.image = await buildPostgresImage(engine);
   writeFileSync(join(folder, 'compose.yaml'), stringify(compose));
 }

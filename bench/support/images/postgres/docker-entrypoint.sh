@@ -1,5 +1,6 @@
 #!/bin/sh
-# Initializes an empty data directory as the official image does, and starts PostgreSQL.
+# Starts as the official image does. With an empty data directory, a temporary server on the Unix
+# socket first gets the password, the database and the init scripts.
 set -e
 case $1 in -*) set -- postgres "$@" ;; esac
 [ "$1" = postgres ] || exec "$@"
@@ -10,7 +11,7 @@ fi
 if [ ! -s "$PGDATA/PG_VERSION" ]; then
   export PGUSER="${POSTGRES_USER:-postgres}"
   database=${POSTGRES_DB:-$PGUSER}
-  initdb --username="$PGUSER" --auth=trust --no-locale --encoding=UTF8
+  initdb --username="$PGUSER" --auth=trust --no-locale --encoding=UTF8 $POSTGRES_INITDB_ARGS
   echo "host all all all ${POSTGRES_HOST_AUTH_METHOD:-scram-sha-256}" >> "$PGDATA/pg_hba.conf"
   echo "listen_addresses = '*'" >> "$PGDATA/postgresql.conf"
   pg_ctl --wait --options="-c listen_addresses=''" start
