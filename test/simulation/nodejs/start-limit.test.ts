@@ -44,6 +44,19 @@ slowTest('waits as long as the setting allows', async () => {
   expect((await run('5m')).verdict).toBe('valid');
 });
 
+slowTest('allows for the interval of a health check', async () => {
+  const app = {
+    program: `${program.replace('26_000', '0')} setTimeout(() => http.createServer().listen(4000), 8_000);`,
+    expose: [3000],
+    healthcheck: { test: 'true', interval: '10s' },
+  };
+  const migrate = {
+    program: "import net from 'node:net'; net.connect(4000, 'app', process.exit);",
+    depends_on: { app: { condition: 'service_healthy' } },
+  };
+  expect((await run('5s', { app, migrate })).verdict).toBe('valid');
+});
+
 nightlyTest('limits a job too', async () => {
   await expect(run('5s', { seed: { program: IDLE } })).rejects.toThrow('did not finish within 5 s');
 });

@@ -93,8 +93,8 @@ describe('a health check that a service waits for', () => {
     ['nothing depends on it', { dependency: { condition: 'service_started' } }, 0],
     ['a fault was injected', { spec: { gate: { hasInjected: () => true } } }, 0],
     ['a restored service listens', { spec: FROM_SNAPSHOT, listensAt: 2 }, 2],
-  ])('skips the interval if %s', async (_, options, end) => {
-    expect(await start({}, options)).toMatchObject({ end });
+  ])('skips the interval if %s', async (_, options, first) => {
+    expect((await start({}, options)).checks[0]).toBe(first);
   });
 
   it('runs after the interval if a restored service never listens', async () => {
