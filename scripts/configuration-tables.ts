@@ -1,6 +1,7 @@
 // The tables of docs/configuration.md, from the schemas of both forms of a config.
 
 import type { JsonObject } from '../src/base/json.ts';
+import { readyClientSchema } from '../src/clients/ready/settings.ts';
 import { describedNodeSchema, nodeSchemas, systemSchema } from '../src/config/definition-schema.ts';
 import { httpClientSchema } from '../src/config/mapping/http-schema.ts';
 import { selectorSchema, stepProperties, stepSchema } from '../src/config/steps/step-schema.ts';
@@ -40,9 +41,6 @@ const OTHER_FORMS: Readonly<Record<string, string>> = {
   'node.peerFormat': '`nodes.map(host)`',
   client: '`readyClient(…)`, or a function',
   'client.name': '`readyClient(name)`',
-  'client.user': '`readyClient(name, { user })`',
-  'client.password': '`readyClient(name, { password })`',
-  'client.database': '`readyClient(name, { database })`',
   'client.http': '`httpClient(…)`',
   'client.command': '`processClient({ command })`',
   'client.per': '`processClient({ per })`',
@@ -65,6 +63,9 @@ export function typescriptForm(path: string): string {
   const isShared = [...DATA_FIELDS, ...DATA_OR_HOOK_FIELDS].includes(top);
   if (isShared || path.startsWith('attach.') || path.startsWith('versions[].services'))
     return 'same';
+  const [, setting = '', nested] = path.split('.');
+  if (top === 'client' && setting !== 'name' && setting in propertiesOf(readyClientSchema))
+    return nested === undefined ? `\`readyClient(name, { ${setting} })\`` : 'same';
   const twin = typescriptFields.find((field) => field.path === path);
   const form = OTHER_FORMS[path] ?? (twin && (twin.type === 'function' ? 'a function' : 'same'));
   if (form === undefined) throw new Error(`the YAML field ${path} has no TypeScript form`);

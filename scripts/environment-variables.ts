@@ -46,6 +46,10 @@ export const processVariables: Variables = [
   ['GITHUB_STEP_SUMMARY', "the file that receives a campaign's summary on GitHub Actions"],
   ['DOCKER_HOST DOCKER_CONTEXT', 'select the [Docker engine](engines.md)'],
   ['DOCKER_TLS DOCKER_TLS_VERIFY DOCKER_CERT_PATH', 'TLS for `DOCKER_HOST`'],
+  [
+    'PGSSLMODE NODE_TLS_REJECT_UNAUTHORIZED',
+    'ignored by a client with a [`tls` setting](tls.md#turning-the-check-off)',
+  ],
   ['DOCKER_CONFIG', 'the directory with contexts and registry logins; default: `~/.docker`'],
   ['DOCKER_DEFAULT_PLATFORM', 'the [platform](engines.md#platforms) of services that set none'],
   ['DOCKER_BUILDKIT', '`0` or `false` disables BuildKit'],

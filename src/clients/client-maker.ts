@@ -31,6 +31,8 @@ export interface ClientMaker {
   readonly setupMs?: number;
   /** Queries a node's status. Provides the system's `status` and `roles`. */
   readonly status?: (node: HookLinks, signal: AbortSignal) => Promise<StatusAnswer | null>;
+  /** The default of the system's `statusTimeoutMs`. */
+  readonly statusTimeoutMs?: number;
   readonly roles?: readonly string[];
   /** Used as the system's `clock` if the system does not define one. */
   readonly clock?: (node: HookLinks, signal: AbortSignal) => Promise<number>;

@@ -31,7 +31,8 @@ const SILENT: NodeStatus = { role: 'node', leader: null, details: {} };
 
 export function systemOf(own: OwnSystem): System {
   const { name, progressCore, options, moments, invariants, membership, versions } = own.definition;
-  const { metrics, alerts, usualNemeses, application, statusTimeoutMs } = own.definition;
+  const { metrics, alerts, usualNemeses, application, client } = own.definition;
+  const { statusTimeoutMs = (client as ClientMaker | undefined)?.statusTimeoutMs } = own.definition;
   const { faultSchedule = application === true ? 'sequential' : undefined } = own.definition;
   const setup = setupOf(own);
   const notes = notesOf(own);

@@ -1,11 +1,9 @@
 // What clients send to etcd's HTTP gateway, which speaks JSON in the place of gRPC: keys and values
 // in base64, and numbers of 64 bits as texts.
 
-import { Agent, type IncomingMessage, request } from 'node:http';
-import type { Links } from 'ordeal';
-
-/** Closes idle connections, because the address of a node may soon belong to another cluster. */
-const agent = new Agent({ keepAlive: true, timeout: 4_000 });
+import type { IncomingMessage } from 'node:http';
+import { isTokenRefusal, type Token, tokenFor } from './tokens.ts';
+import { type GatewayRequest, type MemberLinks, send, textOf } from './transport.ts';
 
 export const base64 = (value: string | number) => Buffer.from(String(value)).toString('base64');
 
@@ -49,65 +47,70 @@ export interface Member {
 /** One answer of several to the same request. */
 export interface Update {
   readonly TTL?: string;
+  /** Why etcd refused or ended a watch. */
+  readonly cancel_reason?: string;
   readonly events?: readonly { readonly kv: Pair }[];
 }
 
 /** Of an error; from https://grpc.io/docs/guides/status-codes/. */
 export const NOT_FOUND = 5;
 
-/** Asks the client's own node; an error has the `code` that gRPC gives it. */
+/** Sends a request to the client's own member. */
 export async function post(
-  { url }: Pick<Links, 'url'>,
+  links: MemberLinks,
   path: string,
   body: object,
   signal?: AbortSignal,
 ): Promise<Reply> {
-  return jsonOf<Reply>(await send(url('client'), path, body, signal));
+  const { response } = await sendWithLogin(links, { path: `/v3/${path}`, body, signal });
+  return JSON.parse(await textOf(response));
 }
 
 /** The answers to a request that has many. */
 export async function* stream(
-  { url }: Pick<Links, 'url'>,
+  links: MemberLinks,
   path: string,
   body: object,
   signal: AbortSignal,
 ): AsyncGenerator<Update> {
-  const response = await send(url('client'), path, body, signal);
+  const { response, token } = await sendWithLogin(links, { path: `/v3/${path}`, body, signal });
   let text = '';
   for await (const chunk of response) {
     text += chunk;
     const lines = text.split('\n');
     text = lines.pop() ?? '';
-    for (const line of lines) yield (JSON.parse(line) as Reply).result ?? {};
+    for (const line of lines) {
+      const update = (JSON.parse(line) as Reply).result ?? {};
+      if (update.cancel_reason) {
+        // Some versions report an expired token as "permission denied".
+        token.discard();
+        throw new Error(update.cancel_reason);
+      }
+      yield update;
+    }
   }
 }
 
-/** Avoids `fetch`, which would take almost half of Ordeal's processor time in a sweep. */
-async function send(
-  url: string,
-  path: string,
-  body: object,
-  signal: AbortSignal | undefined,
-): Promise<IncomingMessage> {
-  signal?.throwIfAborted();
-  const response = await new Promise<IncomingMessage>((resolve, reject) => {
-    const sent = request(`${url}/v3/${path}`, { method: 'POST', agent }, resolve);
-    const abort = (): void => {
-      reject(signal?.reason);
-      sent.destroy();
-    };
-    signal?.addEventListener('abort', abort);
-    sent.on('close', () => signal?.removeEventListener('abort', abort));
-    sent.on('error', reject).end(JSON.stringify(body));
-  });
-  response.setEncoding('utf8');
-  if (response.statusCode === 200) return response;
-  const { code, message } = await jsonOf<{ code: number; message: string }>(response);
-  throw Object.assign(new Error(message), { grpc: code });
+async function sendWithLogin(
+  links: MemberLinks,
+  request: GatewayRequest,
+  isFirst = true,
+): Promise<{ readonly response: IncomingMessage; readonly token: Token }> {
+  const token = await tokenFor(links);
+  try {
+    return { response: await send(links, { ...request, token: token.value }), token };
+  } catch (error) {
+    if (!isTokenRefusal(error)) throw error;
+    token.discard();
+    if (isFirst && hadNoEffect(request, error)) return sendWithLogin(links, request, false);
+    throw error;
+  }
 }
 
-async function jsonOf<T>(response: IncomingMessage): Promise<T> {
-  let text = '';
-  for await (const chunk of response) text += chunk;
-  return JSON.parse(text);
+/**
+ * A member looks up the token before it proposes a request. The other refusals come after the
+ * commit, from each member separately. A lock takes several requests inside the server.
+ */
+function hadNoEffect({ path }: GatewayRequest, error: unknown): boolean {
+  return path !== '/v3/lock/lock' && String(error).includes('invalid auth token');
 }

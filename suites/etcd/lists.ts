@@ -1,11 +1,12 @@
 // Lists as values of keys. A transaction of etcd cannot write what depends on what it read: one
 // reads all, and a second appends on condition that nothing has changed since.
 
-import { type Append, fail, type Links, ok, type Read } from 'ordeal';
+import { type Append, fail, ok, type Read } from 'ordeal';
 import { base64, post, put, valueIn } from './gateway.ts';
+import type { MemberLinks } from './transport.ts';
 
 export async function appendTo(
-  links: Pick<Links, 'url'>,
+  links: MemberLinks,
   operations: readonly (Read | Append)[],
   signal: AbortSignal,
 ) {

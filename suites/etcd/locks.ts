@@ -1,8 +1,9 @@
 // The locks of etcd: whose key below the name of a lock is the oldest has it, for as long as the
 // lease of that key lasts.
 
-import { attempt, type Call, fail, type Links, type LockOwner, type LockRequest, ok } from 'ordeal';
+import { attempt, type Call, fail, type LockOwner, type LockRequest, ok } from 'ordeal';
 import { base64, NOT_FOUND, post } from './gateway.ts';
+import type { MemberLinks } from './transport.ts';
 
 /** The shortest that etcd grants with its usual timeouts. */
 const LEASE_S = 2;
@@ -21,13 +22,13 @@ type Told = { readonly token: number; readonly leaseMs: number };
 
 /** The lock of one client, which never has two. */
 export class Locks {
-  readonly #links: Pick<Links, 'url'>;
+  readonly #links: MemberLinks;
   readonly #isRenewed: boolean;
   #renewing: NodeJS.Timeout | undefined;
   #held: Held | null = null;
 
   /** `isRenewed`: in the background, as sessions of etcd's own client are. */
-  constructor(links: Pick<Links, 'url'>, { isRenewed }: { readonly isRenewed: boolean }) {
+  constructor(links: MemberLinks, { isRenewed }: { readonly isRenewed: boolean }) {
     this.#links = links;
     this.#isRenewed = isRenewed;
   }

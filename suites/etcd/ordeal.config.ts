@@ -3,15 +3,13 @@
 import { attempt, command, debian, defineConfig, defineSystem, fail, ok } from 'ordeal';
 import { findings } from './findings.ts';
 import { base64, post, put, valueIn } from './gateway.ts';
-import { equalHashes, storeHash } from './hashes.ts';
+import { equalHashes } from './hashes.ts';
 import { appendTo } from './lists.ts';
 import { Locks } from './locks.ts';
 import { maintenance } from './maintenance.ts';
 import { membership, peerUrl } from './membership.ts';
+import { status } from './status.ts';
 import { watch } from './watches.ts';
-
-/** Less than the time limit of a status, so that a slow hash does not make a node look down. */
-const HASH_WITHIN_MS = 200;
 
 const etcd = defineSystem({
   name: 'etcd',
@@ -36,17 +34,7 @@ const etcd = defineSystem({
     ],
     ports: { client: 2379, peers: 2380 },
   }),
-  async status(node, signal) {
-    const hashDeadline = AbortSignal.timeout(HASH_WITHIN_MS);
-    const status = await post(node, 'maintenance/status', {}, signal);
-    const { leader, header, version = '' } = status;
-    const hash =
-      node.options['hashes'] === 'off'
-        ? null
-        : await storeHash(node.url('client'), Number(header.revision), hashDeadline);
-    const role = leader === header.member_id ? 'leader' : 'follower';
-    return { role, details: { version, ...hash } };
-  },
+  status,
   ready: (statuses) => statuses.some((status) => status?.role === 'leader'),
   progress: 'A majority of nodes are up and connected.',
   progressCore: 'majority',

@@ -4,6 +4,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Links } from 'ordeal';
 import { base64, type Pair, stream, valueIn } from './gateway.ts';
+import type { MemberLinks } from './transport.ts';
 
 const PATIENCE_MS = 100;
 
@@ -30,7 +31,7 @@ export async function watch(
 }
 
 async function firstSince(
-  links: Pick<Links, 'url'>,
+  links: MemberLinks,
   key: string,
   start_revision: number,
   signal: AbortSignal,
@@ -44,7 +45,7 @@ async function firstSince(
 
 /** Nothing where no news comes for a moment. */
 async function cachedSince(
-  links: Pick<Links, 'url'>,
+  links: MemberLinks,
   key: string,
   revision: number,
 ): Promise<readonly Pair[]> {
@@ -55,7 +56,7 @@ async function cachedSince(
   return first < 0 ? [] : told.slice(first);
 }
 
-function open(links: Pick<Links, 'url'>, key: string): readonly Pair[] {
+function open(links: MemberLinks, key: string): readonly Pair[] {
   const name = nameOf(links, key);
   const told: Pair[] = [];
   caches.set(name, told);
@@ -77,4 +78,4 @@ function open(links: Pick<Links, 'url'>, key: string): readonly Pair[] {
 }
 
 /** No two nodes that live at the same time have one address. */
-const nameOf = ({ url }: Pick<Links, 'url'>, key: string) => `${url('client')} ${key}`;
+const nameOf = ({ url }: MemberLinks, key: string) => `${url('client')} ${key}`;

@@ -15,7 +15,7 @@ import type { Client, QueryResult } from 'pg';
 export type Role = 'primary' | 'standby';
 
 export async function connect(
-  { address, options }: Pick<Links, 'address' | 'options'>,
+  { address, options, tls }: Pick<Links, 'address' | 'options' | 'tls'>,
   node?: NodeId,
 ): Promise<Client> {
   const { default: pg } = await import('pg');
@@ -23,6 +23,10 @@ export async function connect(
   const client = new pg.Client({
     ...address('sql', node),
     ...{ user: String(user), database: String(database), connectionTimeoutMillis: 1_000 },
+    // Without `ssl`, the driver follows PGSSLMODE.
+    ...(options['tls'] === false && { ssl: false }),
+    // TLS and a password triple the round trips of a connection.
+    ...(tls && { ssl: tls(node), connectionTimeoutMillis: 3_000 }),
     ...(password === undefined ? {} : { password: String(password) }),
   });
   // A connection that breaks while nothing is asked of it is noticed by the next query.

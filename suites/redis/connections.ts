@@ -4,12 +4,37 @@ import type { Redis } from 'ioredis';
 import type { Links, NodeId } from 'ordeal';
 import { FIRST_PORT } from './server.ts';
 
+type ServerLinks = Pick<Links, 'address' | 'options' | 'tls'>;
+
+const LOGIN_REFUSED = /^(WRONGPASS|NOAUTH) /;
+
 /**
  * Nothing is tried twice: a write that is sent again may take effect again. `onCreated` receives the
  * client before it connects.
  */
 export async function connect(
-  links: Pick<Links, 'address' | 'options'>,
+  links: ServerLinks,
+  port: string,
+  node?: NodeId,
+  onCreated?: (client: Redis) => void,
+): Promise<Redis> {
+  try {
+    return await logIn(links, port, node, onCreated);
+  } catch (error) {
+    if (!LOGIN_REFUSED.test((error as Error).message)) throw error;
+    // A sentinel has its own users, and identifies itself only after a login.
+    const { sentinelUser: user, sentinelPassword: password } = links.options;
+    const options = { ...(user ? { user } : {}), ...(password ? { password } : {}) };
+    const client = await logIn({ ...links, options }, port, node, onCreated).catch(() => null);
+    if (client && (await helloField(client, 'mode').catch(() => null)) === 'sentinel')
+      return client;
+    client?.disconnect();
+    throw error;
+  }
+}
+
+async function logIn(
+  links: ServerLinks,
   port: string,
   node?: NodeId,
   onCreated?: (client: Redis) => void,
@@ -20,6 +45,9 @@ export async function connect(
     ...(user === undefined ? {} : { username: String(user) }),
     ...(password === undefined ? {} : { password: String(password) }),
     ...links.address(port, node),
+    ...(links.tls && { tls: links.tls(node) }),
+    // The driver's check prints a warning for each connection of a user who may not run INFO.
+    enableReadyCheck: user === undefined,
     ...{ lazyConnect: true, connectTimeout: 1_000, enableOfflineQueue: false },
     ...{ maxRetriesPerRequest: 0, autoResendUnfulfilledCommands: false },
     retryStrategy: () => null,
@@ -33,6 +61,7 @@ export async function connect(
   await client.connect().catch((error) => {
     throw reason ?? error;
   });
+  if (user !== undefined) await requireReady(client);
   if (Number(database) > 0) {
     // With the driver's `db` option, a refusal would leave the connection in database 0.
     await client.select(Number(database)).catch((error) => {
@@ -41,6 +70,34 @@ export async function connect(
     });
   }
   return client;
+}
+
+async function requireReady(client: Redis): Promise<void> {
+  try {
+    await client.ping();
+  } catch (error) {
+    const { message } = error as Error;
+    if (/^(NOPERM|MASTERDOWN|MISCONF|ERR) /.test(message)) return;
+    client.disconnect();
+    // No operation was sent, so it fails as definitely as a refused connection.
+    throw Object.assign(new Error(message), { code: 'ECONNREFUSED' });
+  }
+}
+
+/** Every user may run HELLO. */
+async function helloField(client: Redis, name: string): Promise<unknown> {
+  const reply = (await client.call('HELLO')) as readonly unknown[];
+  return reply[reply.indexOf(name) + 1];
+}
+
+/** ROLE is in the ACL category `@dangerous`, which application users rarely have. */
+async function roleOf(client: Redis): Promise<unknown> {
+  try {
+    return (await client.role())[0];
+  } catch (error) {
+    if (!(error as Error).message.startsWith('NOPERM ')) throw error;
+    return helloField(client, 'role');
+  }
 }
 
 /** A field of the reply to INFO or CLUSTER INFO. */
@@ -127,7 +184,7 @@ export class Connections {
       const client = await this.to('redis', node);
       const takesWrites = this.isClustered(client)
         ? infoField(await client.cluster('INFO'), 'cluster_state') === 'ok'
-        : (await client.role())[0] === 'master';
+        : (await roleOf(client)) === 'master';
       if (!takesWrites) throw new Error(`${node} takes no writes`);
       return client;
     });

@@ -5,9 +5,9 @@ import type { Links, NodeId, StatusAnswer } from 'ordeal';
 import { membersOf, shardOf } from './cluster.ts';
 import { connect, infoField } from './connections.ts';
 
-export async function status({ address, options, home }: Links): Promise<StatusAnswer> {
+export async function status({ address, options, home, tls }: Links): Promise<StatusAnswer> {
   // A sentinel has no databases to select.
-  const client = await connect({ address, options: { ...options, database: 0 } }, 'redis');
+  const client = await connect({ address, tls, options: { ...options, database: 0 } }, 'redis');
   try {
     return await statusOf(client, home);
   } finally {

@@ -7,7 +7,7 @@ import type { JsonObject } from '../../base/json.ts';
 const POSTGRESQL_LOGINS: readonly JsonObject[] = [{ user: 'ordeal' }, { user: 'postgres' }];
 
 /** Whether PostgreSQL refused the user, password or database. `pg` has no code for SASL errors. */
-export function isLoginRefusal(error: unknown): boolean {
+function isLoginRefusal(error: unknown): boolean {
   return /^(28...|3D000)$/.test(String(Object(error).code)) || messageOf(error).startsWith('SASL:');
 }
 
@@ -45,11 +45,4 @@ export class Login {
     }
     throw refusal;
   }
-}
-
-/** Adds the remedy to a refused login. */
-export function explainLogin(cause: unknown): unknown {
-  if (!isLoginRefusal(cause)) return cause;
-  const remedy = "set the client's user, password and database (docs/clients.md)";
-  return new Error(`${messageOf(cause)}; ${remedy}`, { cause });
 }

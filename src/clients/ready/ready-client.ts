@@ -1,10 +1,11 @@
 // The clients of the bundled database suites, adapted to users' deployments of these databases.
 
-import { createRealClock, sleep } from '../../base/clock.ts';
+import { createRealClock, sleep, within } from '../../base/clock.ts';
 import { assert, InputError } from '../../base/errors.ts';
 import type { JsonObject } from '../../base/json.ts';
 import { hintFor } from '../../base/suggest.ts';
 import type {
+  ClientLinks,
   HookLinks,
   Links,
   SecretLinks,
@@ -16,7 +17,15 @@ import { loadSuite } from '../../registry/suites.ts';
 import { isLeaderRole } from '../../system/roles.ts';
 import type { ClientMaker } from '../client-maker.ts';
 import { settled } from '../options.ts';
-import { explainLogin, isLoginRefusal, Login } from './login.ts';
+import { accessProblemOf } from '../tls/access-problem.ts';
+import { checkTls } from '../tls/check-tls.ts';
+import { tlsContextOf } from '../tls/context.ts';
+import { AccessError, guardAccess } from '../tls/guard-access.ts';
+import type { TlsSetting } from '../tls/settings.ts';
+import { tlsVariables } from '../tls/variables.ts';
+import { Login } from './login.ts';
+import { secureLinks } from './secure-links.ts';
+import { type Survey, surveyNodes } from './survey.ts';
 
 /** Metadata of a bundled database client, available without loading the client. */
 export interface ReadyClient {
@@ -71,11 +80,19 @@ export const readyClients: ReadonlyMap<string, ReadyClient> = new Map([
 const SETUP_EVERY_MS = 200;
 /** Less than a setup may take: what is in the way is then told, not that it took too long. */
 const SETUP_MS = 20_000;
+/** A running cluster has its accounts, except one from the system's `setup` that is replicating. */
+const ATTACHED_LOGIN_MS = 1_000;
+/** A status request opens a connection, and TLS with a login more than doubles its round trips. */
+const TLS_STATUS_MS = 1_000;
+/** Longer than the drivers' own limits for a connection, whose errors are more specific. */
+const SURVEY_MS = 5_000;
+/** The ports on which a connection starts with the TLS handshake. PostgreSQL negotiates TLS. */
+const TLS_PORTS: Readonly<Record<string, string>> = { etcd: 'client', redis: 'redis' };
 
 /**
  * Returns the bundled client for a database: `etcd`, `postgresql` or `redis`. It uses a node's
  * first port, unless a port has the name that the client expects. `options` accepts `user`,
- * `password`, `database`, and the options that `ordeal list` shows for this database.
+ * `password`, `database`, `tls`, and the options that `ordeal list` shows for this database.
  */
 export function readyClient(name: string, options: JsonObject = {}): ClientMaker {
   return readyClientWith(name, options, {});
@@ -100,32 +117,56 @@ export function readyClientWith(
     system: SystemDefinition,
     defaults: JsonObject = login.accepted,
   ): L => {
-    if (typeof options['password'] === 'string') links.conceal?.(options['password']);
     const all = { ...defaults, ...links.options, ...known?.options, ...inferred, ...options };
-    return { ...withAnyPort(links), options: settled(system, all) };
+    return { ...links, options: settled(system, all) };
   };
-  const status = async (node: HookLinks, signal: AbortSignal): Promise<StatusAnswer | null> => {
+  const secure = <L extends Links>(links: L): L => secureLinks(name, withAnyPort(links), options);
+  const roleOf = async (node: HookLinks, signal: AbortSignal): Promise<StatusAnswer | null> => {
     const system = await databaseOf(name);
+    const answer = await login.attempt((user) =>
+      system.status?.(adapt(node, system, user), signal),
+    );
+    if (answer == null || name !== 'postgresql') return answer ?? null;
+    return { ...answer, role: isLeaderRole(answer.role) ? 'leader' : 'follower' };
+  };
+  const status = async (links: HookLinks, signal: AbortSignal): Promise<StatusAnswer | null> => {
+    const node = secure(links);
     try {
-      const answer = await login.attempt((user) =>
-        system.status?.(adapt(node, system, user), signal),
-      );
-      if (answer == null || name !== 'postgresql') return answer ?? null;
-      return { ...answer, role: isLeaderRole(answer.role) ? 'leader' : 'follower' };
+      return await guardAccess(node, () => roleOf(node, signal), TLS_PORTS[name]);
     } catch (error) {
       // The server is up. The system's setup may create the account; if not, `setup` reports this.
-      if (isLoginRefusal(error) || withholdsRole(error)) return { role: 'node' };
+      if (accessProblemOf(error)?.kind === 'login' || withholdsRole(error)) return { role: 'node' };
       throw error;
     }
   };
   /** Several primaries at the start may be unrelated servers, of which clients must use only one. */
   let unrelated: readonly NodeId[] = [];
   const survey = async (cluster: HookLinks, signal: AbortSignal): Promise<Survey> => {
-    // The etcd client uses any member, and does not look for a primary.
-    if (cluster.nodes.length < 2 || name === 'etcd') return [];
-    return Promise.all(
-      cluster.nodes.map((home) => status({ ...cluster, home }, signal).catch(() => null)),
+    const system = await databaseOf(name);
+    const logIn = (node: HookLinks, limit: AbortSignal): Promise<StatusAnswer | null> =>
+      name === 'etcd' ? readFromEtcd(system, adapt(node, system), limit) : roleOf(node, limit);
+    return surveyNodes(
+      cluster.nodes.map((home) => secure({ ...cluster, home })),
+      (node) => within(createRealClock(), SURVEY_MS, (limit) => logIn(node, limit), signal),
+      TLS_PORTS[name],
     );
+  };
+  const prepare = async (cluster: HookLinks, signal: AbortSignal): Promise<Survey> => {
+    const system = await databaseOf(name);
+    if (system.setup === undefined) return survey(cluster, signal);
+    const isAlone = cluster.nodes.length === 1;
+    // The suite's setup would wait for a standby that refuses the login.
+    if (!isAlone && tlsContextOf(cluster).isAttached) await survey(cluster, signal);
+    try {
+      await login.attempt((user) => system.setup?.(adapt(secure(cluster), system, user), signal));
+    } catch (error) {
+      if (!isAlone) await survey(cluster, signal);
+      const problem = accessProblemOf(error);
+      throw problem === null
+        ? error
+        : new AccessError(isAlone ? cluster.home : 'the primary', problem);
+    }
+    return isAlone ? [] : survey(cluster, signal);
   };
   const open: ClientMaker = async (links) => {
     const system = await databaseOf(name);
@@ -133,7 +174,7 @@ export function readyClientWith(
     const [home = links.home, ...others] = unrelated;
     // The Redis client uses the primary that answers first, which need not be its home.
     const nodes = links.nodes.filter((node) => name !== 'redis' || !others.includes(node));
-    return system.client(adapt({ ...links, home, nodes }, system));
+    return system.client(adapt(secure({ ...links, home, nodes }), system));
   };
   return Object.assign(open, {
     database: name,
@@ -141,8 +182,10 @@ export function readyClientWith(
     // The attempt that succeeds may start late, and then wait for replicas.
     setupMs: SETUP_MS,
     ...{ workloads: known?.workloads ?? [], packages: known?.packages ?? [] },
+    ...(options['tls'] ? { statusTimeoutMs: TLS_STATUS_MS } : {}),
+    variables: (folder: string) => tlsVariables(options['tls'] as TlsSetting | undefined, folder),
     check() {
-      if (readyClients.has(name)) return null;
+      if (readyClients.has(name)) return checkTls(options['tls']);
       const hint = hintFor(name, [...readyClients.keys()]);
       return { field: name, message: `unknown bundled client '${name}'`, hint };
     },
@@ -151,18 +194,18 @@ export function readyClientWith(
       async clock(node: HookLinks, signal: AbortSignal) {
         const system = await databaseOf(name);
         assert(system.clock !== undefined, `${name} tells the time`);
-        return system.clock(adapt(node, system), signal);
+        return system.clock(adapt(secure(node), system), signal);
       },
     }),
     async setup(cluster: HookLinks, signal: AbortSignal) {
-      const system = await databaseOf(name);
       const clock = createRealClock();
       const end = clock.now() + SETUP_MS * 1e6;
+      const { isAttached } = tlsContextOf(cluster);
+      const loginEnd = isAttached ? clock.now() + ATTACHED_LOGIN_MS * 1e6 : end;
       login.reset();
       for (;;) {
         try {
-          await login.attempt((user) => system.setup?.(adapt(cluster, system, user), signal));
-          let statuses = await survey(cluster, signal);
+          let statuses = await prepare(cluster, signal);
           while (isForming(statuses) && !signal.aborted && clock.now() < end) {
             await sleep(clock, SETUP_EVERY_MS, signal);
             statuses = await survey(cluster, signal);
@@ -170,20 +213,33 @@ export function readyClientWith(
           unrelated = unrelatedPrimaries(cluster.nodes, statuses);
           return;
         } catch (error) {
+          const isRefused = error instanceof AccessError;
+          if (isRefused && (error.kind === 'tls' || clock.now() > loginEnd)) throw error;
           await sleep(clock, SETUP_EVERY_MS, signal);
-          if (signal.aborted || clock.now() > end) throw explainLogin(error);
+          if (signal.aborted || clock.now() > end) throw error;
         }
       }
     },
   });
 }
 
-/** The status of each node, in the order of the nodes. */
-type Survey = readonly (StatusAnswer | null)[];
+/** A status needs no login, so a read tests it. The client uses any member, whatever its role. */
+async function readFromEtcd(
+  system: SystemDefinition,
+  node: Links,
+  signal: AbortSignal,
+): Promise<null> {
+  const links = { ...node, options: { ...node.options, reads: 'serializable' } };
+  const client = await system.client?.(links as Links as ClientLinks);
+  await Object(client).register.read('ordeal-login', { signal });
+  return null;
+}
 
 /** Redis takes writes several seconds before its replicas could replace a primary. */
 function isForming(statuses: Survey): boolean {
-  return statuses.some((status) => status?.details?.['awaits'] !== undefined);
+  return (
+    statuses.length > 1 && statuses.some((status) => status?.details?.['awaits'] !== undefined)
+  );
 }
 
 function unrelatedPrimaries(nodes: readonly NodeId[], statuses: Survey): readonly NodeId[] {

@@ -64,6 +64,30 @@ const PROBLEMS: readonly (readonly [RegExp, AccessProblem])[] = [
     CLIENT_WITHOUT_TLS,
   ],
   [
+    /CommonName of client sending a request against gateway/,
+    {
+      kind: 'tls',
+      message: "etcd's HTTP gateway refuses a client certificate with a common name",
+      hint: 'use a certificate without a CN, and log in with user and password',
+    },
+  ],
+  [
+    /remote error: tls: bad certificate/,
+    {
+      kind: 'tls',
+      message: "etcd's HTTP gateway cannot connect to its own member",
+      hint: "with --client-cert-auth, the server's certificate must also be valid for clientAuth",
+    },
+  ],
+  [
+    /^42501 permission denied for schema/,
+    {
+      kind: 'login',
+      message: 'the user may not create tables',
+      hint: "set the client's database to one that its user owns",
+    },
+  ],
+  [
     /^28000 .*(no encryption|SSL off)/,
     {
       kind: 'login',

@@ -3,6 +3,7 @@
 
 import type { JsonObject } from '../../base/json.ts';
 import { processClientSchema } from '../../clients/process/process-client.ts';
+import { readyClientSchema } from '../../clients/ready/settings.ts';
 import { attachSchema, commandNemesesSchema } from '../attach/schema.ts';
 import { loadSchema } from '../default-load.ts';
 import { disksSchema } from '../disks.ts';
@@ -174,21 +175,6 @@ const node: JsonObject = {
   },
 };
 
-const readyClient: JsonObject = {
-  type: 'object',
-  additionalProperties: false,
-  required: ['name'],
-  properties: {
-    name: text('a bundled client: etcd, postgresql or redis'),
-    user: text('the PostgreSQL or Redis user; default: inferred from the Compose file'),
-    password: text("the user's password, which is hidden in logs and reports"),
-    database: {
-      type: ['string', 'integer'],
-      description: 'the name of a PostgreSQL database, or the number of a Redis database',
-    },
-  },
-};
-
 const system: JsonObject = {
   type: 'object',
   additionalProperties: false,
@@ -272,7 +258,7 @@ const system: JsonObject = {
           properties: { http: httpClientSchema },
         },
         processClientSchema,
-        readyClient,
+        readyClientSchema,
       ],
     },
     http: httpAccessSchema,

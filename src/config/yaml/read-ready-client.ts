@@ -1,6 +1,7 @@
-// Reads `client: postgresql` and its long form with a login, and decides whether a ready-made client
+// Reads `client: postgresql` and its long form with settings, and decides whether a ready-made client
 // reports the status of the nodes.
 
+import type { Json } from '../../base/json.ts';
 import { hintFor } from '../../base/suggest.ts';
 import type { ClientMaker } from '../../clients/client-maker.ts';
 import { SENTINEL } from '../../clients/known-servers.ts';
@@ -9,7 +10,9 @@ import {
   readyClients,
   readyClientWith,
 } from '../../clients/ready/ready-client.ts';
+import { COMMON_SETTINGS, clientSettings } from '../../clients/ready/settings.ts';
 import { fillKnown } from '../../clients/template.ts';
+import type { TlsSetting } from '../../clients/tls/settings.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
 import { type Credentials, credentialsOf, patroniCredentials } from '../compose/credentials.ts';
 import { hasFixedRedisPrimary, isReplicated, offersFailover } from '../compose/failover.ts';
@@ -23,6 +26,7 @@ import {
 } from '../compose/known-images.ts';
 import type { ComposeService } from '../compose/types.ts';
 import type { SystemDefinition } from '../definition.ts';
+import { readTls } from '../read-tls.ts';
 import { ConfigVariables } from '../variables.ts';
 
 /** Null if the value of `client` is another kind of client. */
@@ -45,19 +49,32 @@ export function readReadyClient(
   }
   const variables = new ConfigVariables(folder);
   const fields = typeof at.value === 'string' ? [] : at.fields().filter(([key]) => key !== 'name');
-  const login: Credentials = Object.fromEntries(
-    fields.map(([key, field]) => [key, readLoginField(name, field, variables)]),
+  const settings = Object.fromEntries(
+    fields.map(([key, field]) => [key, readSetting(name, field, variables)]),
   );
+  const { user } = settings;
+  if (name === 'etcd' && (user === undefined) !== (settings['password'] === undefined))
+    throw at.problem('the etcd client needs both user and password', 'set both, or neither');
   const { password, ...inferred } = inferLogin(name, services);
-  const isSameUser = login.user === undefined || login.user === (inferred.user ?? 'default');
+  const isSameUser = user === undefined || user === (inferred.user ?? 'default');
   const defaults = { ...inferred, ...(isSameUser && password !== undefined && { password }) };
-  return Object.assign(readyClientWith(name, login, defaults), { variables: () => variables.used });
+  return Object.assign(readyClientWith(name, settings, defaults), {
+    variables: () => variables.used,
+  });
 }
 
-function readLoginField(client: string, at: LocatedValue, variables: ConfigVariables): string {
-  if (client === 'etcd') {
-    const hint = 'remove it, and disable authentication for the test';
-    throw at.problem(`the etcd client does not support ${at.key}`, hint);
+function readSetting(client: string, at: LocatedValue, variables: ConfigVariables): Json {
+  const names = [...COMMON_SETTINGS, ...Object.keys(clientSettings[client] ?? {})];
+  if (!names.includes(at.key))
+    throw at.problem(`the ${client} client does not support ${at.key}`, hintFor(at.key, names));
+  if (at.key === 'tls')
+    return (
+      readTls(at.value as TlsSetting, variables, (field) => (at.field(field) ?? at).place) ?? false
+    );
+  const choices = clientSettings[client]?.[at.key];
+  if (choices && !choices.includes(at.text())) {
+    const message = `${at.key}: expected ${choices.join(' or ')}, got "${at.text()}"`;
+    throw at.problem(message, hintFor(at.text(), choices));
   }
   variables.use(at.text(), at.place);
   const value = fillKnown(at.text(), variables.scope);

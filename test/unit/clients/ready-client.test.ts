@@ -5,8 +5,11 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { readyClient } from '../../../src/clients/ready/ready-client.ts';
+import { clientSettings } from '../../../src/clients/ready/settings.ts';
+import { surveyNodes } from '../../../src/clients/ready/survey.ts';
 import { registryOf } from '../../../src/config/load-config.ts';
 import { readYamlConfig } from '../../../src/config/yaml/read-config.ts';
+import { loadSuite } from '../../../src/registry/suites.ts';
 import { projectWith } from '../../support/project-files.ts';
 
 const PATRONI = { image: 'patroni:3', expose: [8008, 5432], deploy: { replicas: 2 } };
@@ -124,7 +127,10 @@ it('never replaces a configured user, and names the remedy for a refusal', async
   const { links } = await serve(['postgres']);
   const { client, status } = definitionOf({ name: 'postgresql', user: 'app' });
   expect(await status(links, signal)).toEqual({ role: 'node' });
-  await expect(client.setup(links, AbortSignal.abort())).rejects.toThrow("set the client's user");
+  await expect(client.setup(links, AbortSignal.abort())).rejects.toMatchObject({
+    message: 'cannot connect to db-1: the server refused the login: no role',
+    hint: expect.stringContaining("set the client's user"),
+  });
 });
 
 it('asks only replicated servers for roles, and expects no failover of plain PostgreSQL', () => {
@@ -152,12 +158,38 @@ it.each([
 });
 
 it.each([
-  [{ name: 'etcd', user: 'root' }, 'the etcd client does not support user'],
+  [{ name: 'etcd', user: 'root' }, 'the etcd client needs both user and password'],
+  [{ name: 'etcd', database: 'shop' }, /yaml:1:\d+: the etcd client does not support database/],
+  [{ name: 'redis', reads: 'standby' }, /yaml:1:\d+: reads: expected primary or replica/],
+  [{ name: 'redis', tls: { cacert: 'ca.crt' } }, 'unknown field "cacert"'],
   [{ name: 'redis', database: 'shop' }, 'database: expected a number, got "shop"'],
   [{ name: 'postgres' }, "unknown bundled client 'postgres'"],
   [{ name: 'redis', username: 'app' }, 'unknown field "username"'],
 ])('refuses %j', (client, text) => {
   expect(() => definitionOf(client)).toThrow(text);
+});
+
+it.each(Object.entries(clientSettings))(
+  '%s has the choices of its suite',
+  async (name, settings) => {
+    const { options } = (await loadSuite(name)).config.systems[0];
+    for (const [name, choices] of Object.entries(settings).filter(([, choices]) => choices))
+      expect(options).toContainEqual(
+        expect.objectContaining({ name, choices, default: choices[0] }),
+      );
+  },
+);
+
+it('validates tls in TypeScript without showing a key', () => {
+  const { message } = readyClient('redis', { tls: { key: Buffer.from('secret') } }).check();
+  expect(message).toBe('tls.key: expected a string');
+});
+
+it('names the one node that refuses the login', async () => {
+  const nodes = ['a', 'b', 'c'].map((home) => ({ home, addresses: {}, options: {} }));
+  const logIn = async ({ home }) =>
+    home === 'b' ? Promise.reject(new Error('WRONGPASS invalid')) : null;
+  await expect(surveyNodes(nodes, logIn)).rejects.toThrow('b: the server refused the login');
 });
 
 it('needs no workloads in TypeScript', () => {

@@ -1,0 +1,70 @@
+// One HTTP or HTTPS request to a member.
+
+import http, { type IncomingMessage } from 'node:http';
+import https from 'node:https';
+import type { Links, SecretLinks } from 'ordeal';
+
+/** The links to one member. */
+export type MemberLinks = Pick<Links, 'url'> & Partial<Links & SecretLinks>;
+
+/** Closes idle connections, because the address of a node may soon belong to another cluster. */
+const POOL = { keepAlive: true, timeout: 4_000 };
+const plainAgent = new http.Agent(POOL);
+/** By TLS settings, because a reused connection is not verified again. */
+const secureAgents = new WeakMap<object, https.Agent>();
+
+export interface GatewayRequest {
+  readonly path: string;
+  /** Absent for a GET request. */
+  readonly body?: object;
+  readonly token?: string;
+  readonly signal?: AbortSignal | undefined;
+}
+
+/**
+ * An error of etcd has its status code as `grpc`. Avoids `fetch`, which would take almost half of
+ * Ordeal's processor time in a sweep.
+ */
+export async function send(
+  links: MemberLinks,
+  { path, body, token, signal }: GatewayRequest,
+): Promise<IncomingMessage> {
+  const url = `${links.url('client')}${path}`;
+  signal?.throwIfAborted();
+  const tls = links.tls?.();
+  const options = {
+    ...tls,
+    method: body === undefined ? 'GET' : 'POST',
+    headers: token ? { authorization: token } : {},
+    agent: tls === undefined ? plainAgent : agentFor(tls.secureContext),
+  };
+  const response = await new Promise<IncomingMessage>((resolve, reject) => {
+    const sent = (tls === undefined ? http : https).request(url, options, resolve);
+    const abort = (): void => {
+      reject(signal?.reason);
+      sent.destroy();
+    };
+    signal?.addEventListener('abort', abort);
+    sent.on('close', () => signal?.removeEventListener('abort', abort));
+    sent.on('error', reject).end(JSON.stringify(body));
+  });
+  response.setEncoding('utf8');
+  if (response.statusCode === 200) return response;
+  const text = await textOf(response);
+  if (!text.startsWith('{')) throw new Error(`HTTP ${response.statusCode}: ${text.trim()}`);
+  // A streaming call nests its error.
+  const { code, message, error } = JSON.parse(text);
+  throw Object.assign(new Error(message ?? error?.message), { grpc: code });
+}
+
+export async function textOf(response: IncomingMessage): Promise<string> {
+  let text = '';
+  for await (const chunk of response) text += chunk;
+  return text;
+}
+
+function agentFor(context: object): https.Agent {
+  const agent = secureAgents.get(context) ?? new https.Agent({ ...POOL, maxCachedSessions: 0 });
+  secureAgents.set(context, agent);
+  return agent;
+}
