@@ -31,6 +31,8 @@ export interface OwnSystem {
   readonly instances?: ReadonlyMap<string, readonly NodeId[]>;
   /** Compose only: the names and aliases of all services. */
   readonly hostNames?: readonly string[];
+  /** Compose only: the other host names of one instance. */
+  readonly aliasesOf?: (node: NodeId) => readonly string[];
   /** Compose only: whether a node differs between two versions. */
   readonly differs?: (node: NodeId, from: string, to: string) => boolean;
   /** What of its definition is not done, each with its place and why. */
@@ -59,6 +61,7 @@ export type OwnNodes = Pick<
   | 'instances'
   | 'differs'
   | 'hostNames'
+  | 'aliasesOf'
   | 'variables'
 >;
 

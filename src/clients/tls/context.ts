@@ -44,7 +44,10 @@ export function tlsLinksOf(
         giveUp: access.giveUp,
         run: access.clock,
         // The name of an attached node is only a label.
-        namesOf: (node) => [...(isAttached ? [] : [node]), access.host(node)],
+        namesOf: (node) => [
+          ...new Set(isAttached ? [] : [node, ...(own.aliasesOf?.(node) ?? [])]),
+          access.host(node),
+        ],
         warnUnverified: (cause) =>
           access.warn?.({ code: 'tls-unverified', text: warningOf(cause) }),
       };

@@ -109,6 +109,7 @@ export function composedNodes(
     instances: new Map(nodeServices.map((service) => [service.name, instancesOf(service)])),
     differs: (id, from, to) => !isDeepStrictEqual(nodeIn(id, from), nodeIn(id, to)),
     ...(clientNodes === undefined ? {} : { clientNodes }),
+    aliasesOf: (id) => memberOf(id).node.aliases ?? [],
     shapeOf(id) {
       const { at, node } = memberOf(id);
       return { ports: Object.keys(node.ports), sidecars: [], place: at.place };
