@@ -4,8 +4,9 @@ import { type MemberLinks, send, textOf } from './transport.ts';
 
 /** A login needs a quorum. One that started in a partition must not delay clients long after it. */
 const LOGIN_MS = 3_000;
+/** With a client certificate, a missing token is reported as "permission denied". */
 const TOKEN_REFUSED =
-  /invalid auth token|revision (of auth store|in header) is old|user name is empty/;
+  /invalid auth token|revision (of auth store|in header) is old|user name is empty|permission denied/;
 
 /** By run and member. Clients share a token, because etcd spends about 100 ms on each password. */
 const tokens = new Map<string, Promise<string>>();

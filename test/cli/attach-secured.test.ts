@@ -87,7 +87,7 @@ describe.runIf(areInstalled)('secured servers', { timeout: 180_000 }, () => {
 
   nightlyTest.each([
     ['redis', 'plain: the client uses TLS, but', {}, ['r1', 'r2', 'plain']],
-    ['etcd', 'refused the login', { user: undefined, password: undefined }, ['e1']],
+    ['etcd', 'refused access', { user: undefined, password: undefined }, ['e1']],
     ['etcd', 'common name', { tls: { ca: 'ca.crt', cert: 'named.crt', key: 'named.key' } }, ['e1']],
     ['postgresql', 'may not create tables', { database: 'postgres' }, ['pg']],
   ])('%s reports: %s', (name, cause, settings, nodes) =>

@@ -80,6 +80,14 @@ const PROBLEMS: readonly (readonly [RegExp, AccessProblem])[] = [
     },
   ],
   [
+    /etcdserver: permission denied/,
+    {
+      kind: 'login',
+      message: 'the server refused access to the keys',
+      hint: 'set user and password to an account that may read and write them (docs/tls.md)',
+    },
+  ],
+  [
     /^42501 permission denied for schema/,
     {
       kind: 'login',
