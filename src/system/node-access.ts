@@ -25,6 +25,8 @@ export interface NodeAccess {
   readonly beginPreparation?: ((services: readonly NodeId[]) => () => void) | undefined;
   /** Ends the run, because a hook has a mistake. */
   readonly giveUp?: ((error: OrdealError) => void) | undefined;
+  /** Set if the hook runs in a simulated process. */
+  readonly isSimulated?: true;
   /** Adds a warning to the run, once for each text. */
   readonly warn?:
     | ((warning: { readonly code: 'tls-unverified'; readonly text: string }) => void)

@@ -15,6 +15,8 @@ export interface TlsContext {
   readonly run: object;
   /** Whether the servers were running before the run. */
   readonly isAttached: boolean;
+  /** The simulator ends a run that attempts a handshake. */
+  readonly isSimulated?: true | undefined;
   /** The run's time in nanoseconds. Null in a status request after the cluster has started. */
   readonly startingAt: number | null;
   /** Ends the run. */
@@ -31,7 +33,7 @@ export interface TlsLinks {
 
 export function tlsLinksOf(
   own: OwnSystem,
-  accessOf: () => Pick<NodeAccess, 'clock' | 'giveUp' | 'host' | 'warn'>,
+  accessOf: () => Pick<NodeAccess, 'clock' | 'giveUp' | 'host' | 'isSimulated' | 'warn'>,
 ): TlsLinks {
   return {
     [TLS_CONTEXT]() {
@@ -39,6 +41,7 @@ export function tlsLinksOf(
       const isAttached = 'attach' in own.definition.node;
       return {
         isAttached,
+        isSimulated: access.isSimulated,
         startingAt: access.giveUp === undefined ? null : access.clock.now(),
         folder: own.folder,
         giveUp: access.giveUp,

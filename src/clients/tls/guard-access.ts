@@ -58,7 +58,8 @@ export async function guardAccess<T>(
 }
 
 /** Whether an error names no cause, as is usual if only one side uses TLS. */
-export function mayBeTlsMismatch({ tls }: Links, error: unknown): boolean {
+export function mayBeTlsMismatch(links: Links, error: unknown): boolean {
+  if (tlsContextOf(links).isSimulated) return false;
   const text = `${Object(error).code} ${messageOf(error)}`;
-  return CLOSED.test(text) || (tls !== undefined && SILENT.test(text));
+  return CLOSED.test(text) || (links.tls !== undefined && SILENT.test(text));
 }

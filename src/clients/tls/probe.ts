@@ -15,6 +15,8 @@ import type { TlsOptions } from './settings.ts';
 
 /** Enough for a handshake with another continent. */
 const PROBE_MS = 1_500;
+/** An error of Redis, or an HTTP response. An HTTPS server may send a 400 without TLS. */
+const PLAIN_REPLY = /^(-[A-Z]|HTTP\/1\.\d (?!400))/;
 
 /** Sends no login. Null if the result is inconclusive. */
 export async function probeTls(
@@ -34,10 +36,9 @@ export async function probeTls(
   const problem = accessProblemOf(await first(connectTls({ ...address, ...tls }), 'session'));
   if (problem !== null) return problem;
   const socket = connect(address);
-  socket.write('PING\r\n');
+  socket.write('GET / HTTP/1.0\r\n\r\n');
   const reply = await first(socket, 'data');
-  // An HTTPS server may answer in plain HTTP, so only a reply in Redis's protocol is proof.
-  return Buffer.isBuffer(reply) && /^[-+][A-Z]/.test(String(reply)) ? SERVER_WITHOUT_TLS : null;
+  return Buffer.isBuffer(reply) && PLAIN_REPLY.test(String(reply)) ? SERVER_WITHOUT_TLS : null;
 }
 
 /** Resolves to the event's argument or to an error, and closes the socket. */

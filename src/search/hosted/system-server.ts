@@ -126,6 +126,7 @@ export class SystemServer implements ClientProcedures {
     const home = fields.node;
     return {
       ...fields,
+      isSimulated: true,
       secrets: this.#secrets,
       clock: this.#clock,
       giveUp: (error) => channel.notify('hookGiveUp', home, encodeError(error)),

@@ -1,10 +1,13 @@
 // The shared TLS setting: its files, its secrets, and the name that a certificate must have.
 
 import { once } from 'node:events';
+import { createServer as createPlainServer } from 'node:net';
 import { connect, createServer } from 'node:tls';
 import { expect, it, onTestFinished } from 'vitest';
 import { accessProblemOf } from '../../../src/clients/tls/access-problem.ts';
 import { tlsLinksOf } from '../../../src/clients/tls/context.ts';
+import { mayBeTlsMismatch } from '../../../src/clients/tls/guard-access.ts';
+import { probeTls } from '../../../src/clients/tls/probe.ts';
 import { withTls } from '../../../src/clients/tls/with-tls.ts';
 import { readTls } from '../../../src/config/read-tls.ts';
 import { ConfigVariables } from '../../../src/config/variables.ts';
@@ -80,3 +83,23 @@ it.each([
     expect(result).toContain(isAccepted ? 'accepted' : 'is for another host');
   },
 );
+
+it.each([
+  ['HTTP/1.0 404 Not Found', true],
+  ['-NOAUTH Authentication required', true],
+  ['HTTP/1.0 400 Bad Request', false],
+])('a server that drops a handshake and replies "%s" has no TLS: %s', async (reply, isPlain) => {
+  const server = createPlainServer((socket) => {
+    socket.on('error', () => undefined);
+    socket.once('data', (data) => socket.end(String(data).startsWith('GET') ? reply : ''));
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => void server.close());
+  const problem = await probeTls({ host: '127.0.0.1', port: server.address().port }, { ca });
+  expect(problem !== null).toBe(isPlain);
+});
+
+it.each([true, undefined])('with isSimulated %s, decides whether to probe', (isSimulated) => {
+  const links = tlsLinksOf({ definition: { node: {} } }, () => ({ isSimulated }));
+  expect(mayBeTlsMismatch(links, new Error('socket hang up'))).toBe(!isSimulated);
+});
