@@ -1,6 +1,12 @@
 // What the fields of a service in a Compose file come to, as docs/compose.md shows it.
 
-import { FIELDS, LEFT_OUT, REFUSED, UNSUPPORTED } from '../src/config/compose/fields.ts';
+import {
+  FIELDS,
+  LEFT_OUT,
+  NESTED_LEFT_OUT,
+  REFUSED,
+  UNSUPPORTED,
+} from '../src/config/compose/fields.ts';
 import { SETTINGS } from '../src/runtime/deployment/settings.ts';
 import type { Texts } from './page-tables.ts';
 import { groupedRows, table } from './page-tables.ts';
@@ -9,10 +15,26 @@ export function composeTables(): Texts {
   return new Map([
     ['compose-done', rows('support', FIELDS)],
     ['compose-left-out', rows('why it is ignored', LEFT_OUT)],
+    ['compose-nested-left-out', nestedTable()],
     ['compose-refused', rows('why it is refused', REFUSED)],
     ['compose-unsupported', rows('what to do', UNSUPPORTED)],
     ['runtime-settings', settingTable()],
   ]);
+}
+
+function nestedTable(): string {
+  const cells = Object.entries(NESTED_LEFT_OUT).flatMap(([path, fields]) =>
+    Object.entries(fields).map(([names, text]) => [
+      path.replace(/\S+$/, '`$&`'),
+      asCode(names),
+      text,
+    ]),
+  );
+  return table(['in', 'field', 'why it is ignored'], cells);
+}
+
+function asCode(names: string): string {
+  return names.replace(/[\w-]+/g, '`$&`');
 }
 
 function settingTable(): string {
@@ -25,8 +47,6 @@ function settingTable(): string {
 }
 
 function rows(what: string, fields: Readonly<Record<string, string>>): string {
-  const lines = Object.entries(fields).map(
-    ([names, text]) => `| ${names.replace(/\w+/g, '`$&`')} | ${text} |`,
-  );
+  const lines = Object.entries(fields).map(([names, text]) => `| ${asCode(names)} | ${text} |`);
   return [`| field | ${what} |`, '|---|---|', ...lines].join('\n');
 }

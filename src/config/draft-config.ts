@@ -8,10 +8,10 @@ import { LIMITS } from '../base/input/limits.ts';
 import { readHead, readText } from '../base/input/read-file.ts';
 import { chooseServices } from './compose/choose-services.ts';
 import { explainChoice } from './compose/explain-choice.ts';
+import { exposedBy } from './compose/exposed-ports.ts';
 import { createsReplicatedShards, offersFailover } from './compose/failover.ts';
 import { findCluster } from './compose/find-cluster.ts';
 import { openProject } from './compose/open-project.ts';
-import { exposedBy } from './compose/ports.ts';
 import { COMPOSE_NAMES, systemNameOf } from './find-config.ts';
 
 export interface ConfigDraft {

@@ -208,7 +208,38 @@ export interface ContainerSettings {
   readonly sysctls?: Readonly<Record<string, string>>;
   /** Security options that only restrict, such as `no-new-privileges:true`. */
   readonly securityOptions?: readonly string[];
+  /** Whether the standard streams are a terminal. */
+  readonly hasTerminal?: boolean;
+  /** Whether stdin stays open, so that a program that reads it does not exit. */
+  readonly hasOpenStdin?: boolean;
+  /** Supplementary groups, by name or number. */
+  readonly groups?: readonly string[];
+  readonly domainName?: string;
+  readonly macAddress?: string;
+  readonly resolver?: ResolverSettings;
+  /** The owners and modes of the process's `files`, by path. */
+  readonly fileAccess?: Readonly<Record<string, FileAccess>>;
+  /** Whether a missing image is an error. */
+  readonly isNeverPulled?: boolean;
 }
+
+/** The name servers, search domains and options of `/etc/resolv.conf`. */
+export interface ResolverSettings {
+  readonly servers: readonly string[];
+  readonly search: readonly string[];
+  readonly options: readonly string[];
+}
+
+/** By default, a file belongs to root and every user can read it. */
+export interface FileAccess {
+  readonly uid?: number;
+  readonly gid?: number;
+  readonly mode?: number;
+}
+
+export type BuildSettings = NonNullable<
+  Extract<ServerSource, { readonly kind: 'build' }>['settings']
+>;
 
 export interface Ulimit {
   readonly name: string;
@@ -229,6 +260,8 @@ export interface ServerMount {
    * writable copy, shared by all mounts of it.
    */
   readonly copyOf?: string;
+  /** Whether a new volume does not get the image's files at `target`. */
+  readonly startsEmpty?: boolean;
   readonly isReadOnly?: boolean;
 }
 
@@ -259,6 +292,21 @@ export type ServerSource =
       readonly args?: Readonly<Record<string, string>>;
       /** The build stage to stop at. Default: the last. */
       readonly target?: string;
+      /** Settings for its `RUN` instructions. */
+      readonly settings?: {
+        /** Further entries of `/etc/hosts`, each `name:address`. */
+        readonly extraHosts?: readonly string[];
+        /** The size of `/dev/shm`. */
+        readonly shmBytes?: number;
+        /** Resource limits, such as `nofile`. */
+        readonly ulimits?: readonly {
+          readonly name: string;
+          readonly soft: number;
+          readonly hard: number;
+        }[];
+        /** Whether they have no network. */
+        readonly isOffline?: boolean;
+      };
     }
   /** An image assembled from Debian packages, with `program` as its entry point. */
   | {

@@ -23,6 +23,13 @@ import { buildPayload, describeWithEngine, engine } from './support/engine.ts';
 import { specFor } from './support/spec.ts';
 
 const SERVICE = readFileSync(new URL('./fixtures/service.cjs', import.meta.url), 'utf8');
+const NAME_SERVER = readFileSync(new URL('./fixtures/name-server.cjs', import.meta.url), 'utf8');
+/** Exits at the end of its input, as some development servers do. */
+const INTERACTIVE = `process.stdin.on('end', process.exit).resume(); console.log('terminal:', process.stdout.isTTY);`;
+/** Records the settings of a build in its image. */
+const BUILD_STEP = `
+  fs.mkdirSync('/filled/by-image', { recursive: true });
+  fs.writeFileSync('/built', fs.readFileSync('/etc/hosts') + 'interfaces: ' + Object.keys(os.networkInterfaces()));`;
 const FRONT = '198.51.100.0/25';
 const BACK = '198.51.100.128/25';
 const FIXED = { a: ['198.51.100.11'], b: ['198.51.100.12', '198.51.100.140'] };
@@ -47,6 +54,7 @@ describeWithEngine('containers with the settings of a Compose file', () => {
   const runId = newRunId();
   const usersNetwork = `users-${runId}`;
   let project = '';
+  let runFolder = '';
   let cluster: DockerCluster;
 
   /** The values of expressions in a service's container. */
@@ -74,6 +82,22 @@ describeWithEngine('containers with the settings of a Compose file', () => {
     });
 
     const image = await ensureNodeImage(engine(), await buildPayload('parrot'), () => undefined);
+    runFolder = temporaryFolder('run');
+    const dockerfile = join(temporaryFolder('build'), 'Dockerfile');
+    writeFileSync(
+      dockerfile,
+      `FROM ${image.tag}\nRUN ${JSON.stringify(['node', '-e', BUILD_STEP])}`,
+    );
+    const build = {
+      kind: 'build',
+      dockerfile,
+      settings: {
+        extraHosts: ['mirror:127.0.0.9'],
+        isOffline: true,
+        shmBytes: 8 * 1024 ** 2,
+        ulimits: [{ name: 'nofile', soft: 777, hard: 777 }],
+      },
+    };
     const settings = {
       a: {
         mounts: [
@@ -91,12 +115,21 @@ describeWithEngine('containers with the settings of a Compose file', () => {
           'kernel.msgmax': '4444',
         },
         securityOptions: ['no-new-privileges:true'],
+        hasTerminal: true,
+        groups: ['4321'],
+        domainName: 'shop.test',
+        macAddress: '02:00:00:00:00:0a',
+        resolver: { servers: [FIXED.b[0]], search: ['consul'], options: ['attempts:3'] },
       },
       b: {
         mounts: [
           { target: '/inner', copyOf: join(project, 'shared/inner') },
           { target: '/note.txt', copyOf: join(project, 'shared/note.txt') },
+          { target: '/filled', volume: 'empty', startsEmpty: true },
         ],
+        hasOpenStdin: true,
+        fileAccess: { '/key': { uid: 1234, gid: 55, mode: 0o500 } },
+        sysctls: { 'net.ipv4.ip_unprivileged_port_start': '0' },
       },
       c: { mounts: [{ target: '/seen', copyOf: join(project, 'shared'), isReadOnly: true }] },
     };
@@ -104,10 +137,14 @@ describeWithEngine('containers with the settings of a Compose file', () => {
       processes: [
         {
           name: 'service',
-          sources: [{ kind: 'image', name: image.tag }],
-          args: ['node', '-e', SERVICE],
+          sources: [id === 'b' ? build : { kind: 'image', name: image.tag }],
+          args: [
+            'node',
+            '-e',
+            SERVICE + { a: INTERACTIVE, b: INTERACTIVE + NAME_SERVER, c: '' }[id],
+          ],
           env: id === 'b' ? { BIND: [...FIXED.b, 'b'].join(' ') } : {},
-          files: {},
+          files: id === 'b' ? { '/key': 'private' } : {},
           user: '1234',
           stop: { signal: 'SIGTERM', graceMs: 1_000 },
           container: { capAdd: [], capDrop: [], ulimits: [], tmpfs: {}, ...settings[id] },
@@ -117,7 +154,7 @@ describeWithEngine('containers with the settings of a Compose file', () => {
       fixedAddresses: FIXED[id],
     });
     cluster = new DockerCluster(engine(), image, new ServerImages(engine(), () => undefined), {
-      ...specFor(['a', 'b'], temporaryFolder('run'), runId),
+      ...specFor(['a', 'b'], runFolder, runId),
       implementation: { kind: 'server', node, helpers: ['c'], subnets: [FRONT, BACK] },
       needs: ['cut-links', 'clog-links', ...(process.arch === 'x64' ? ['skew-clock-offset'] : [])],
     });
@@ -141,6 +178,35 @@ describeWithEngine('containers with the settings of a Compose file', () => {
         "/NoNewPrivs:\\s1/.test(read('/proc/self/status'))",
       ),
     ).toEqual(['docker-init', true, 8 * 1024 ** 2, '777', '4444', true]);
+  });
+
+  it('have their groups, domain, MAC address and name server', async () => {
+    expect(
+      await inside(
+        'a',
+        'process.getgroups().includes(4321)',
+        "read('/proc/sys/kernel/domainname')",
+        'os.networkInterfaces().eth0[0].mac',
+        "read('/etc/resolv.conf')",
+        "ask('b').then(() => dns.promises.resolve4('orders.consul'))",
+      ),
+    ).toEqual([
+      true,
+      'shop.test',
+      '02:00:00:00:00:0a',
+      expect.stringMatching(/search consul.*attempts:3/s),
+      [FIXED.b[0]],
+    ]);
+  });
+
+  it('have their build settings, file owners and empty volumes', async () => {
+    expect(
+      await inside('b', "read('/built')", "fs.statSync('/key')", "fs.readdirSync('/filled')"),
+    ).toMatchObject([
+      expect.stringMatching(/127\.0\.0\.9\smirror.*interfaces: lo$/s),
+      { uid: 1234, gid: 55, mode: 0o100500 },
+      [],
+    ]);
   });
 
   it('share one copy of what they mount, and leave the originals alone', async () => {
@@ -229,5 +295,11 @@ describeWithEngine('containers with the settings of a Compose file', () => {
     expect(await engine().docker.getNetwork(usersNetwork).inspect()).toMatchObject({
       Containers: {},
     });
+  });
+
+  it("have stored a terminal's output as plain lines", () => {
+    expect(readFileSync(join(runFolder, 'nodes/a.log'), 'utf8')).toContain(
+      '"text":"terminal: true"',
+    );
   });
 });

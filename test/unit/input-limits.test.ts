@@ -20,7 +20,7 @@ import { readBlobs } from '../../src/campaign/blob.ts';
 import { readJournal } from '../../src/campaign/journal.ts';
 import { readCampaignFile } from '../../src/campaign/read-file.ts';
 import { readRecordedResults } from '../../src/check/jepsen-results.ts';
-import { exposedBy } from '../../src/config/compose/ports.ts';
+import { exposedBy } from '../../src/config/compose/exposed-ports.ts';
 import { loadConfig } from '../../src/config/load-config.ts';
 import { ConfigVariables } from '../../src/config/variables.ts';
 import { logChunks } from '../../src/history/import/cobra.ts';

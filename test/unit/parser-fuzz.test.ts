@@ -8,7 +8,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { InputError } from '../../src/base/errors.ts';
 import { parseEnvFile } from '../../src/config/compose/env-file.ts';
-import { exposedBy } from '../../src/config/compose/ports.ts';
+import { exposedBy } from '../../src/config/compose/exposed-ports.ts';
 import { EdnError, parseEdn } from '../../src/history/import/edn.ts';
 import { FressianError, FressianReader } from '../../src/history/import/fressian.ts';
 import { needsBuildKit } from '../../src/runtime/docker/buildkit.ts';

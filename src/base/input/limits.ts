@@ -69,7 +69,7 @@ export const LIMITS = {
     subject: 'a simulated Dockerfile',
     max: 2_000,
     unit: 'instructions',
-    remedy: 'combine instructions, or use --runtime docker',
+    remedy: "combine instructions, or list the service's ports and use --runtime docker",
   },
   expansion: {
     subject: 'expanded aliases or variables',

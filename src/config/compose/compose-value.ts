@@ -14,7 +14,7 @@ import type { VariableRole } from './secret-variables.ts';
 
 /** The fields with names and paths, which messages quote. Any other field may hold a secret. */
 const NAME_FIELD =
-  /^(image|platform|name|container_name|hostname|aliases|networks|extra_hosts|ports|user|working_dir|volumes|source|target|build|context|dockerfile|file|path|env_file|include)$/;
+  /^(image|platform|name|container_name|hostname|domainname|dns|dns_opt|dns_search|external_links|mac_address|group_add|uid|gid|mode|pull_policy|network|tags|aliases|networks|extra_hosts|ports|user|working_dir|volumes|source|target|build|context|dockerfile|file|path|env_file|include)$/;
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -35,6 +35,8 @@ export interface Scalar {
   readonly unset: readonly (string | null)[];
   /** The variables that it refers to. */
   readonly used?: readonly string[];
+  /** Whether the file has a YAML number here, and not a string. */
+  readonly isNumber?: boolean;
   readonly failure: string | null;
 }
 

@@ -132,8 +132,9 @@ function instancesIn(
     const { at } = service;
     // When a spare starts, the services that it depends on may have been removed.
     const after = spares.includes(service.name) ? [] : service.after;
-    const node = describe({ ...service, after }, services, peers);
-    for (const id of instancesOf(service)) {
+    for (const [index, id] of instancesOf(service).entries()) {
+      const aliases = [...service.aliases, ...(service.replicaAliases?.[index] ?? [])];
+      const node = describe({ ...service, after, aliases }, services, peers);
       if (instances.has(id)) throw at.problem(`duplicate node name ${id}`, 'rename the service');
       instances.set(id, { at, node });
     }

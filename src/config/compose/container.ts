@@ -5,7 +5,7 @@ import { sizeOf } from './amounts.ts';
 import type { ComposeValue } from './compose-value.ts';
 import { readCapabilities, readExtraHosts, readSecurityOptions, readSysctls } from './isolation.ts';
 import { readVolumes } from './mounts.ts';
-import type { ComposeContext } from './types.ts';
+import type { ComposeContext, ComposeService } from './types.ts';
 
 export function readContainer(service: ComposeValue, context: ComposeContext): ContainerSettings {
   const { findings } = context;
@@ -18,6 +18,10 @@ export function readContainer(service: ComposeValue, context: ComposeContext): C
   const platform = field('platform', (at) => at.text()) || projectPlatform(context);
   const hasInit = field('init', (at) => at.flag());
   const isReadOnly = field('read_only', (at) => at.flag());
+  const hasTerminal = field('tty', (at) => at.flag());
+  const hasOpenStdin = field('stdin_open', (at) => at.flag());
+  const groups = field('group_add', (at) => at.items().flatMap((group) => group.text() || []));
+  const domainName = field('domainname', (at) => at.text());
   const shmBytes = field('shm_size', sizeOf);
   const extraHosts = field('extra_hosts', () => readExtraHosts(service, context));
   const sysctls = field('sysctls', () => readSysctls(service, context));
@@ -33,6 +37,10 @@ export function readContainer(service: ComposeValue, context: ComposeContext): C
     ...(platform ? { platform } : {}),
     ...(hasInit ? { hasInit } : {}),
     ...(isReadOnly ? { isReadOnly } : {}),
+    ...(hasTerminal ? { hasTerminal } : {}),
+    ...(hasOpenStdin ? { hasOpenStdin } : {}),
+    ...(groups ? { groups } : {}),
+    ...(domainName ? { domainName } : {}),
     ...(shmBytes ? { shmBytes } : {}),
     ...(extraHosts ? { extraHosts } : {}),
     ...(sysctls ? { sysctls } : {}),
@@ -46,6 +54,16 @@ function projectPlatform({ environment }: ComposeContext): string | undefined {
   return platform === process.env['DOCKER_DEFAULT_PLATFORM'] ? undefined : platform;
 }
 
+/** Adds settings that depend on the other services. */
+export function withSettings(
+  service: ComposeService,
+  settings: Partial<ContainerSettings>,
+): ComposeService {
+  const { process } = service;
+  if (process.container === undefined) return service;
+  return { ...service, process: { ...process, container: { ...process.container, ...settings } } };
+}
+
 function tmpfsOf(at: ComposeValue): Readonly<Record<string, string>> {
   return Object.fromEntries(
     at.oneOrMore().map((each) => {
@@ -55,7 +73,7 @@ function tmpfsOf(at: ComposeValue): Readonly<Record<string, string>> {
   );
 }
 
-function ulimitOf(at: ComposeValue): Ulimit {
+export function ulimitOf(at: ComposeValue): Ulimit {
   const limit = (name: string) => (at.field(name) ?? at).whole(-1, Number.MAX_SAFE_INTEGER);
   return { name: at.key, soft: limit('soft'), hard: limit('hard') };
 }

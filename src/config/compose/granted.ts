@@ -4,9 +4,9 @@ import { posix } from 'node:path';
 import { InputError } from '../../base/errors.ts';
 import { formatLimit, LIMITS, type Limit } from '../../base/input/limits.ts';
 import { readText } from '../../base/input/read-file.ts';
-import type { ServerMount } from '../../runtime/implementation.ts';
+import type { FileAccess, ServerMount } from '../../runtime/implementation.ts';
 import type { ComposeValue } from './compose-value.ts';
-import { checkKeys } from './fields.ts';
+import { checkKeys, noteIgnored } from './fields.ts';
 import type { ComposeContext } from './types.ts';
 
 export interface Granted {
@@ -14,12 +14,17 @@ export interface Granted {
   readonly mounts: readonly ServerMount[];
   /** The content of those that come from a variable or from the Compose file, by target. */
   readonly files: Readonly<Record<string, string>>;
+  readonly fileAccess?: Readonly<Record<string, FileAccess>>;
 }
 
 /** Each line of a secret is searched for in every log line, in all of its encodings. */
 const HIDDEN_FILE: Limit = { ...LIMITS.settings, max: 64 * 1024 };
 
-type Grant = ServerMount | { readonly target: string; readonly content: string };
+const ID_MAX = 2 ** 31 - 1;
+
+type Grant =
+  | ServerMount
+  | { readonly target: string; readonly content: string; readonly access: FileAccess };
 
 export function readGranted(service: ComposeValue, context: ComposeContext): Granted {
   const grants = (['secrets', 'configs'] as const).flatMap((kind) =>
@@ -30,7 +35,11 @@ export function readGranted(service: ComposeValue, context: ComposeContext): Gra
     const message = 'a read_only service can only have secrets and configs that come from a file';
     throw readOnly.atKey.problem(message, 'use file: instead of environment: or content:');
   }
+  const access = grants.flatMap((grant) =>
+    'access' in grant && Object.keys(grant.access).length > 0 ? [[grant.target, grant.access]] : [],
+  );
   return {
+    ...(access.length > 0 && { fileAccess: Object.fromEntries(access) }),
     mounts: grants.filter((grant) => !('content' in grant)),
     files: Object.fromEntries(
       grants.flatMap((grant) => ('content' in grant ? [[grant.target, grant.content]] : [])),
@@ -43,7 +52,7 @@ function grantOf(
   at: ComposeValue,
   { tree, files }: ComposeContext,
 ): Grant {
-  if (at.isMap) checkKeys(at, ['source', 'target'], ['uid', 'gid', 'mode']);
+  if (at.isMap) checkKeys(at, ['source', 'target', 'uid', 'gid', 'mode']);
   const source = at.field('source') ?? at;
   const declared = tree.field(kind)?.field(source.text()) ?? null;
   if (declared === null) {
@@ -55,6 +64,7 @@ function grantOf(
   );
   const file = declared.field('file');
   if (file !== null) {
+    noteIgnored(at, { 'uid, gid, mode': 'a mounted file keeps its owner and mode, as in Compose' });
     const found = files.locate(file);
     files.require(found, found.kind === 'folder' ? 'folder' : 'file');
     if (kind === 'secrets') hideContent(declared, found.real);
@@ -65,7 +75,7 @@ function grantOf(
     variable === null
       ? declared.field('content')?.text(kind === 'secrets' ? 'secret' : declared.key)
       : variable.variable(variable.text(), kind === 'secrets' ? 'secret' : 'unknown');
-  if (content !== undefined) return { target, content };
+  if (content !== undefined) return { target, content, access: accessOf(at) };
   if (variable !== null) {
     throw variable.problem(
       `the variable for ${declared.key} is not set`,
@@ -76,6 +86,23 @@ function grantOf(
     `${declared.key} needs file, environment or content`,
     `external ${kind} are not available in a test`,
   );
+}
+
+function accessOf(grant: ComposeValue): FileAccess {
+  const [uid, gid, mode] = ['uid', 'gid', 'mode'].map((name) => grant.field(name));
+  return {
+    ...(uid?.text() ? { uid: uid.whole(0, ID_MAX) } : {}),
+    ...(gid?.text() ? { gid: gid.whole(0, ID_MAX) } : {}),
+    ...(mode?.text() ? { mode: modeOf(mode) } : {}),
+  };
+}
+
+/** A string is octal, even without a leading zero. */
+function modeOf(at: ComposeValue): number {
+  if (at.scalar?.isNumber) return at.whole(0, 0o7777);
+  const [, digits] = /^(?:0o?)?([0-7]{1,4})$/.exec(at.text()) ?? [];
+  if (digits === undefined) throw at.invalid('an octal mode such as 0440');
+  return Number.parseInt(digits, 8);
 }
 
 function hideContent(secret: ComposeValue, path: string): void {

@@ -51,8 +51,11 @@ export function longForm(value: ComposeValue, field: string): ComposeValue {
     case 'build':
       return value.isMap ? value : value.with({ content: new Map([['context', value]]) });
     case 'env_file':
+    case 'dns':
+    case 'dns_search':
     case 'tmpfs':
       return value.with({ content: value.oneOrMore() });
+    case 'build/extra_hosts':
     case 'extra_hosts':
       return value.isMap ? value.with({ content: value.fields().flatMap(hostLines) }) : value;
     default:

@@ -6,7 +6,7 @@ import { posix } from 'node:path';
 import type { ServerMount } from '../../runtime/implementation.ts';
 import { sizeOf } from './amounts.ts';
 import type { ComposeValue } from './compose-value.ts';
-import { checkKeys } from './fields.ts';
+import { checkKeys, NESTED_LEFT_OUT } from './fields.ts';
 import { ENGINE_SOCKET } from './isolation.ts';
 import { isExternal } from './networks.ts';
 import { contains } from './project-file.ts';
@@ -14,8 +14,8 @@ import type { ComposeContext, ComposeService } from './types.ts';
 
 const SOCKET = /(^|[/\\])((docker|podman|containerd|crio)\.sock(\.raw)?|docker_engine)$/;
 const TIME_ZONE = ['/etc/localtime', '/etc/timezone', '/usr/share/zoneinfo'];
-/** The other options concern SELinux, propagation and macOS caching, and do not affect a test. */
-const OPTION = /^(ro|rw|z|Z|nocopy|cached|delegated|consistent|r?(shared|slave|private))$/;
+/** Those after `nocopy` concern SELinux, macOS caching and propagation, and are ignored. */
+const OPTION = /^(ro|rw|nocopy|z|Z|cached|delegated|consistent|r?(shared|slave|private))$/;
 /** `[SOURCE:]TARGET[:OPTIONS]`. The source may start with a Windows drive. */
 const SHORT_FORM = /^(?:((?:[a-z]:(?=\\|\/.*:\/))?[^:]+):)?([^:]+)(?::([^:]+))?$/i;
 
@@ -33,6 +33,7 @@ interface Volume {
   readonly shown: string;
   readonly target: string;
   readonly isReadOnly: boolean;
+  readonly startsEmpty: boolean;
 }
 
 export function readVolumes(service: ComposeValue, context: ComposeContext): Mounts {
@@ -52,7 +53,7 @@ export function readVolumes(service: ComposeValue, context: ComposeContext): Mou
   const mounts = findings.each(volumes, (volume) => {
     if (volume.type === 'tmpfs') return [];
     return volume.type === 'volume'
-      ? [namedVolume(volume, context)]
+      ? [{ ...namedVolume(volume, context), ...(volume.startsEmpty && { startsEmpty: true }) }]
       : bindMount(service.key, volume, context);
   });
   return { mounts, tmpfs: Object.fromEntries(tmpfs) };
@@ -66,7 +67,15 @@ function shortVolume(at: ComposeValue): Volume {
   }
   const type = /^([./~\\]|[a-z]:)/i.test(source ?? '') ? 'bind' : 'volume';
   const shown = at.written.replace(/:\/[^:}]*(:[\w,]+)?$/, '');
-  return { at, type, source, shown, target, isReadOnly: options.includes('ro') };
+  return {
+    at,
+    type,
+    source,
+    shown,
+    target,
+    isReadOnly: options.includes('ro'),
+    startsEmpty: options.includes('nocopy'),
+  };
 }
 
 function longVolume(at: ComposeValue): Volume {
@@ -81,7 +90,7 @@ function longVolume(at: ComposeValue): Volume {
     'consistency',
   ]);
   const options = at.field('volume');
-  if (options !== null) checkKeys(options, [], ['nocopy', 'labels']);
+  if (options !== null) checkKeys(options, ['nocopy'], NESTED_LEFT_OUT['volumes.volume']);
   const type = at.field('type');
   if (type !== null && !['volume', 'bind', 'tmpfs'].includes(type.text()))
     throw type.invalid('volume, bind or tmpfs');
@@ -94,6 +103,7 @@ function longVolume(at: ComposeValue): Volume {
     shown: source?.written ?? '',
     target: at.field('target')?.text() ?? '',
     isReadOnly: at.field('read_only')?.flag() ?? false,
+    startsEmpty: options?.field('nocopy')?.flag() ?? false,
   };
 }
 
@@ -131,6 +141,11 @@ function namedVolume(
   if (hasDriver || isExternal(declared) || declared.field('name') !== null) {
     findings.note(declared, `the volume ${source} is replaced by an empty one for each run`);
   }
+  if (options !== null)
+    findings.note(
+      options,
+      'driver_opts is ignored: storage faults and snapshots need a plain local volume',
+    );
   return { target, volume: source, isReadOnly };
 }
 

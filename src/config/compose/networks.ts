@@ -3,20 +3,10 @@
 
 import { BlockList, isIPv4 } from 'node:net';
 import type { ComposeValue } from './compose-value.ts';
-import { checkKeys } from './fields.ts';
+import { checkKeys, NESTED_LEFT_OUT, noteIgnored } from './fields.ts';
 import { HOST_NETWORK } from './isolation.ts';
 import { longForm } from './merge.ts';
 import type { ComposeContext, ComposeService } from './types.ts';
-
-const LEFT_OUT = [
-  'ipv6_address',
-  'link_local_ips',
-  'mac_address',
-  'driver_opts',
-  'interface_name',
-  'priority',
-  'gw_priority',
-];
 
 export interface NetworkNames {
   readonly aliases: readonly string[];
@@ -37,7 +27,7 @@ export function readNetworks(
 ): NetworkNames {
   const attached = attachmentsOf(service);
   for (const at of attached) {
-    checkKeys(at, ['aliases', 'ipv4_address'], LEFT_OUT);
+    checkKeys(at, ['aliases', 'ipv4_address', 'mac_address'], NESTED_LEFT_OUT['networks.NAME']);
     const network = tree.field('networks')?.field(at.key);
     const name = network?.field('name') ?? network?.field('external')?.field('name');
     const isHost =
@@ -89,6 +79,7 @@ export function subnetsOf(
     if (isExternal(network) || network.field('name') !== null) {
       findings.note(network, `the network ${name} is replaced by a fresh one for each run`);
     }
+    noteIgnored(network, NESTED_LEFT_OUT['top-level networks']);
     const driver = network.field('driver');
     if (driver !== null && driver.text() !== 'bridge')
       findings.note(driver, 'the network driver is ignored: each run has its own bridge');
@@ -132,7 +123,7 @@ export function isExternal(resource: ComposeValue | null | undefined): boolean {
   return external !== null && (external.isMap || external.flag());
 }
 
-function attachmentsOf(service: ComposeValue): readonly ComposeValue[] {
+export function attachmentsOf(service: ComposeValue): readonly ComposeValue[] {
   const networks = service.field('networks');
   return networks === null
     ? []

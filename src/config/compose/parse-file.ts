@@ -89,7 +89,14 @@ function scalarOf(node: YamlScalar, { environment }: Origin, meter: Meter): Scal
       (name) => unset.push(name),
       meter,
     );
-    return { text, written, unset, used, failure: null };
+    return {
+      text,
+      written,
+      unset,
+      used,
+      isNumber: typeof node.value === 'number' || source !== written,
+      failure: null,
+    };
   } catch (error) {
     if (error instanceof RefusedInputError) throw error;
     return { text: written, written, unset, failure: messageOf(error) };

@@ -1,9 +1,8 @@
 // The TCP ports on which a service listens, as far as the project shows them.
 
-import { LIMITS } from '../../base/input/limits.ts';
-import { readText } from '../../base/input/read-file.ts';
 import type { ServerSource } from '../../runtime/implementation.ts';
 import type { ComposeValue } from './compose-value.ts';
+import { imagePorts } from './exposed-ports.ts';
 import { usualPorts } from './known-images.ts';
 import type { ComposeContext } from './types.ts';
 
@@ -30,7 +29,7 @@ export function readPorts(
   );
   if (listed.length > 0) return [...new Set(listed)];
   if (source?.kind === 'image') return usualPorts(source.name, words);
-  return source?.kind === 'build' ? exposedBy(source.dockerfile) : [];
+  return source?.kind === 'build' ? imagePorts(source) : [];
 }
 
 /** `80`, `8080:80`, `127.0.0.1:8080:80/tcp`, `3000-3005` */
@@ -49,13 +48,4 @@ function containerPorts(at: ComposeValue): readonly number[] {
     );
   }
   return Array.from({ length: Math.min(last - first + 1, RANGE_MAX) }, (_, index) => first + index);
-}
-
-/** The TCP ports in the `EXPOSE` lines of a Dockerfile. */
-export function exposedBy(dockerfile: string): readonly number[] {
-  const lines = readText(dockerfile, LIMITS.settings).matchAll(/^[^\S\r\n]*EXPOSE\s+(.+)$/gim);
-  const ports = [...lines].flatMap(([, line = '']) =>
-    [...line.matchAll(/\b(\d{1,5})(?!\/udp)\b/g)].map(([, port]) => Number(port)),
-  );
-  return [...new Set(ports)];
 }

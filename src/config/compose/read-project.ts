@@ -5,15 +5,19 @@ import { LIMITS, overLimit } from '../../base/input/limits.ts';
 import { hintFor } from '../../base/suggest.ts';
 import type { ComposeValue } from './compose-value.ts';
 import { checkDependencies, withLinks } from './dependencies.ts';
+import { withGuessedPorts } from './exposed-ports.ts';
 import { checkKeys } from './fields.ts';
 import { Findings } from './findings.ts';
+import { withImplicitNames } from './implicit-names.ts';
+import { withClosedJobInput } from './job-input.ts';
 import { withSharedCopies } from './mounts.ts';
+import { withNetworkSettings } from './network-settings.ts';
 import { hostNamesOf, noteMergedAliases, subnetsOf } from './networks.ts';
 import { parseFile } from './parse-file.ts';
 import { contains, ProjectFiles } from './project-file.ts';
 import { type ComposeSource, readTree } from './project-tree.ts';
 import { readService } from './service.ts';
-import { withBuiltImages } from './source.ts';
+import { withBuiltImages, withPullPolicies } from './source.ts';
 import type { ComposeContext, ComposeProject, ComposeService, ProjectChoices } from './types.ts';
 import { withOverrides } from './version-overrides.ts';
 
@@ -27,6 +31,17 @@ const FIELDS = [
   'secrets',
   'configs',
   'models',
+];
+
+/** The steps that need all started services. Ports decide what is a job, and links declare names. */
+const ADJUSTMENTS = [
+  withGuessedPorts,
+  withClosedJobInput,
+  withPullPolicies,
+  withLinks,
+  withImplicitNames,
+  withNetworkSettings,
+  withSharedCopies,
 ];
 
 const NO_PROFILE = 'COMPOSE_PROFILES lists none of its profiles';
@@ -82,7 +97,11 @@ function projectOf(
     );
   }
   const names = new Set(started.map(({ name }) => name));
-  const services = withSharedCopies(withLinks(started, context)).map(
+  const adjusted = ADJUSTMENTS.reduce<readonly ComposeService[]>(
+    (all, adjust) => adjust(all, context),
+    started,
+  );
+  const services = adjusted.map(
     (service): ComposeService => ({
       ...service,
       after: service.after.filter((dependency) => names.has(dependency.service)),

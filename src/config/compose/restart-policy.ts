@@ -2,7 +2,7 @@
 
 import type { RestartPolicy } from '../../runtime/implementation.ts';
 import type { ComposeValue } from './compose-value.ts';
-import { checkKeys } from './fields.ts';
+import { checkKeys, NESTED_LEFT_OUT } from './fields.ts';
 
 /** Compose accepts the values of either field in both. */
 const CONDITIONS: ReadonlyMap<string, RestartPolicy['when'] | null> = new Map([
@@ -40,7 +40,7 @@ function readRestart(at: ComposeValue): RestartPolicy | null {
 }
 
 function readDeployed(at: ComposeValue): RestartPolicy | null {
-  checkKeys(at, ['condition', 'max_attempts'], ['delay', 'window']);
+  checkKeys(at, ['condition', 'max_attempts'], NESTED_LEFT_OUT['deploy.restart_policy']);
   const condition = at.field('condition');
   return policyOf(
     condition === null ? 'always' : conditionOf(condition, 'none, on-failure or any'),

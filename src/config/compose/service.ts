@@ -8,7 +8,7 @@ import type { ComposeValue } from './compose-value.ts';
 import { readContainer } from './container.ts';
 import { readDependencies } from './dependencies.ts';
 import { readEnvironment } from './environment.ts';
-import { checkKeys, checkServiceFields } from './fields.ts';
+import { checkKeys, checkServiceFields, NESTED_LEFT_OUT } from './fields.ts';
 import { readGranted } from './granted.ts';
 import { readHealthcheck, readHealthTiming } from './healthcheck.ts';
 import { checkIsolation, HOST_DEVICES } from './isolation.ts';
@@ -18,15 +18,6 @@ import { readPorts } from './ports.ts';
 import { readRestartPolicy } from './restart-policy.ts';
 import { readSource } from './source.ts';
 import type { ComposeContext, ComposeService } from './types.ts';
-
-const SWARM_FIELDS = [
-  'mode',
-  'placement',
-  'endpoint_mode',
-  'labels',
-  'update_config',
-  'rollback_config',
-];
 
 /** The result is complete only if no problem was reported. Throws an `InputError`. */
 export function readService(at: ComposeValue, context: ComposeContext): ComposeService {
@@ -65,6 +56,7 @@ export function readService(at: ComposeValue, context: ComposeContext): ComposeS
       ...container,
       ...(entrypoint === undefined ? {} : { entrypoint }),
       mounts: [...container.mounts, ...granted.mounts],
+      ...(granted.fileAccess && { fileAccess: granted.fileAccess }),
     },
   };
   return {
@@ -117,9 +109,10 @@ function readDeployment(service: ComposeValue, { findings }: ComposeContext) {
   const deploy = service.field('deploy');
   const resources = deploy?.field('resources') ?? null;
   const limits = resources?.field('limits') ?? null;
-  if (deploy !== null) checkKeys(deploy, ['replicas', 'resources', 'restart_policy'], SWARM_FIELDS);
-  if (resources !== null) checkKeys(resources, ['limits'], ['reservations']);
-  if (limits !== null) checkKeys(limits, ['memory'], ['cpus', 'pids']);
+  if (deploy !== null)
+    checkKeys(deploy, ['replicas', 'resources', 'restart_policy'], NESTED_LEFT_OUT.deploy);
+  if (resources !== null) checkKeys(resources, ['limits'], NESTED_LEFT_OUT['deploy.resources']);
+  if (limits !== null) checkKeys(limits, ['memory'], NESTED_LEFT_OUT['deploy.resources.limits']);
   const devices = resources?.field('reservations')?.field('devices') ?? null;
   if (devices !== null) findings.refuse(service.key, devices.atKey, HOST_DEVICES);
   const memory = limits?.field('memory') ?? service.field('mem_limit');

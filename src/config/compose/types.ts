@@ -50,6 +50,8 @@ export interface ComposeService {
   readonly ports: readonly number[];
   readonly hostname?: string;
   readonly aliases: readonly string[];
+  /** Further aliases of each replica, such as `shop-db-1`. */
+  readonly replicaAliases?: readonly (readonly string[])[];
   /** Its `ipv4_address` in each network that has one. */
   readonly fixedAddresses?: readonly string[];
   /** The mount targets of its secrets and configs. */

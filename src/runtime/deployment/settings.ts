@@ -52,6 +52,8 @@ const NO_SERVICES = refused('only nodes and stubs run as local processes');
 const NO_ADDRESSES = refused('local processes get their addresses from Ordeal');
 const NO_LIMITS = ignored('resource limits and privileges are not simulated');
 const NO_COMMANDS = ignored('a simulated service is healthy when its first port listens');
+const NO_TERMINAL = ignored('terminals and input are not simulated');
+const NO_NETWORK_SETTINGS = ignored('the simulated network has only host names and IP addresses');
 const THIS_MACHINE = ignored('the program runs on this machine');
 
 function row(name: string, process: Handling, sim: Handling, simDatabase = sim): SettingRow {
@@ -100,4 +102,12 @@ export const SETTINGS: Readonly<Record<Setting, SettingRow>> = {
   capAdd: row('cap_add', NO_CONTAINER, NO_LIMITS),
   capDrop: row('cap_drop', NO_CONTAINER, NO_LIMITS),
   securityOptions: row('security_opt', NO_CONTAINER, NO_LIMITS),
+  groups: row('group_add', NO_CONTAINER, NO_LIMITS),
+  fileAccess: row('owners and modes of secrets and configs', NO_CONTAINER, NO_LIMITS),
+  hasTerminal: row('tty', NO_CONTAINER, NO_TERMINAL),
+  hasOpenStdin: row('stdin_open', NO_CONTAINER, NO_TERMINAL),
+  domainName: row('domainname', NO_CONTAINER, NO_NETWORK_SETTINGS),
+  macAddress: row('mac_address', NO_CONTAINER, NO_NETWORK_SETTINGS),
+  resolver: row('dns', NO_CONTAINER, NO_NETWORK_SETTINGS),
+  isNeverPulled: row('pull_policy', APPLIED, APPLIED),
 };

@@ -8,6 +8,7 @@ import { readText } from '../../base/input/read-file.ts';
 import { sanitize } from '../../base/text.ts';
 import type { ServerSource } from '../implementation.ts';
 import { buildContext } from './build-context.ts';
+import { buildFlags, buildParameters } from './build-settings.ts';
 import { keepBuild, newBuildTag } from './build-tags.ts';
 import { findBuildKit, needsBuildKit, runBuildKit } from './buildkit.ts';
 import type { Engine } from './engine.ts';
@@ -54,6 +55,7 @@ async function runBuild(
       const flags = [
         ...Object.entries({ tag: name, file, ...settings }).map(([key, one]) => `--${key}=${one}`),
         ...Object.entries(args).map(([key, value]) => `--build-arg=${key}=${value}`),
+        ...buildFlags(source.settings),
       ];
       await runBuildKit(engine, [...buildKit.words, ...flags], packTar(entries), variables);
       return;
@@ -66,6 +68,7 @@ async function runBuild(
       dockerfile: file,
       buildargs: { ...args },
       forcerm: true,
+      ...buildParameters(engine, source.settings),
       registryconfig: (await credentials.all()) as Docker.RegistryConfig,
       ...settings,
     };

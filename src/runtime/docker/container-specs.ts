@@ -61,12 +61,16 @@ export interface NodePlace {
 /** Owns the addresses and the fault tools; outlives the node. */
 export function sandboxSpec(place: NodePlace): Docker.ContainerCreateOptions {
   const { image, network } = place;
+  const { domainName, macAddress, resolver } = place.settings ?? {};
   return {
     name: place.sandboxName,
     Image: image.id,
     Cmd: [...AGENT],
     // The address inside would be a random name otherwise, and end up in a system's messages.
     Hostname: place.hostname ?? hostnameOf(place.id),
+    ...(domainName !== undefined && { Domainname: domainName }),
+    // Engines before Docker 25 read it here, and later ones from the endpoint.
+    ...(macAddress !== undefined && { MacAddress: macAddress }),
     Labels: { ...place.labels, [NODE_LABEL]: place.id, [PART_LABEL]: 'sandbox' },
     OpenStdin: true,
     HostConfig: {
@@ -74,6 +78,11 @@ export function sandboxSpec(place: NodePlace): Docker.ContainerCreateOptions {
       NetworkMode: network.name,
       CapAdd: ['NET_ADMIN', 'NET_RAW'],
       ExtraHosts: [...(place.settings?.extraHosts ?? [])],
+      ...(resolver && {
+        Dns: [...resolver.servers],
+        DnsSearch: [...resolver.search],
+        DnsOptions: [...resolver.options],
+      }),
       Sysctls: { ...place.settings?.sysctls },
       // Only iptables-legacy has a lock file.
       ...(image.facilities.firewall === 'legacy' ? { Tmpfs: { '/run': 'size=64k' } } : {}),
@@ -86,9 +95,15 @@ export function sandboxSpec(place: NodePlace): Docker.ContainerCreateOptions {
 }
 
 /** A sandbox's address in the run's network, and the names that resolve to it. */
-export function endpointSpec({ id, address, aliases = [] }: NodePlace): Docker.EndpointSettings {
+export function endpointSpec({
+  id,
+  address,
+  aliases = [],
+  settings,
+}: NodePlace): Docker.EndpointSettings {
   return {
     IPAMConfig: { IPv4Address: address },
+    ...(settings?.macAddress !== undefined && { MacAddress: settings.macAddress }),
     Aliases: [...new Set([hostnameOf(id), id, ...aliases])],
   };
 }

@@ -1,13 +1,16 @@
 // The container settings that belong to a network namespace. A node joins that of its sandbox, so
 // the engine accepts them only there.
 
-import type { ServerProcess } from '../implementation.ts';
+import type { ResolverSettings, ServerProcess } from '../implementation.ts';
 import { RELAY_SOURCE_PORTS } from '../sandbox/relay.ts';
 
 export interface NetworkSettings {
   /** Entries of `/etc/hosts`, each `name:address`. */
   readonly extraHosts: readonly string[];
   readonly sysctls: Readonly<Record<string, string>>;
+  readonly domainName?: string | undefined;
+  readonly macAddress?: string | undefined;
+  readonly resolver?: ResolverSettings | undefined;
 }
 
 const PORT_RANGE = 'net.ipv4.ip_local_port_range';
@@ -35,5 +38,6 @@ export function networkSettingsOf(
   const given = settings.flatMap(({ extraHosts = [] }) => extraHosts);
   const names = new Set(given.map((entry) => entry.split(':')[0]));
   const others = hosts.filter((entry) => !names.has(entry.split(':')[0]));
-  return { extraHosts: [...given, ...others], sysctls };
+  const { domainName, macAddress, resolver } = settings[0] ?? {};
+  return { extraHosts: [...given, ...others], sysctls, domainName, macAddress, resolver };
 }

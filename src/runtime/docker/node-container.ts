@@ -20,6 +20,7 @@ import { statusOf } from './engine-errors.ts';
 import { freeze } from './freeze.ts';
 import type { Resources } from './resources.ts';
 import { canMarkOutput, isShellCommand, runInside } from './run-inside.ts';
+import { createTerminalDecoder } from './terminal-output.ts';
 import { waitForExit } from './wait-for-exit.ts';
 
 interface End {
@@ -53,6 +54,8 @@ export interface NodeContainerOptions {
   readonly onLost: (reason: string) => void;
   /** Null where it may take all there is. */
   readonly memoryBytes: number | null;
+  /** The engine does not multiplex the output of a terminal. */
+  readonly hasTerminal?: boolean;
 }
 
 export class NodeContainer {
@@ -216,16 +219,21 @@ export class NodeContainer {
 
   async #attachLog(): Promise<void> {
     const stream = await attach(this.#container, { stdin: false });
-    const decoder = new TextDecoder();
-    stream.on(
-      'data',
-      createDemultiplexer((_, content) =>
-        this.#log.write(decoder.decode(content, { stream: true })),
-      ),
-    );
+    stream.on('data', this.#createLogWriter());
     stream.on('error', (error) => this.#log.note('log-lost', messageOf(error)));
     stream.on('end', () => stream.destroy());
     this.#outputEnded = new Promise((resolve) => stream.once('close', resolve));
+  }
+
+  #createLogWriter(): (chunk: Buffer) => void {
+    if (this.#options.hasTerminal) {
+      const decode = createTerminalDecoder();
+      return (chunk) => this.#log.write(decode(chunk));
+    }
+    const decoder = new TextDecoder();
+    return createDemultiplexer((_, content) =>
+      this.#log.write(decoder.decode(content, { stream: true })),
+    );
   }
 
   /** A log that ends before its process may lack a failed assertion. */

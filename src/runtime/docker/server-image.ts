@@ -133,6 +133,12 @@ export class ServerImages {
     const platform = platformOf(process);
     const found = await findImageFor(this.#engine, name, platform);
     try {
+      if (found === null && process.container?.isNeverPulled) {
+        throw new InputError({
+          message: `the image ${name}${platform ? ` for ${platform}` : ''} does not exist locally, and its pull_policy is never`,
+          hint: 'build or load the image first, or remove pull_policy',
+        });
+      }
       return { name, found: found ?? (await this.#pull(name, platform)), platform };
     } catch (error) {
       // The shell's default applies to every project, also to images that exist only locally.

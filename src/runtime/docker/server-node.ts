@@ -45,9 +45,10 @@ import {
   type ServerContainer,
   serverSpec,
 } from './server-specs.ts';
-import { packTar, type TarEntry } from './tar.ts';
+import { packTar } from './tar.ts';
 import { translateAddresses } from './translate-addresses.ts';
 import { VolumeOwners } from './volume-owners.ts';
+import { writtenFiles } from './written-files.ts';
 
 export interface ServerNodeParts {
   readonly engine: Engine;
@@ -231,7 +232,8 @@ export class ServerNode implements ClusterNode, StartingService {
     const create = (): Promise<Docker.Container> => this.#createContainer(made);
     const container = await (volumes?.create(this.id, made, create) ?? create());
     const { memoryBytes = null } = made.process;
-    return new NodeContainer(this.id, container, log, { onExit, onLost, memoryBytes });
+    const { hasTerminal = false } = made.process.container ?? {};
+    return new NodeContainer(this.id, container, log, { onExit, onLost, memoryBytes, hasTerminal });
   }
 
   async #createContainer(made: ServerContainer): Promise<Docker.Container> {
@@ -246,7 +248,10 @@ export class ServerNode implements ClusterNode, StartingService {
     const owned = await call(what, this.#owners.entriesFor(made, container));
     // Restored volumes already have their owners, and the modes that the server chose.
     const isRestored = spec.snapshot !== undefined && this.#lives === 1;
-    const entries = [...(isRestored ? [] : owned), ...writtenFiles(made)];
+    const entries = [
+      ...(isRestored ? [] : owned),
+      ...(await call(what, writtenFiles(made, container))),
+    ];
     if (entries.length > 0) {
       await call(what, container.putArchive(packTar(entries), { path: '/' }));
     }
@@ -366,15 +371,6 @@ export class ServerNode implements ClusterNode, StartingService {
     this.#clock?.close();
     this.sandbox.agent.close();
   }
-}
-
-function writtenFiles({ process }: ServerContainer): readonly TarEntry[] {
-  return Object.entries(process.files).map(([path, content]) => ({
-    kind: 'text',
-    path: path.slice(1),
-    mode: 0o644,
-    content,
-  }));
 }
 
 /** Makes a node's sandbox and starts it; its first life is not begun. */

@@ -70,6 +70,8 @@ export function serverSpec(
       ([key, value]) => `${key}=${value}`,
     ),
     ...(user === undefined ? {} : { User: user }),
+    ...(container?.hasTerminal && { Tty: true }),
+    ...(container?.hasOpenStdin && { OpenStdin: true }),
     Labels: { ...labels, [PART_LABEL]: 'node' },
     // The engine must not run an image's check that the service has replaced or disabled.
     ...(process.healthcheck !== undefined && { Healthcheck: { Test: ['NONE'] } }),
@@ -107,6 +109,7 @@ function optionalSettings(container: ContainerSettings): Docker.HostConfig {
   return {
     ...(hasInit === undefined ? {} : { Init: hasInit }),
     ...(shmBytes === undefined ? {} : { ShmSize: shmBytes }),
+    ...(container.groups && { GroupAdd: [...container.groups] }),
     ReadonlyRootfs: isReadOnly,
     Sysctls: Object.fromEntries(Object.entries(sysctls).filter(([key]) => !isNetworkSysctl(key))),
     SecurityOpt: [...securityOptions],
@@ -117,16 +120,20 @@ function givenMount(place: NodePlace, mount: ServerMount, labels: Labels): Docke
   const { target, path = '', isReadOnly = false } = mount;
   const name = engineVolume(place, volumeOf(place.id, mount));
   if (name === null) return { Type: 'bind', Source: path, Target: target, ReadOnly: true };
-  return { ...volumeMount(name, target, labels), ReadOnly: isReadOnly };
+  return { ...volumeMount(name, mount, labels), ReadOnly: isReadOnly };
 }
 
-function volumeMount(name: string, target: string, labels: Labels): Docker.MountSettings {
+function volumeMount(
+  name: string,
+  { target, startsEmpty = false }: ServerMount,
+  labels: Labels,
+): Docker.MountSettings {
   return {
     Type: 'volume',
     Source: name,
     Target: target,
     VolumeOptions: {
-      NoCopy: false,
+      NoCopy: startsEmpty,
       Labels: labels,
       DriverConfig: { Name: 'local', Options: {} },
     },

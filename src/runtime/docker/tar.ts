@@ -11,7 +11,7 @@ import { dateAt } from '../../base/clock.ts';
 export interface TarAttributes {
   readonly uid: number;
   readonly gid: number;
-  readonly mtime: Date;
+  readonly mtime?: Date;
 }
 
 /** One entry. Paths are relative, without a leading slash. */

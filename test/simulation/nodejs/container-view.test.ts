@@ -74,6 +74,18 @@ describe('a program in a container', () => {
     expect(lines('app')).toEqual([signal]);
   });
 
+  slowTest.each([
+    [false, '1'],
+    [true, '0'],
+  ])('with nocopy: %s finds %s files in a new volume', async (nocopy, count) => {
+    const files = {
+      'main.js': "console.log(require('fs').readdirSync('data').length);",
+      'data/seed': '',
+    };
+    const app = builtService('', files, { volumes: [{ target: '/app/data', volume: { nocopy } }] });
+    expect((await simulate({ app })).lines('app')).toEqual([count]);
+  });
+
   it("prefers the container's variables to those of --env-file", async () => {
     const app = builtService('CMD ["node", "--env-file=app.env", "main.js"]', {
       'main.js': 'const { HOSTNAME, HOME, A } = process.env; console.log(HOSTNAME, HOME, A);',

@@ -424,6 +424,7 @@ export const layers: readonly Layer[] = [
       'src/registry/named.ts',
       'src/registry/registry.ts',
       'src/registry/suites.ts',
+      'src/runtime/sim/nodejs/recognize/dockerfile.ts',
       'src/clients/',
       'workloads/index.ts',
       'workloads/recovery.ts',

@@ -23,11 +23,13 @@ export function imageDirectories(process: ServerProcess, { container }: NodeComm
 
 /** The files with which Docker fills a new volume at `path`. */
 export function imageContent(
-  { sources }: ServerProcess,
+  { sources, container: settings }: ServerProcess,
   { container, file }: NodeCommand,
   mounts: readonly Mount[],
   path: string,
 ): readonly PathPair[] {
+  if (settings?.mounts?.some(({ target, startsEmpty }) => startsEmpty && target === path))
+    return [];
   const content = contentAt(container?.directories ?? [], path);
   // Only an extracted image provides the root directory.
   if (container?.directories.some((one) => one.path === '/')) return content;

@@ -261,11 +261,11 @@ it.each([
 
 it('says what it leaves out, once for each reason', () => {
   const { notes } = read(
-    'services:\n  a: {image: a, logging: {a: b}, tty: true}\n  b: {image: b, logging: {}}\n  c: {image: c, logging: {}}',
+    'services:\n  a: {image: a, logging: {a: b}, cpus: 0.5}\n  b: {image: b, logging: {}}\n  c: {image: c, logging: {}}',
   );
   expect(notes).toEqual([
     'compose.yaml:2:26: logging is ignored: logs are stored with the run (and at 2 more places)',
-    'compose.yaml:2:39: tty is ignored: a test is not interactive',
+    'compose.yaml:2:40: cpus is ignored: all nodes share the processors, and only faults limit their use',
   ]);
 });
 

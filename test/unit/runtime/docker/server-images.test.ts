@@ -12,6 +12,7 @@ import {
   RegistryCredentials,
   registryOf,
 } from '../../../../src/runtime/docker/registry-credentials.ts';
+import { ServerImages } from '../../../../src/runtime/docker/server-image.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 import { type FakeEngine, startFakeEngine } from './support/fake-engine.ts';
 
@@ -61,6 +62,19 @@ async function engineSaying(...lines: unknown[]) {
 const decode = (header?: string) => header && JSON.parse(Buffer.from(header, 'base64').toString());
 
 describe('a pull', () => {
+  it('is not attempted with pull_policy: never', async () => {
+    const { engine, seen } = await engineSaying({ status: 'done' });
+    const server = {
+      sources: [{ kind: 'image', name: 'app' }],
+      container: { isNeverPulled: true },
+    };
+    await expect(new ServerImages(engine, () => undefined).of(server)).rejects.toMatchObject({
+      code: 'input',
+      message: expect.stringContaining('does not exist locally, and its pull_policy is never'),
+    });
+    expect(seen).toEqual([]);
+  });
+
   it.each([
     ['redis:7', HUB],
     ['bitnami/redis', HUB],

@@ -29,7 +29,9 @@ export function instructionsOf(path: string): readonly Instruction[] {
   const joined: { text: string; readonly place: string }[] = [];
   let isContinued = false;
   let heredocEnd: string | undefined;
-  for (const [index, line] of readText(path, LIMITS.settings).split(/\r?\n/).entries()) {
+  const lines = readText(path, LIMITS.settings).split(/\r?\n/);
+  const lastIndexes = new Map(lines.map((line, index) => [line.trim(), index]));
+  for (const [index, line] of lines.entries()) {
     const previous = joined.at(-1);
     if (heredocEnd !== undefined && previous !== undefined) {
       if (line.trim() === heredocEnd) heredocEnd = undefined;
@@ -42,7 +44,10 @@ export function instructionsOf(path: string): readonly Instruction[] {
     if (isContinued && previous !== undefined) previous.text += text;
     else joined.push({ text, place: `${path}:${index + 1}` });
     isContinued = text !== line;
-    heredocEnd = /\s<<-?["']?([A-Za-z_]\w*)/.exec(text)?.[1];
+    const delimiter = /\s<<-?["']?([A-Za-z_]\w*)/.exec(text)?.[1];
+    // Without a closing line it is ordinary text, as in `RUN echo "cat <<EOF"`.
+    if (delimiter !== undefined && (lastIndexes.get(delimiter) ?? 0) > index)
+      heredocEnd = delimiter;
   }
   if (joined.length > LIMITS.instructions.max) throw overLimit(path, LIMITS.instructions);
   const expanded = createMeter(LIMITS.expansion);

@@ -20,9 +20,17 @@ export interface Image {
   entrypoint: readonly string[];
   command: readonly string[];
   readonly volumes: string[];
+  readonly exposed: ExposedPort[];
   readonly steps: BuildStep[];
   /** The paths below which an instruction may have let other users than root write. */
   readonly granted: string[];
+}
+
+/** A TCP port of an `EXPOSE` instruction. A range gives its first and last port. */
+export interface ExposedPort {
+  readonly port: number;
+  /** Set for `EXPOSE $PORT`, where the instruction itself has no number. */
+  readonly variable: string | undefined;
 }
 
 export type BuildStep =
@@ -63,7 +71,7 @@ interface Stage {
   hasCommand: boolean;
 }
 
-const IGNORED = ['EXPOSE', 'LABEL', 'MAINTAINER', 'HEALTHCHECK'];
+const IGNORED = ['LABEL', 'MAINTAINER', 'HEALTHCHECK'];
 
 export function plainImage(name: string): Image {
   const isDistroless = /\/distroless\/nodejs/.test(name);
@@ -78,6 +86,7 @@ export function plainImage(name: string): Image {
     entrypoint: isDistroless ? ['node'] : [],
     command: [],
     volumes: [],
+    exposed: [],
     steps: [],
     granted: [],
   };
@@ -85,6 +94,14 @@ export function plainImage(name: string): Image {
 
 /** Accepts any instruction, as the file may be for another language: see the `unsupported` step. */
 export function readDockerfile(build: Build): Image {
+  return readStages(build).built;
+}
+
+/** The image of the build's target stage, and those of all stages. */
+export function readStages(build: Build): {
+  readonly built: Image;
+  readonly all: readonly Image[];
+} {
   const preamble: Stage = {
     name: undefined,
     image: plainImage(''),
@@ -112,7 +129,8 @@ export function readDockerfile(build: Build): Image {
       stage.image.steps.push({ kind: 'unsupported', place: instruction.place });
     }
   }
-  return ((build.target === undefined ? stages.at(-1) : named(build.target)) ?? preamble).image;
+  const built = (build.target === undefined ? stages.at(-1) : named(build.target)) ?? preamble;
+  return { built: built.image, all: stages.map(({ image }) => image) };
 }
 
 /** Returns whether the instruction was understood. */
@@ -120,6 +138,10 @@ function apply(instruction: Instruction, stage: Stage, build: Build, globals: Va
   const { name, text } = instruction;
   const { image } = stage;
   if (IGNORED.includes(name)) return true;
+  if (name === 'EXPOSE') {
+    for (const port of exposedPorts(instruction, stage)) image.exposed.push(port);
+    return true;
+  }
   if (name === 'SHELL') {
     image.shell = jsonWords(text)?.some((word) => posix.basename(word) === 'bash') ? 'bash' : 'sh';
     return true;
@@ -175,6 +197,21 @@ function apply(instruction: Instruction, stage: Stage, build: Build, globals: Va
     default:
       return false;
   }
+}
+
+function exposedPorts(
+  { text, meter }: Instruction,
+  { args, image }: Stage,
+): readonly ExposedPort[] {
+  const variables = { ...args, ...image.env };
+  return [...new Set(text.split(/\s+/))].flatMap((word) => {
+    const variable = /\b\d/.test(word) ? undefined : /\$\{?(\w+)/.exec(word)?.[1];
+    const expanded = wordsOf(word, variables, meter)?.join(' ') ?? word;
+    return expanded
+      .split(/\s+/)
+      .flatMap((one) => (/\/(udp|sctp)$/i.test(one) ? [] : (one.match(/\b\d{1,5}\b/g) ?? [])))
+      .map((port) => ({ port: Number(port), variable }));
+  });
 }
 
 function runStep(instruction: Instruction, stage: Stage): RunStep {

@@ -25,6 +25,7 @@ export function commandsInImage(
     ...config,
     entrypoint: isOfficial ? [] : config.entrypoint,
     volumes: [...config.volumes],
+    exposed: [],
     isNodeImage: isOfficial,
     hasBusyBox: existsSync(toHost('/etc/alpine-release')),
     bases: [],

@@ -38,6 +38,8 @@ export function summaryOfProject({ services }: ComposeProject, folder: string) {
       capAdd: sorted(capAdd),
       extraHosts: sorted(extraHosts),
       ...container,
+      // The recordings have no file modes; start-fields.test.ts checks them.
+      fileAccess: undefined,
       ulimits: Object.fromEntries(
         container.ulimits.map((each) => [each.name, [each.soft, each.hard]]),
       ),
