@@ -109,6 +109,7 @@ export function infoField(reply: string, name: string): string | undefined {
 export class Connections {
   readonly #links: Links;
   readonly #open = new Map<string, Redis>();
+  readonly #opening = new Map<string, Promise<Redis>>();
   readonly #nodes = new WeakMap<Redis, NodeId>();
   readonly #clustered = new WeakSet<Redis>();
   /** Includes those in their handshake, which would continue when a paused server resumes. */
@@ -144,6 +145,16 @@ export class Connections {
     if (known?.status === 'ready') return known;
     known?.disconnect();
     this.#open.delete(name);
+    if (this.#links.tls === undefined) return this.#connect(name, port, node);
+    // Each operation asks all nodes, so the costly handshakes with a slow one would pile up.
+    const opening =
+      this.#opening.get(name) ??
+      this.#connect(name, port, node).finally(() => this.#opening.delete(name));
+    this.#opening.set(name, opening);
+    return opening;
+  }
+
+  async #connect(name: string, port: string, node: NodeId): Promise<Redis> {
     const made = await connect(this.#links, port, node, (client) => this.#track(client));
     if (this.#isQuerying && (await isClusterMember(made))) this.#clustered.add(made);
     this.#open.set(name, made);

@@ -94,6 +94,13 @@ describe.runIf(areInstalled)('secured servers', { timeout: 180_000 }, () => {
     expectRefusal(run(name, settings, nodes), cause),
   );
 
+  nightlyTest('uses the separate login of a sentinel', async () => {
+    await servers.redis('s1', () => '--sentinel', 'for-sentinels');
+    await expectRefusal(run('redis', {}, ['r1', 's1']), 's1: the server refused the login');
+    const login = { sentinelUser: 'app', sentinelPassword: 'for-sentinels' };
+    expect((await run('redis', login, ['r1', 's1'])).failure).toBeNull();
+  });
+
   it('checks certificates, whatever the environment says', async () => {
     vi.stubEnv('NODE_TLS_REJECT_UNAUTHORIZED', '0');
     vi.stubEnv('PGSSLMODE', 'no-verify');

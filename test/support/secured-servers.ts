@@ -101,8 +101,12 @@ export class SecuredServers {
   }
 
   /** `flags` override the other settings. */
-  redis(node: string, flags: (port: number) => string = () => ''): Promise<void> {
-    this.write(`${node}.conf`, `user default off\nuser app on >${PASSWORD} ~* +@all -@dangerous\n`);
+  redis(
+    node: string,
+    flags: (port: number) => string = () => '',
+    password = PASSWORD,
+  ): Promise<void> {
+    this.write(`${node}.conf`, `user default off\nuser app on >${password} ~* +@all -@dangerous\n`);
     return this.#add(node, 'KILL', (port) => [
       `redis-server ${node}.conf --bind ${HOST} --port 0 --tls-port ${port} --tls-ca-cert-file ca.crt`,
       `--tls-cert-file ${node}.crt --tls-key-file ${node}.key ${flags(port)}`,

@@ -2,16 +2,16 @@
 
 import { once } from 'node:events';
 import { createServer } from 'node:net';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { Connections } from '../../../suites/redis/connections.ts';
 
 /** Like a paused Redis, it accepts connections and does not reply. */
-async function pausedServer() {
+async function pausedServer(tls?: () => object) {
   const server = createServer().listen(0, '127.0.0.1');
   onTestFinished(() => void server.close());
   await once(server, 'listening');
   const address = () => ({ host: '127.0.0.1', port: server.address().port });
-  return { server, connections: new Connections({ home: 'n1', options: {}, address }) };
+  return { server, connections: new Connections({ home: 'n1', options: {}, address, tls }) };
 }
 
 it('closes a connection that is still in its handshake', async () => {
@@ -21,6 +21,16 @@ it('closes a connection that is still in its handshake', async () => {
   await once(socket, 'data');
   connections.close();
   await Promise.all([expect(connecting).rejects.toThrow(), once(socket, 'close')]);
+});
+
+it('shares a TLS handshake that is in progress', async () => {
+  const tls = vi.fn(() => ({}));
+  const { server, connections } = await pausedServer(tls);
+  server.on('connection', (socket) => socket.destroy());
+  await Promise.allSettled([connections.to('redis'), connections.to('redis')]);
+  expect(tls).toHaveBeenCalledOnce();
+  await expect(connections.to('redis')).rejects.toThrow();
+  expect(tls).toHaveBeenCalledTimes(2);
 });
 
 it('opens no connection after it was closed', async () => {
