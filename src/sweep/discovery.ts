@@ -93,7 +93,7 @@ async function search(
   );
   if (server === undefined) return run;
   state.notes.add(
-    `a connection to ${server} failed without TLS, so its TLS was left on; make TLS optional to sweep each statement`,
+    `a connection to ${server} failed without TLS, so its TLS was left on; make TLS optional to sweep each statement (see docs/sweep-protocols.md)`,
   );
   return search(state, kinds, isRestored, [...tlsServers, server]);
 }

@@ -1,4 +1,4 @@
-// Reads changed rows from real servers. MariaDB and MongoDB run in the nightly tier.
+// Reads changed rows from real servers. MySQL, MariaDB and MongoDB run in the nightly tier.
 
 import { MongoClient } from 'mongodb';
 import mysql from 'mysql2/promise';
@@ -6,7 +6,7 @@ import pg from 'pg';
 import { describe, expect, it, vi } from 'vitest';
 import { InputError } from '../../src/base/errors.ts';
 import { changeSourceOf, withChangeReader } from '../support/change-reader.ts';
-import { SERVICES } from '../support/database-servers.ts';
+import { numbersTo, SERVICES } from '../support/database-servers.ts';
 import { clusterAt } from '../support/database-step.ts';
 import { isThere } from '../support/requirements.ts';
 import { tier } from '../support/tiers.ts';
@@ -163,23 +163,27 @@ describe.runIf(isThere('pg_ctlcluster', 'changes in PostgreSQL'))('postgres', ()
   });
 });
 
-function mariadbTests() {
-  const db = withChangeReader('mariadb', (address) =>
-    mysql.createConnection({ ...address, ...LOGIN, multipleStatements: true }),
+function mysqlTests(name) {
+  const user = name === 'mysql' ? 'root' : 'shop';
+  const db = withChangeReader(name, (address) =>
+    mysql.createConnection({ ...address, ...LOGIN, user, allowPublicKeyRetrieval: true, multipleStatements: true }),
   );
   const sql = async (text) => (await db.app.query(text))[0];
   const disconnect = async () => {
-    const others =
-      'SELECT id FROM information_schema.processlist WHERE id <> CONNECTION_ID() LIMIT 99';
+    const others = `SELECT id AS id FROM information_schema.processlist
+      WHERE id <> CONNECTION_ID() AND user = '${user}' LIMIT 99`;
     for (const { id } of await sql(others)) await sql(`KILL ${id}`);
+    // Like a restart, this empties the cache of caching_sha2_password.
+    if (name === 'mysql') await sql('FLUSH PRIVILEGES');
   };
-  const rowsRead = async () => Number((await sql("SHOW GLOBAL STATUS LIKE 'Rows_read'"))[0].Value);
+  const counter = name === 'mysql' ? 'Innodb_rows_read' : 'Rows_read';
+  const rowsRead = async () => Number((await sql(`SHOW GLOBAL STATUS LIKE '${counter}'`))[0].Value);
   basicTests(db, sql);
-  serverTests(db, sql, { image: 'mariadb', numbers: 'seq_1_to_30000', rowsRead, disconnect });
+  serverTests(db, sql, { image: name, numbers: numbersTo(30_000), rowsRead, disconnect });
   it.each([1, 600])('follows triggers and keeps the insert id, with %i rows', async (n) => {
-    await sql(`CREATE OR REPLACE TABLE audit (n int); CREATE OR REPLACE TABLE p (id serial, n bigint,
+    await sql(`DROP TABLE IF EXISTS audit, p; CREATE TABLE audit (n int); CREATE TABLE p (id serial, n bigint,
       d decimal(5, 2), b blob, t timestamp NULL, f bit(9), s text CHARSET latin1, j json);
-      INSERT INTO p (id) SELECT seq FROM seq_1_to_${n};
+      INSERT INTO p (id) SELECT seq FROM ${numbersTo(n)};
       CREATE TRIGGER f AFTER INSERT ON p FOR EACH ROW INSERT INTO audit VALUES (1); SET time_zone = '-02:00'`);
     const watch = await db.watch('INSERT INTO p');
     const result = await sql(
@@ -197,8 +201,40 @@ function mariadbTests() {
       s: 'é"',
     });
   });
+  it.each([1, 600])('reads generated, invisible and unusual columns, with %i rows', async (n) => {
+    await sql(`DROP TABLE IF EXISTS odd; CREATE TABLE odd (id int PRIMARY KEY, n int DEFAULT 1, twice int AS (n * 2),
+      hidden int DEFAULT 7 INVISIBLE, e enum('a', 'b') DEFAULT 'b', y year DEFAULT 2020, g point,
+      u varchar(9) COLLATE utf8mb4_bin DEFAULT 'é', t time DEFAULT '01:02:03', d date DEFAULT '2020-01-02');
+      INSERT INTO odd (id) SELECT seq FROM ${numbersTo(n)}`);
+    const watch = await db.watch('UPDATE odd');
+    await sql(`UPDATE odd SET n = 2 WHERE id = 1`);
+    const same = {
+      id: 1,
+      hidden: 7,
+      e: 'b',
+      y: 2020,
+      g: null,
+      u: 'é',
+      t: '01:02:03',
+      d: '2020-01-02',
+    };
+    expect(await watch.changes()).toMatchObject([
+      { before: { ...same, n: 1, twice: 2 }, after: { ...same, n: 2, twice: 4 } },
+    ]);
+  });
+  if (name === 'mysql') {
+    it('names the setting that a login without SUPER needs for triggers', async () => {
+      await sql(`CREATE TABLE logged AS SELECT seq FROM ${numbersTo(21_000)}`);
+      const environment = { MYSQL_USER: 'shop', MYSQL_PASSWORD: 'a b' };
+      db.reader = changeSourceOf({ db: { image: name, environment } }).open();
+      const obstacle = async () => (await db.watch('UPDATE logged')).obstacle;
+      expect(await obstacle()).toContain('log_bin_trust_function_creators');
+      await sql('SET GLOBAL log_bin_trust_function_creators = 1');
+      expect(await obstacle()).toBeNull();
+    });
+  }
   it('does not rely on triggers for cascades', async () => {
-    await sql(`CREATE TABLE parent (id int PRIMARY KEY); INSERT INTO parent SELECT * FROM seq_1_to_600;
+    await sql(`CREATE TABLE parent (id int PRIMARY KEY); INSERT INTO parent SELECT * FROM ${numbersTo(600)};
       CREATE TABLE child (id int, FOREIGN KEY (id) REFERENCES parent (id) ON DELETE CASCADE ON UPDATE CASCADE);
       INSERT INTO child SELECT * FROM parent`);
     const update = await db.watch('UPDATE parent');
@@ -260,7 +296,10 @@ function mongoTests(name) {
 }
 
 if (tier === 'nightly') {
-  describe.runIf(isThere('mariadb-install-db', 'changes in MariaDB'))('mariadb', mariadbTests);
+  describe.runIf(isThere('mariadb-install-db', 'changes in MariaDB'))('mariadb', () =>
+    mysqlTests('mariadb'),
+  );
+  describe.runIf(isThere('mysqld-8', 'changes in MySQL'))('mysql', () => mysqlTests('mysql'));
   describe.runIf(isThere('mongod', 'changes in MongoDB')).each(['mongo', 'replicaSet'])(
     '%s',
     mongoTests,

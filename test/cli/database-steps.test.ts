@@ -1,10 +1,10 @@
-// Database steps against real servers. MariaDB and MongoDB run in the nightly tier.
+// Database steps against real servers. MySQL, MariaDB and MongoDB run in the nightly tier.
 
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { InputError } from '../../src/base/errors.ts';
 import { attachedSystem } from '../support/attached-system.ts';
 import { createAuthority } from '../support/certificates.ts';
-import { SERVICES, startDatabase } from '../support/database-servers.ts';
+import { numbersTo, SERVICES, startDatabase } from '../support/database-servers.ts';
 import { clusterAt, databaseStep } from '../support/database-step.ts';
 import { isThere } from '../support/requirements.ts';
 import { nightlyRows, nightlyTest, tier } from '../support/tiers.ts';
@@ -17,12 +17,13 @@ const TEXTS = ["O'Brien", 'C:\\', '\\\' " ` $$ $& ? $1 {id} -- /* é😀\n;', '$
 const PROGRAMS = {
   postgres: 'pg_ctlcluster',
   mariadb: 'mariadb-install-db',
+  mysql: 'mysqld-8',
   mongo: 'mongod',
   redis: 'redis-server',
 };
 
 function withServer(name, kind, ping, tests) {
-  if (tier !== 'nightly' && ['mariadb', 'mongo'].includes(name)) return;
+  if (tier !== 'nightly' && ['mariadb', 'mysql', 'mongo'].includes(name)) return;
   describe.runIf(isThere(PROGRAMS[name], `${kind} steps`))(name, () => {
     let server: Awaited<ReturnType<typeof startDatabase>>;
     const read = async (
@@ -87,7 +88,7 @@ withServer('postgres', 'sql', 'SELECT 1', (read) => {
   );
 });
 
-withServer('mariadb', 'sql', 'SELECT 1', (read) => {
+function mysqlTests(read) {
   sqlTests(read);
   it('returns exact values', async () => {
     const sql = `CREATE TABLE v (a bigint, b decimal(30, 2), c binary(16), d bit(9), e datetime(6));
@@ -97,11 +98,23 @@ withServer('mariadb', 'sql', 'SELECT 1', (read) => {
     ]);
   });
   it('limits bytes and rows', async () => {
-    await expect(read("SELECT repeat('x', 1000000) FROM seq_1_to_1000")).rejects.toThrow('64 MiB');
-    await expect(read('SELECT * FROM seq_1_to_2000000')).rejects.toThrow('rows');
+    await expect(read(`SELECT repeat('x', 1000000) FROM ${numbersTo(1_000)}`)).rejects.toThrow(
+      '64 MiB',
+    );
+    await expect(read(`SELECT 1 FROM ${numbersTo(1_000)}, ${numbersTo(2_000)}`)).rejects.toThrow(
+      'rows',
+    );
   });
   it('rejects if the connection breaks during a query', () =>
     expect(read('SELECT 1; KILL CONNECTION_ID(); SELECT 2')).rejects.toThrow());
+}
+
+withServer('mariadb', 'sql', 'SELECT 1', mysqlTests);
+withServer('mysql', 'sql', 'SELECT 1', (read) => {
+  mysqlTests(read);
+  it('returns exact values of the JSON type', async () => {
+    expect(await read(`SELECT CAST('[${BIG}, "é"]' AS JSON)`)).toEqual([[BIG, 'é']]);
+  });
 });
 
 withServer('redis', 'redis', 'PING', (read) => {

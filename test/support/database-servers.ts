@@ -17,6 +17,10 @@ export const SERVICES = {
     image: 'mariadb:11',
     environment: { MARIADB_USER: 'shop', MYSQL_PASSWORD: 'a b', MARIADB_DATABASE: 'shop' },
   },
+  mysql: {
+    image: 'mysql:8',
+    environment: { MYSQL_ROOT_PASSWORD: 'a b', MYSQL_DATABASE: 'shop' },
+  },
   mongo: {
     image: 'mongo:8',
     environment: {
@@ -56,6 +60,29 @@ const COMMANDS = {
       '--sql-mode=NO_BACKSLASH_ESCAPES',
     ];
   },
+  async mysql(run, folder, port) {
+    const options = ['--no-defaults', `--datadir=${folder}/data`, '--innodb-flush-method=nosync'];
+    const init = [
+      'CREATE DATABASE shop CHARSET utf8mb4',
+      "CREATE USER root IDENTIFIED BY 'a b', shop IDENTIFIED BY 'a b'",
+      'GRANT ALL ON *.* TO root WITH GRANT OPTION',
+      'GRANT ALL ON shop.* TO shop',
+    ];
+    writeFileSync(`${folder}/init.sql`, init.map((line) => `${line};\n`).join(''));
+    await run`mysqld-8 ${options} --initialize-insecure --init-file=${folder}/init.sql`;
+    writeFileSync(`${folder}/start.sql`, 'SET GLOBAL sql_select_limit = 1;\n');
+    return [
+      'mysqld-8',
+      ...options,
+      `--port=${port}`,
+      '--bind-address=127.0.0.1',
+      '--mysqlx=OFF',
+      '--skip-name-resolve',
+      `--socket=${folder}/socket`,
+      `--init-file=${folder}/start.sql`,
+      '--sql-mode=NO_BACKSLASH_ESCAPES,ONLY_FULL_GROUP_BY,STRICT_TRANS_TABLES',
+    ];
+  },
   mongo: (_run, folder, port) => [
     'mongod',
     '--auth',
@@ -66,6 +93,7 @@ const COMMANDS = {
   replicaSet: (_run, folder, port) => [
     'mongod',
     '--replSet=rs',
+    '--setParameter=enableTestCommands=1',
     '--nounixsocket',
     `--dbpath=${folder}`,
     `--port=${port}`,
@@ -124,6 +152,12 @@ export async function startDatabase(name: keyof typeof SERVICES, certificates?: 
     await server.catch(() => undefined);
   };
   return { address, stop };
+}
+
+/** A table for MySQL and MariaDB, whose column `seq` has the numbers from 1 to `count`. */
+export function numbersTo(count: number): string {
+  const array = `CONCAT('[0', REPEAT(',0', ${count - 1}), ']')`;
+  return `JSON_TABLE(${array}, '$[*]' COLUMNS (seq FOR ORDINALITY)) numbers_${count}`;
 }
 
 async function freePort(): Promise<number> {

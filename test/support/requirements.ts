@@ -7,6 +7,9 @@ import { basename } from 'node:path';
 const apt = (name) => `run: apt-get install ${name}`;
 const conda = (name) =>
   `run: micromamba create -p DIRECTORY -c conda-forge ${name}, and add DIRECTORY/bin to PATH`;
+/** MariaDB has programs of the same names, so those of MySQL get a suffix. */
+const mysql8 = (part, program) =>
+  `run: micromamba create -p DIRECTORY -c conda-forge mysql-${part}=8, and link DIRECTORY/bin/${program} into PATH as ${program}-8`;
 
 /** For programs that are not in a Debian package of the same name. */
 const REMEDIES = {
@@ -21,6 +24,8 @@ const REMEDIES = {
   micromamba: 'install it as https://mamba.readthedocs.io describes',
   'mkfs.ext4': apt('e2fsprogs'),
   mongod: conda('mongodb'),
+  'mysql-8': mysql8('client', 'mysql'),
+  'mysqld-8': mysql8('server', 'mysqld'),
   nsenter: apt('util-linux'),
   pg_ctlcluster: apt('postgresql'),
   postgres: apt('postgresql'),

@@ -10,9 +10,12 @@ const SETTINGS = `SET sql_mode = '', lock_wait_timeout = 1, innodb_lock_wait_tim
   SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ`;
 const IN_APPLICATION = "NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema')";
 
-/** A definition that the login may not read counts as dynamic SQL. */
+/**
+ * A definition that the login may not read counts as dynamic SQL. Every column needs an alias,
+ * because MySQL 8 otherwise returns its name in upper case.
+ */
 const CATALOG = [
-  `'table' AS fact, table_schema AS db, table_name AS name, engine
+  `'table' AS fact, table_schema AS db, table_name AS name, engine AS engine
     FROM information_schema.tables WHERE table_schema ${IN_APPLICATION}
     AND table_type NOT IN ('VIEW', 'SEQUENCE') AND table_name <> '${LOG}'`,
   `'alias' AS fact, table_schema AS db, table_name AS name,

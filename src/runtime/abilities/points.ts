@@ -85,11 +85,15 @@ export interface HeldCall extends CallRequest {
   delayClose(isOn: boolean): void;
   /** Like `reset`, but with FIN. With `status`, the caller first receives that HTTP/1 error. */
   close(status?: ReplacedStatus): void;
-  /** Instead of `send`: the request has no effect, and the caller gets an error (default: transient). */
-  fail(error?: CallError): void;
   /**
-   * Instead of `send`, with `tlsOfferBy`: the caller sees a server without TLS. Calls back with `ok`
-   * once both ends have accepted that.
+   * Instead of `send`: the request has no effect, and the caller gets an error (default: transient).
+   * If the callee refuses to abort the request's transaction, the request is delivered after all,
+   * and `onRefusal` is called.
+   */
+  fail(error?: CallError, onRefusal?: () => void): void;
+  /**
+   * Instead of `send`, with `tlsOfferBy`: the caller sees a server without TLS, or Ordeal's
+   * certificate if its login may need TLS. Calls back with `ok` once both ends have accepted that.
    */
   declineTls(onLogin: (login: CallReply | null) => void): void;
 }

@@ -37,9 +37,25 @@ export interface TappedEnd {
   setPaused(isPaused: boolean): void;
 }
 
+/** An end with which the tap has a TLS session. `write` takes plain text. */
+export interface TlsEnd extends TappedEnd {
+  /** Takes the data that this end has sent. */
+  decrypt(bytes: Uint8Array): void;
+  /** Calls back once all written data has been encrypted and sent. */
+  afterWrites(callback: () => void): void;
+  close(): void;
+}
+
+export type BridgeTls = (
+  ends: Readonly<Record<End, TappedEnd>>,
+  receive: (from: End, decrypted: Uint8Array) => void,
+) => Readonly<Record<End, TlsEnd>>;
+
 export interface CallTapParts extends Readonly<Record<End, TappedEnd>> {
   readonly clock: Clock;
   readonly link: CallLink;
+  /** Absent in a simulation. */
+  readonly bridgeTls?: BridgeTls;
 }
 
 interface Call {
@@ -52,6 +68,7 @@ interface Call {
   bytes: Buffer;
   holdsReply: boolean;
   onReply: OnReply | null;
+  onRefusal?: (() => void) | undefined;
   replyPrefix: string;
   status: ReplyStatus | null;
   /** Queues the errors that must follow its reply. */
@@ -89,6 +106,7 @@ export class CallTap {
   readonly #ended = new Set<End>();
   /** The caller's latest request that expects a reply. */
   #latest: Call | null = null;
+  #tls: ReturnType<BridgeTls> | undefined;
   #delaysClose = false;
   #isEnding = false;
   #isAdvancing = false;
@@ -108,7 +126,16 @@ export class CallTap {
     return this.#state === 'lingering' || this.#state === 'closed';
   }
 
+  get #ends(): Readonly<Record<End, TappedEnd>> {
+    return this.#tls ?? this.#parts;
+  }
+
   data(from: End, bytes: Uint8Array): void {
+    if (this.#tls === undefined) this.#receive(from, bytes);
+    else if (!this.#isOver && bytes.length > 0) this.#tls[from].decrypt(bytes);
+  }
+
+  #receive(from: End, bytes: Uint8Array): void {
     if (this.#isOver || bytes.length === 0) return;
     const chunk = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
     this.#take(from, this.#decoder.push(from, chunk));
@@ -124,7 +151,11 @@ export class CallTap {
     this.#take(from, this.#decoder.flush(from));
     // The tap has delayed the last data, so a reset right behind it could destroy it unread.
     const isTooSoon = isReset && (this.#ended.has(from) || !this.#queues[from].isEmpty);
-    const pass = isTooSoon && from === 'caller' ? () => this.#hangUp(['callee']) : forward;
+    const pass = (): void => {
+      if (isTooSoon && from === 'caller') this.#hangUp(['callee']);
+      else if (this.#tls === undefined) forward();
+      else this.#tls[opposite(from)].afterWrites(forward);
+    };
     this.#queues[from].add({ size: 0, isHeld: () => from === 'caller' && this.#delaysClose, pass });
     this.#ended.add(from);
     const noteEnding = (): void => {
@@ -143,6 +174,7 @@ export class CallTap {
   /** The connection is over. */
   close(): void {
     this.#stop('closed');
+    for (const end of ENDS) this.#tls?.[end].close();
     this.#advance();
   }
 
@@ -164,12 +196,25 @@ export class CallTap {
     for (const piece of pieces) {
       const call = piece.type === 'reply' ? this.#calls.get(piece.call) : undefined;
       if (piece.type === 'request') this.#queueRequest(from, piece.call, piece.bytes);
+      else if (piece.type === 'refusal') this.#deliverAfterAll(piece.call, piece.request);
+      else if (piece.type === 'tls') this.#startTls(piece.bytes, piece.handshakeAt);
       else this.#queueBytes(from, piece.bytes, call);
       if (piece.type !== 'reply' || call === undefined) continue;
       call.replyPrefix += piece.bytes.toString('latin1', 0, PREFIX_BYTES - call.replyPrefix.length);
       if (piece.status !== undefined) this.#finishReply(call, piece.status);
       else if (piece.bytes.length > 0) this.#watchStream(call);
     }
+  }
+
+  #deliverAfterAll(decoded: DecodedCall, request: Buffer): void {
+    this.#write('caller', request);
+    this.#reports.push(() => this.#calls.get(decoded)?.onRefusal?.());
+  }
+
+  #startTls(bytes: Buffer, handshakeAt: number): void {
+    this.#write('caller', bytes.subarray(0, handshakeAt));
+    this.#tls = this.#parts.bridgeTls?.(this.#parts, (from, plain) => this.#receive(from, plain));
+    this.data('caller', bytes.subarray(handshakeAt));
   }
 
   #watchStream(call: Call): void {
@@ -218,7 +263,7 @@ export class CallTap {
   }
 
   #write(from: End, bytes: Buffer): void {
-    if (bytes.length > 0) this.#parts[opposite(from)].write(bytes);
+    if (bytes.length > 0) this.#ends[opposite(from)].write(bytes);
   }
 
   #offer(call: Call): void {
@@ -251,7 +296,7 @@ export class CallTap {
       },
       close: (status) => act(() => this.#closeAt(call, status)),
       declineTls: (onLogin) => act(() => this.#declineTls(call, onLogin)),
-      fail: (error) => act(() => this.#fail(call, error)),
+      fail: (error, onRefusal) => act(() => this.#fail(call, error, onRefusal)),
     };
     call.state = 'held';
     this.#reports.push(() => {
@@ -281,8 +326,10 @@ export class CallTap {
   }
 
   #declineTls(call: Call, onLogin: OnReply): void {
-    if (!this.#isOver && call.state === 'held' && call.decoded.declineTls !== undefined) {
-      this.#write('callee', call.decoded.declineTls());
+    const { declineTls, decryptTls } = this.#isOver || call.state !== 'held' ? {} : call.decoded;
+    if (decryptTls !== undefined && this.#parts.bridgeTls !== undefined) decryptTls();
+    else if (declineTls !== undefined) {
+      this.#write('callee', declineTls());
       call.bytes = NOTHING;
       this.#latest = null;
     }
@@ -320,7 +367,7 @@ export class CallTap {
     this.#awaited.clear();
   }
 
-  #fail(call: Call, error: CallError | undefined): void {
+  #fail(call: Call, error: CallError | undefined, onRefusal: Call['onRefusal']): void {
     if (this.#isOver || call.state !== 'held') return;
     if (!(error === 'read-only' ? call.decoded.canTurnReadOnly : call.decoded.canFail)) {
       this.#reset();
@@ -328,6 +375,7 @@ export class CallTap {
     }
     const { toCallee, toCaller = NOTHING, closes = false } = call.decoded.reject(error);
     call.state = 'decided';
+    call.onRefusal = onRefusal;
     call.bytes = toCallee ?? NOTHING;
     if (toCallee !== undefined && toCaller.length === 0) this.#await(call);
     else call.status = 'error';
@@ -369,7 +417,7 @@ export class CallTap {
       );
     }
     for (const end of ENDS) {
-      if (graceful.includes(end)) parts[end].end();
+      if (graceful.includes(end)) this.#ends[end].end();
       else parts[end].reset();
     }
   }

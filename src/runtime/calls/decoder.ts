@@ -19,6 +19,11 @@ export interface DecodedCall extends CallRequest {
   readonly compressedText?: () => string;
   /** With `tlsOfferBy`. Returns bytes for the caller. The call's status is then that of the login. */
   readonly declineTls?: () => Buffer;
+  /**
+   * Set if a login may need TLS. Call it instead of `declineTls`, and deliver the offer. If a `tls`
+   * piece follows, the decoder expects decrypted data from then on.
+   */
+  readonly decryptTls?: () => void;
   /** Needs `canFail`. Call it instead of delivering the request; it updates the decoder's state. */
   reject(error?: CallError): Rejection;
 }
@@ -37,6 +42,15 @@ export type Piece =
       readonly call: DecodedCall;
       readonly status?: ReplyStatus;
     }
+  /** The callee refused `toCallee`. It must get `request` after all, and no error is injected. */
+  | {
+      readonly type: 'refusal';
+      readonly bytes: Buffer;
+      readonly call: DecodedCall;
+      readonly request: Buffer;
+    }
+  /** The caller's last unencrypted message, and the start of its handshake that came with it. */
+  | { readonly type: 'tls'; readonly bytes: Buffer; readonly handshakeAt: number }
   /** The rest of a long request, a heartbeat, a greeting. */
   | { readonly type: 'other'; readonly bytes: Buffer };
 

@@ -2,6 +2,7 @@
 
 import type { CallError, CallReply, HeldCall, ReplacedStatus } from '../abilities/points.ts';
 import type { CallLink } from './call-tap.ts';
+import { remember } from './protocols/parser.ts';
 
 /** `to` is the callee's address. The harness knows the names of both ends. */
 export type RelayedCall = Omit<HeldCall, 'from'>;
@@ -9,6 +10,8 @@ export type RelayedCall = Omit<HeldCall, 'from'>;
 export type CallEvent =
   | { readonly id: number; readonly call: Omit<RelayedCall, Decision['method'] | 'isOpen'> }
   | { readonly id: number; readonly reply: CallReply | null }
+  /** The latest `fail` on this connection was refused. */
+  | { readonly refused: number }
   | { readonly opened: number }
   | { readonly ended: number };
 
@@ -75,7 +78,8 @@ export class CallReporter {
     if (!(holdsReply && call?.hasReply)) open?.held.delete(id);
     if (method === 'reset') open?.latest?.reset();
     else if (method === 'close') (call ?? open?.latest)?.close(command.status);
-    else if (method === 'fail') call?.fail(command.error);
+    else if (method === 'fail')
+      call?.fail(command.error, () => this.#report({ refused: connection }));
     else if (method === 'release') call?.release();
     else if (call === undefined) this.#report({ id, reply: null });
     else if (method === 'declineTls') call.declineTls((reply) => this.#report({ id, reply }));
@@ -89,6 +93,8 @@ export class RemoteCalls {
   readonly #command: (command: CallCommand) => void;
   readonly #awaited = new Map<number, (reply: CallReply | null) => void>();
   readonly #open = new Set<number>();
+  /** By connection. */
+  readonly #onRefusal = new Map<number, (() => void) | undefined>();
   #isClosed = false;
 
   constructor(
@@ -102,6 +108,7 @@ export class RemoteCalls {
   receive(event: CallEvent): void {
     if ('opened' in event) return void this.#open.add(event.opened);
     if ('ended' in event) return void this.#open.delete(event.ended);
+    if ('refused' in event) return void this.#onRefusal.get(event.refused)?.();
     const { id } = event;
     if ('reply' in event) {
       const onReply = this.#awaited.get(id);
@@ -129,8 +136,10 @@ export class RemoteCalls {
       reset: () => command({ method: 'reset' }),
       delayClose: (isOn) => command({ method: 'delayClose', isOn }),
       close: (status) => command({ method: 'close', status }),
-      fail: (error) => {
-        if (!isSent) command({ method: 'fail', error });
+      fail: (error, onRefusal) => {
+        if (isSent) return;
+        remember(this.#onRefusal, connection, onRefusal);
+        command({ method: 'fail', error });
       },
     });
   }

@@ -12,6 +12,8 @@ export interface DatabaseTapParts {
   readonly exchanges: LinkExchanges;
   /** Resets both ends. */
   readonly drop: () => void;
+  /** Sends data to the callee in the caller's name. */
+  readonly toCallee: (bytes: Uint8Array) => void;
 }
 
 export interface FilteredReplies {
@@ -26,6 +28,8 @@ export class DatabaseTap {
   /** Null once there is nothing left to decode. */
   #decoder: Decoder | null = createDecoder();
   #isReadOnly = false;
+  /** Null once it is withdrawn. */
+  #hit: ExchangeHit<'read-only'> | null = null;
   #cancel: () => void = () => undefined;
 
   constructor(parts: DatabaseTapParts) {
@@ -51,6 +55,11 @@ export class DatabaseTap {
     const output: Buffer[] = [];
     for (const piece of this.#decode('callee', chunk)) {
       output.push(piece.bytes);
+      if (piece.type === 'refusal') {
+        this.#hit?.withdraw();
+        this.#hit = null;
+        this.#parts.toCallee(piece.request);
+      }
       if (piece.type !== 'reply' || piece.status === undefined) continue;
       this.#unanswered.delete(piece.call);
       if (!mayCut || this.#unanswered.size === 0) continue;
@@ -85,6 +94,7 @@ export class DatabaseTap {
     const hit = this.#parts.exchanges.chooseAmong(['read-only']);
     if (hit === null) return false;
     this.#isReadOnly = true;
+    this.#hit = hit;
     this.#cancel = hit.onHeal(this.#parts.drop);
     return true;
   }

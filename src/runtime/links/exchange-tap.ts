@@ -42,6 +42,8 @@ export class ExchangeTap {
   #isAbandoned = false;
   /** Forwards what the callee sent during a late reply, in order. */
   #held: (() => void)[] = [];
+  /** Forwards data as the caller's latest data was forwarded. */
+  #toCallee: (bytes: Uint8Array) => void = () => undefined;
   #cancel: () => void = () => undefined;
 
   constructor(parts: TapParts) {
@@ -53,7 +55,9 @@ export class ExchangeTap {
     };
     this.#http = new HttpTap({ exchanges, abort, answer });
     const drop = (): void => this.#drop();
-    this.#database = exchanges.decodes ? new DatabaseTap({ exchanges, drop }) : null;
+    const toCallee = (bytes: Uint8Array): void =>
+      this.#carry('caller', () => this.#toCallee(bytes));
+    this.#database = exchanges.decodes ? new DatabaseTap({ exchanges, drop, toCallee }) : null;
   }
 
   /** The connection is established. From now on, faults can hit it while it carries no data. */
@@ -99,6 +103,7 @@ export class ExchangeTap {
       this.#parts.calls?.data(from, passed);
       pass(this.isGated ? passed.subarray(0, 0) : passed);
     };
+    if (from === 'caller') this.#toCallee = forward;
     if (from === 'callee') this.#reply(this.#http.filter(from, bytes), forward);
     else this.#exchange(from, () => forward(this.#request(this.#http.filter(from, bytes))));
   }

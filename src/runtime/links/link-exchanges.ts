@@ -18,6 +18,8 @@ export interface ExchangeHit<Type extends EffectType = BreakingType> {
   readonly effect: ExchangeEffect & { readonly type: Type };
   /** Counts that the caller gave up. */
   abandon(): void;
+  /** Removes it from the hits, because the fault had no effect. */
+  withdraw(): void;
   /** Calls back when the fault is healed. Returns a function that cancels this. */
   onHeal(callback: () => void): () => void;
 }
@@ -99,6 +101,7 @@ export class LinkExchanges {
       return {
         effect,
         abandon: () => void counts.abandoned++,
+        withdraw: () => void counts.hit--,
         onHeal(callback) {
           onHeal.add(callback);
           return () => void onHeal.delete(callback);

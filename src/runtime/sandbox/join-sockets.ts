@@ -6,6 +6,7 @@ import { type CallLink, CallTap, type TappedEnd } from '../calls/call-tap.ts';
 import type { Link } from '../faults.ts';
 import { type End, ExchangeTap, type TapParts } from '../links/exchange-tap.ts';
 import type { LinkGate } from '../links/link-gate.ts';
+import { bridgeTls } from './tls-bridge.ts';
 
 /** One direction of a joined connection. */
 export interface Way {
@@ -47,6 +48,7 @@ export function joinSockets(
     new CallTap({
       clock,
       link,
+      bridgeTls,
       caller: { ...toCaller, reset: () => reset(caller), setPaused: toCallee.pauseSource },
       callee: { ...toCallee, reset: () => reset(callee), setPaused: toCaller.pauseSource },
     });

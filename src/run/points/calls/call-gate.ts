@@ -244,29 +244,31 @@ export class CallGate {
     const measurements: JsonObject = {};
     if (fault.at === 'reply' && !call.hasReply) await sleep(this.#session.clock, DELIVERY_MS);
     const site = this.#siteOf(call, tracked);
+    const id = this.#session.injections.at(-1)?.id ?? '';
+    const withdraw = (reason: string): void => this.#withdraw(id, reason);
     // A connection may have closed or become busy since the fault was chosen.
-    if (!fault.isPossible(site)) this.#withdraw(`${effect} came too late to have an effect`);
-    if (this.#numbered.has(call)) this.#withdraw(UNCERTAIN_NUMBER);
+    if (!fault.isPossible(site)) withdraw(`${effect} came too late to have an effect`);
+    if (this.#numbered.has(call)) withdraw(UNCERTAIN_NUMBER);
     await fault.perform({
       ...site,
       intercept: (interceptor) => {
         this.#interceptor = interceptor;
       },
       measure: (measured) => void Object.assign(measurements, measured),
-      withdraw: (reason) => this.#withdraw(reason),
+      withdraw,
       crash: () => this.#crash(call.from),
     });
     if (!fault.isExtended) return measurements;
     this.#interceptor = null;
-    if (this.#load.isHurried) this.#withdraw(`${effect} was cut short`);
+    if (this.#load.isHurried) withdraw(`${effect} was cut short`);
     return measurements;
   }
 
-  /** Keeps the latest fault from passing: a sweep tries it again, and a plan's run is `unknown`. */
-  #withdraw(text: string): void {
-    const { table, doubts, injections } = this.#session;
+  /** Keeps a fault from passing: a sweep tries it again, and a plan's run is `unknown`. */
+  #withdraw(id: string, text: string): void {
+    const { table, doubts } = this.#session;
     if (table === null) doubts.push({ code: 'fault-without-evidence', text });
-    else table.tried.delete(injections.at(-1)?.id ?? '');
+    else table.tried.delete(id);
   }
 
   async #crash(service: NodeId): Promise<void> {

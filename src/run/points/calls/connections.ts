@@ -36,9 +36,9 @@ export class Connections {
           entry.isAnswered = reply !== null;
           onReply(reply);
         }),
-      fail: (error) => {
+      fail: (error, onRefusal) => {
         pending.delete(entry);
-        call.fail(error);
+        call.fail(error, onRefusal);
       },
     };
   }

@@ -34,10 +34,19 @@ const ERROR_CODES = {
   LockTimeout: 24,
   WriteConflict: 112,
   NoSuchTransaction: 251,
+  TransactionCommitted: 256,
   ExceededTimeLimit: 262,
   NotWritablePrimary: 10107,
   Interrupted: 11601,
 } as const;
+/** The Stable API. A server may require these, and all commands of a transaction must agree on them. */
+const API_FIELDS: readonly string[] = ['apiVersion', 'apiStrict', 'apiDeprecationErrors'];
+const TRANSACTION_FIELDS: readonly string[] = [
+  'lsid',
+  'txnNumber',
+  'txnRetryCounter',
+  'autocommit',
+];
 
 interface Message {
   readonly length: number;
@@ -52,7 +61,7 @@ interface Exchange {
   readonly call: Call;
   readonly isInTransaction: boolean;
   readonly isRetryable: boolean;
-  injected?: CallError;
+  injected?: { readonly error: CallError; readonly request: Buffer } | undefined;
 }
 
 export function startsMongo(data: Buffer): boolean | null {
@@ -74,14 +83,8 @@ export class MongoParser implements Parser {
       return request(length, createCall('mongodb', name, { hasReply: false }));
     const isInTransaction = document.has('autocommit');
     const reject = (kind: CallError = 'transient'): Rejection => {
-      exchange.injected = kind;
-      const [lsid, txnNumber, autocommit] = ['lsid', 'txnNumber', 'autocommit'].map((field) =>
-        document.get(field),
-      );
-      const substitute = isInTransaction
-        ? { abortTransaction: 1, lsid, txnNumber, autocommit }
-        : { ping: 1 };
-      return { toCallee: writeMessage(id, 0, writeDocument({ ...substitute, $db: 'admin' })) };
+      exchange.injected = { error: kind, request: data.subarray(0, length) };
+      return { toCallee: writeMessage(id, 0, substituteFor(document, isInTransaction)) };
     };
     const canFail =
       opcode === OP_MSG && /read|write|commit/.test(name.role) && !document.has('getMore');
@@ -103,13 +106,39 @@ export class MongoParser implements Parser {
     const exchange = this.#pending.get(responseTo);
     // A reply with moreToCome may be followed by others without end, so the first one counts.
     if (exchange === undefined) return other(length);
+    const { call, injected } = exchange;
+    if (injected !== undefined && exchange.isInTransaction && !endsTransaction(call, document)) {
+      // After an error, the caller could commit the open transaction without this statement.
+      exchange.injected = undefined;
+      return { type: 'refusal', length, call, request: injected.request };
+    }
     this.#pending.delete(responseTo);
-    if (exchange.injected === undefined) return reply(length, exchange.call, statusOf(document));
+    if (injected === undefined) return reply(length, call, statusOf(document));
     return {
-      ...reply(length, exchange.call, 'error'),
+      ...reply(length, call, 'error'),
       replacement: writeMessage(id, responseTo, errorFor(exchange, document)),
     };
   }
+}
+
+/** The command that the server receives instead of a rejected one. */
+function substituteFor(command: BsonDocument, isInTransaction: boolean): Buffer {
+  const kept = [...(isInTransaction ? TRANSACTION_FIELDS : []), ...API_FIELDS];
+  return writeDocument({
+    [isInTransaction ? 'abortTransaction' : 'ping']: 1,
+    ...Object.fromEntries(kept.map((field) => [field, command.get(field)])),
+    $db: 'admin',
+  });
+}
+
+/** Whether the reply to `abortTransaction` shows that the transaction is no longer open. */
+function endsTransaction({ role }: Call, abortReply: BsonDocument): boolean {
+  const code = numberOf(abortReply.get('code'));
+  return (
+    numberOf(abortReply.get('ok')) === 1 ||
+    code === ERROR_CODES.NoSuchTransaction ||
+    (code === ERROR_CODES.TransactionCommitted && role === 'commit')
+  );
 }
 
 function errorFor(
@@ -125,7 +154,7 @@ function errorFor(
       errorLabels,
     });
   const [transient, retryable] = [['TransientTransactionError'], ['RetryableWriteError']];
-  if (injected === 'read-only') {
+  if (injected?.error === 'read-only') {
     if (isInTransaction) return error('NotWritablePrimary', transient);
     return error('NotWritablePrimary', isRetryable ? retryable : undefined);
   }
@@ -133,10 +162,9 @@ function errorFor(
   if (call.role !== 'commit')
     return error(call.role === 'write' ? 'WriteConflict' : 'LockTimeout', transient);
   // The abort fails if this commit repeats one that succeeded. The error must then leave that open.
-  const code = numberOf(substituteReply.get('code'));
-  return code === null || code === ERROR_CODES.NoSuchTransaction
-    ? error('NoSuchTransaction', transient)
-    : error('ExceededTimeLimit', retryable);
+  return numberOf(substituteReply.get('code')) === ERROR_CODES.TransactionCommitted
+    ? error('ExceededTimeLimit', retryable)
+    : error('NoSuchTransaction', transient);
 }
 
 function readMessage(data: Buffer): Message | null {

@@ -20,6 +20,7 @@ const [OK, MORE_DATA, FILE_REQUEST, EOF, ERROR] = [0x00, 0x01, 0xfb, 0xfe, 0xff]
 /** The errors that a missing TLS can cause: access denied, and secure transport required. */
 const REFUSED_LOGINS: readonly number[] = [1045, 1698, 3159];
 const FAST_AUTHENTICATION = 3;
+const METADATA_FOLLOWS_AT = 12;
 const [MORE_RESULTS, CURSOR_EXISTS] = [0x08, 0x40];
 
 export function* readOnePacket(): ReplyReader {
@@ -48,6 +49,8 @@ export function* readPrepared(
   if (body[0] === ERROR) return 'error';
   const [columns, parameters] = [body.readUInt16LE(5), body.readUInt16LE(7)];
   onPrepared(body.readUInt32LE(1), parameters);
+  // MySQL 8 omits the definitions with `resultset_metadata = NONE`.
+  if (body[METADATA_FOLLOWS_AT] === 0) return 'ok';
   for (const count of [parameters, columns])
     yield* skip(count > 0 && !session.omitsEof ? count + 1 : count);
   return 'ok';
@@ -94,7 +97,9 @@ function* readResultSet(session: MysqlSession, header: Buffer): ReplyReader {
     session.flags = (yield).readUInt16LE(3);
     if (session.flags & CURSOR_EXISTS) return 'ok';
   }
-  return yield* readRows(session);
+  const status = yield* readRows(session);
+  // The rows of a cursor are fetched later.
+  return status === 'empty' && session.flags & CURSOR_EXISTS ? 'ok' : status;
 }
 
 function* skip(count: number): Generator<void, void, Buffer> {

@@ -62,6 +62,7 @@ const COMMAND = {
   close: 0x19,
   reset: 0x1a,
   fetch: 0x1c,
+  resetConnection: 0x1f,
   bulkExecute: 0xfa,
 } as const;
 /** The commands whose reply is one packet. */
@@ -72,7 +73,6 @@ const SESSION_COMMANDS: ReadonlyMap<number, string> = new Map([
   [COMMAND.ping, 'PING'],
   [COMMAND.reset, 'reset'],
   [0x1b, 'SET'],
-  [0x1f, 'reset'],
 ]);
 const CAPABILITY = {
   zlib: 1 << 5,
@@ -89,6 +89,8 @@ const PACKET_BYTES_MAX = 4 + 0xffffff;
 const LAST_STATEMENT = 0xffffffff;
 /** MariaDB reports progress as an error with code 0xffff. */
 const PROGRESS: Buffer = Buffer.of(0xff, 0xff, 0xff);
+/** MySQL 8's login methods. By default, its own clients refuse them without TLS. */
+const NEEDS_TLS = /\0(caching_sha2|sha256)_password/;
 const DEADLOCK_CODE = 1213;
 /** These commit an open transaction even if they fail. */
 const COMMITS_FIRST = /^(CREATE|ALTER|DROP|RENAME|TRUNCATE|LOCK)/;
@@ -120,6 +122,8 @@ export class MysqlParser implements Parser {
   #offered: number | null = null;
   /** A greeting that offers TLS, until the login ends. */
   #greeting: Call | undefined;
+  /** The tap decrypts the connection if the caller's next packet requests TLS. */
+  #mayStartTls = false;
   #hasNegotiated = false;
   #hasAttributes = false;
 
@@ -128,6 +132,9 @@ export class MysqlParser implements Parser {
     if (length === null) return null;
     if (this.#continues('caller', length)) return other(length);
     const [body, session] = [data.subarray(4, length), this.#session];
+    const startsTls = this.#mayStartTls && body.readUInt32LE(0) & CAPABILITY.tls;
+    this.#mayStartTls = false;
+    if (startsTls) return { type: 'tls', length: data.length, handshakeAt: length };
     if (!this.#hasNegotiated) this.#negotiate(body.readUInt32LE(0));
     if (session.isUploading) {
       if (body.length > 0) return other(length);
@@ -174,11 +181,19 @@ export class MysqlParser implements Parser {
 
   #readGreeting(bytes: Buffer): Span {
     const at = readCString(bytes, 5)[1] + 13;
-    this.#offered = bytes.readUInt16LE(at) | (bytes.readUInt16LE(at + 5) << 16);
-    if (!(this.#offered & CAPABILITY.tls)) return other(bytes.length);
+    const offered = bytes.readUInt16LE(at) | (bytes.readUInt16LE(at + 5) << 16);
+    this.#offered = offered;
+    if (!(offered & CAPABILITY.tls)) return other(bytes.length);
     const plain = Buffer.from(bytes);
     plain.writeUInt16LE(bytes.readUInt16LE(at) & ~CAPABILITY.tls, at);
-    this.#greeting = offerTls('mysql', 'callee', () => plain);
+    const decryptTls = (): void => {
+      this.#mayStartTls = true;
+      this.#offered = offered & ~CAPABILITY.tls;
+    };
+    this.#greeting = {
+      ...offerTls('mysql', 'callee', () => plain),
+      ...(NEEDS_TLS.test(bytes.toString('latin1')) && { decryptTls }),
+    };
     return request(bytes.length, this.#greeting);
   }
 
@@ -214,6 +229,8 @@ export class MysqlParser implements Parser {
         return this.#expect(length, label('read', 'FETCH'), readRows(this.#session));
       case COMMAND.fieldList:
         return this.#expect(length, label('session', 'describe'), readRows(this.#session));
+      case COMMAND.resetConnection:
+        return this.#expect(length, label('session', 'reset'), readResults(this.#session, false));
       case COMMAND.close:
         this.#statements.delete(body.readUInt32LE(1));
         return request(length, createCall('mysql', label('session', 'close'), { hasReply: false }));

@@ -39,6 +39,8 @@ export type Span = {
 } & (
   | { readonly type: 'request'; readonly call: Call }
   | { readonly type: 'reply'; readonly call: Call; readonly status?: ReplyStatus | undefined }
+  | { readonly type: 'refusal'; readonly call: Call; readonly request: Buffer }
+  | { readonly type: 'tls'; readonly handshakeAt: number }
   | { readonly type: 'other' }
 );
 

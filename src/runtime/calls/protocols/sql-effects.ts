@@ -38,7 +38,8 @@ const PURE_FUNCTIONS = anyOf(`count sum avg min max every (bool|bit)_(and|or) (d
   to_(char|date|timestamp|number|jsonb?|tsvector|regclass) (plain|phrase|websearch_)?to_tsquery
   row_to_json setweight cardinality unnest generate_series version database schema user
   current_(schemas?|database|setting|user|date|timestamp) (col|obj)_description pg_\\w+_is_visible
-  pg_\\w+_size pg_size_pretty found_rows row_count last_insert_id currval lastval`);
+  pg_\\w+_size pg_size_pretty found_rows row_count last_insert_id currval lastval
+  bin_to_uuid uuid_to_bin is_uuid`);
 /** These follow the tables that a write names. */
 const ENDS_TARGETS = /^(\(|set|where|using|values?|select|returning|order)$/;
 /** Further keywords and built-in functions of writes. None of them changes a table. */

@@ -109,13 +109,19 @@ export class StreamDecoder implements Decoder {
 
   #cut(stream: Stream, span: Span): Piece {
     const missing = span.length - stream.data.length;
-    const isWhole = stream.flushed === 0 && span.length <= WINDOW_BYTES;
+    const { flushed } = stream;
+    const isWhole = flushed === 0 && span.length <= WINDOW_BYTES;
     const original = stream.take(span.length);
     const bytes = (isWhole ? span.replacement : undefined) ?? original;
     if (missing > 0)
       stream.rest = span.type === 'reply' ? { ...span, length: missing } : other(missing);
     if (span.type === 'other') return { type: 'other', bytes };
+    if (span.type === 'tls') return { type: 'tls', bytes, handshakeAt: span.handshakeAt - flushed };
     const { call } = span;
+    if (span.type === 'refusal') {
+      this.#substituted.delete(call);
+      return { type: 'refusal', bytes: NO_BYTES, call, request: span.request };
+    }
     if (span.type === 'request') {
       call.canFail &&= isWhole;
       call.canTurnReadOnly &&= isWhole;

@@ -75,3 +75,34 @@ it('goes on to other faults if the caller always closes its side before the repl
   }
   expect(injected).toEqual(['hold']);
 });
+
+it('does not let an error pass whose abort the database refused', async () => {
+  const call = { from: 'app', to: 'db', name: 'insert orders' };
+  const point = { kind: 'calls', id: 'p', phase: 'action', call, path: [] };
+  const plan = [{ kind: 'point', at: 1, until: 9, params: { point, effect: 'error' } }];
+  const dependencies = { system: {}, workload: { operations: {} } };
+  const session = new PointSession({ plan, script: null }, dependencies, plan);
+  const [gate, clock] = [new CallGate(session), createVirtualClock()];
+  session.attach({ clock });
+  session.beginMain({ log: { injected: () => undefined } });
+  const held = {
+    shape: '',
+    role: 'write',
+    requestIds: [],
+    isOpen: () => true,
+    send: () => undefined,
+  };
+  gate.op({ type: 'invoke', process: 0, f: 'order', value: { id: 'r0' } });
+  gate.take({ ...held, from: CLIENT, to: 'app', name: 'POST /', protocol: 'http' });
+  gate.take({
+    ...held,
+    ...call,
+    protocol: 'mongodb',
+    canFail: true,
+    fail: (_, refuse) => refuse(),
+  });
+  await clock.runUntilSettled(sleep(clock, 1));
+  expect(session.doubts).toEqual([
+    { code: 'fault-without-evidence', text: expect.stringContaining('db refused to abort') },
+  ]);
+});

@@ -1,7 +1,7 @@
 // The record that defines a fault at a call, and the parts of a run that it can use.
 
 import type { JsonObject } from '../../../../base/json.ts';
-import { CLIENT, type HeldCall } from '../../../../runtime/abilities/points.ts';
+import { type CallError, CLIENT, type HeldCall } from '../../../../runtime/abilities/points.ts';
 import type { PointSession } from '../../session.ts';
 import type { CallTracker, TrackedCall } from '../call-tracker.ts';
 import type { Connections } from '../connections.ts';
@@ -48,6 +48,13 @@ export interface CallFault {
   isPossible(site: FaultSite): boolean;
   /** Injects the fault, and heals it. */
   perform(fault: ActiveFault): Promise<void> | void;
+}
+
+/** Answers `call` with an error, and withdraws the fault if the callee prevents that. */
+export function injectError({ withdraw }: ActiveFault, call: HeldCall, error?: CallError): void {
+  call.fail(error, () =>
+    withdraw(`${call.to} refused to abort a transaction, so \`${call.name}\` got no error`),
+  );
 }
 
 /** Whether a service that has started is waiting for the call. */

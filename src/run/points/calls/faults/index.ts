@@ -3,7 +3,7 @@
 import type { CallEffect } from '../../../../faults/vocabulary/call-faults.ts';
 import type { PointEffect } from '../../../../faults/vocabulary/point.ts';
 import { CLIENT, type ReplacedStatus } from '../../../../runtime/abilities/points.ts';
-import { type CallFault, isAfterStart, isFromService } from './call-fault.ts';
+import { type CallFault, injectError, isAfterStart, isFromService } from './call-fault.ts';
 import { earlyRetry } from './early-retry.ts';
 import { idleDrop } from './idle-drop.ts';
 import { lateReply } from './late-reply.ts';
@@ -29,9 +29,9 @@ const callFaults: Readonly<Record<CallEffect, CallFault>> = {
   error: {
     at: 'request',
     isPossible: ({ call }) => call.canFail,
-    perform({ call, tracked }) {
-      call.fail();
-      tracked.finish(null);
+    perform(fault) {
+      injectError(fault, fault.call);
+      fault.tracked.finish(null);
     },
   },
   'clean-close': {

@@ -2,7 +2,7 @@
 
 import { OUTAGE_MS } from '../../../../faults/vocabulary/call-faults.ts';
 import type { HeldCall, Protocol } from '../../../../runtime/abilities/points.ts';
-import { type ActiveFault, type CallFault, isFromService } from './call-fault.ts';
+import { type ActiveFault, type CallFault, injectError, isFromService } from './call-fault.ts';
 
 /** `blocked` outlasts a blocking pop of five seconds, so that the worker's next one is refused. */
 const READ_ONLY_MS = { usual: 3_000, blocked: 6_000 };
@@ -46,13 +46,13 @@ export const readOnly: CallFault = {
     const isBlocked = open.some(
       ({ call, pending }) => call.connection !== connection && pending.size > 0,
     );
-    fault.call.fail('read-only');
+    injectError(fault, fault.call, 'read-only');
     fault.tracked.finish(null);
     const refused = await refuseFor(
       fault,
       isBlocked ? READ_ONLY_MS.blocked : READ_ONLY_MS.usual,
       (call) => ids.has(call.connection) && call.canTurnReadOnly === true,
-      (call) => call.fail('read-only'),
+      (call) => injectError(fault, call, 'read-only'),
     );
     for (const { call } of open) call.close();
     fault.measure({ connections: open.length, refused: refused + 1 });

@@ -3,7 +3,7 @@
 import type { HeldCall } from '../../../../runtime/abilities/points.ts';
 import { callKey } from '../call-names.ts';
 import type { TrackedCall } from '../call-tracker.ts';
-import { type ActiveFault, type CallFault, isFromService } from './call-fault.ts';
+import { type ActiveFault, type CallFault, injectError, isFromService } from './call-fault.ts';
 
 /** More than the default size of common pools. */
 const TIMES = 25;
@@ -38,7 +38,8 @@ async function repeat(
   const inject = (call: HeldCall, { strand, finish }: TrackedCall): true => {
     last = { times: last.times + 1, ms: elapsedMs(), requests: load.requests };
     for (const id of strand.requests) failed.add(id);
-    call[method]();
+    if (method === 'fail') injectError(fault, call);
+    else call.reset();
     finish(null);
     return true;
   };
