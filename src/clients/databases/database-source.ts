@@ -45,8 +45,9 @@ export function databaseSource(step: DatabaseQuery): RowSource {
         ({ node }) => cluster.nodes.includes(node) || !cluster.allNodes.includes(node),
       );
       const used = members.length > 0 ? members : instances;
-      const targets = new Map(
-        used.map((each) => [{ ...targetOf(cluster, each, tls), ...login }, each]),
+      const { isAttached } = tlsContextOf(cluster);
+      const targets = new Map<Target, Instance>(
+        used.map((each) => [{ ...targetOf(cluster, each, tls), ...login, isAttached }, each]),
       );
       const driver: Driver = async (target, abort) => {
         const connection = await database.driver(target, abort);

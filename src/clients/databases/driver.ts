@@ -17,6 +17,8 @@ export interface Login extends Credentials {
 export interface Target extends Address, Login {
   /** Default: the choice of the client library. */
   readonly tls?: TlsOptions | false | undefined;
+  /** Ordeal did not start the server, so the network to it may be untrusted. */
+  readonly isAttached?: boolean | undefined;
 }
 
 export interface Query {

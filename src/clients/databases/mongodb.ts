@@ -25,6 +25,8 @@ type Send = (command: Document) => Promise<Document>;
 
 /** A parse error, and an unknown command, expression, stage or field. */
 const WRONG_COMMAND: readonly unknown[] = [9, 59, 168, 40_324, 40_415];
+/** The error of a server with `requireApiVersion`. Servers before 5.0 reject an API version. */
+const API_VERSION_REQUIRED = 498_870;
 const EXTENDED_JSON =
   /^\$(oid|uuid|date|binary|timestamp|regularExpression|m(in|ax)Key|number\w+)$/;
 
@@ -46,6 +48,7 @@ export const mongodb: Driver<MongoConnection> = async ({
 }) => {
   const { BSON: bson, MongoClient } = await import('mongodb');
   const closing = new AbortController();
+  let serverApi: '1' | undefined;
   const create = (authSource: string): Client =>
     new MongoClient(`mongodb://${host.includes(':') ? `[${host}]` : host}:${port}`, {
       ...(user !== undefined &&
@@ -56,6 +59,7 @@ export const mongodb: Driver<MongoConnection> = async ({
       directConnection: true,
       retryReads: false,
       retryWrites: false,
+      ...(serverApi && { serverApi }),
       serverMonitoringMode: 'poll',
       connectTimeoutMS: CONNECT_TIMEOUT_MS,
       serverSelectionTimeoutMS: CONNECT_TIMEOUT_MS,
@@ -63,7 +67,13 @@ export const mongodb: Driver<MongoConnection> = async ({
   let client = create(namedSource ?? 'admin');
   return {
     async open() {
-      await connect(client).catch((error: MongoServerError) => {
+      const connecting = connect(client).catch((error: MongoServerError) => {
+        if (error.code !== API_VERSION_REQUIRED || closing.signal.aborted) throw error;
+        serverApi = '1';
+        client = create(namedSource ?? 'admin');
+        return connect(client);
+      });
+      await connecting.catch((error: MongoServerError) => {
         if (error.codeName !== 'AuthenticationFailed' || namedSource || closing.signal.aborted)
           throw error;
         // An application's user is usually defined in its own database.

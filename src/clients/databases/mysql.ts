@@ -22,7 +22,7 @@ const PREPARE = `SET NAMES utf8mb4,
   sql_select_limit = ${MAX_ROWS + 1}, group_concat_max_len = ${MAX_BYTES}, autocommit = 1;
   SELECT CONCAT(@@read_only) IN ('0', 'OFF')`;
 
-export const mysql: Driver = async ({ tls, ...target }, abort) => {
+export const mysql: Driver = async ({ tls, isAttached, ...target }, abort) => {
   const { default: mysql2 } = await import('mysql2');
   // mysql2's destroy() only half-closes a socket of its own.
   const socket = connect({ host: target.host, port: target.port, noDelay: true });
@@ -39,6 +39,9 @@ export const mysql: Driver = async ({ tls, ...target }, abort) => {
     jsonStrings: true,
     typeCast,
   });
+  // Without TLS, a first login to MySQL 8 needs this. Older versions of mysql2 always request the
+  // key, and would warn about the option.
+  Object.assign(connection.config, { allowPublicKeyRetrieval: !isAttached });
   connection.on('error', () => undefined);
   let restartCount = limitBytes(socket, abort);
   if (tls) {

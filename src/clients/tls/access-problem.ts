@@ -60,7 +60,7 @@ const PROBLEMS: readonly (readonly [RegExp, AccessProblem])[] = [
     SERVER_WITHOUT_TLS,
   ],
   [
-    /SSL required|ER_SECURE_TRANSPORT_REQUIRED|HTTP request (was sent )?to (an )?HTTPS/,
+    /SSL required|ER_SECURE_TRANSPORT_REQUIRED|PUBLIC_KEY_RETRIEVAL_NOT_ALLOWED|HTTP request (was sent )?to (an )?HTTPS/,
     CLIENT_WITHOUT_TLS,
   ],
   [
