@@ -112,7 +112,15 @@ function orderOf(timelines: readonly Timeline[], { waits }: StandIns): readonly 
   const events = [...(timelines[0]?.keys() ?? [])];
   const isRequired = ([earlier, later]: Pair): boolean =>
     waits.some(({ service, on }) => earlier === `${on} ready` && later === `${service} started`);
+  // Compose starts the services that wait for the same conditions one by one, in any order.
+  const conditionsOf = (event: string): string =>
+    waits
+      .filter(({ service }) => event.startsWith(`${service} `))
+      .map(({ on }) => on)
+      .sort()
+      .join();
   const isClear = (pair: Pair): boolean =>
+    conditionsOf(pair[0]) !== conditionsOf(pair[1]) &&
     timelines.every((timeline) => gapMs(timeline, pair) > CLEARLY_EARLIER_MS);
   return events
     .flatMap((earlier) => events.map((later): Pair => [earlier, later]))
