@@ -3,6 +3,7 @@
 import type { HookLinks } from '../../config/definition.ts';
 import type { NodeId } from '../../node/types.ts';
 import { DOUBTFUL_MS, FirstUse } from '../first-use.ts';
+import { uncheckedByEnvironment } from '../ready/secure-links.ts';
 import { type RowSource, UnsentError } from '../steps/source.ts';
 import { fillKnown } from '../template.ts';
 import { accessProblemOf } from '../tls/access-problem.ts';
@@ -38,6 +39,8 @@ export function databaseSource(step: DatabaseQuery): RowSource {
     packages: [database.package],
     usesTls: Boolean(tls),
     async read(cluster, scope, signal) {
+      const cause = database.package === 'pg' && tls === undefined && uncheckedByEnvironment();
+      if (cause) tlsContextOf(cluster).warnUnverified(cause);
       const filled = overrides.map(([name, text]) => [name, fillKnown(text, scope)]);
       const login: Login = { ...inferred, ...Object.fromEntries(filled) };
       // Spares and removed nodes are left out.

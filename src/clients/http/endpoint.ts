@@ -52,7 +52,11 @@ export class Endpoint {
   /** The request of a hook, such as a health check. Follows redirects. */
   async get(path: string, signal: AbortSignal, bytesMax?: number): Promise<HttpResponse> {
     const response = await get(this.url + path, signal, bytesMax, this.send);
-    if (this.#links[HTTP_ACCESS] === undefined) return response;
+    if (this.#links[HTTP_ACCESS] === undefined) {
+      // Without the setting, only a server that names the cause ends the start early.
+      if (tlsProblemIn(response)) new FirstUse(this.#links, this.url).refuse(this.#node, NEEDS_TLS);
+      return response;
+    }
     const login = new FirstUse(this.#links, `GET ${this.#port} ${path}`);
     const problem = loginProblem(`GET ${path}`, response.status);
     if (response.ok) login.accept();

@@ -27,7 +27,7 @@ export function secureLinks<L extends Links & Partial<SecretLinks>>(
 }
 
 /** Without a `tls` setting, the `pg` driver takes its own from the environment. */
-function uncheckedByEnvironment(): string | null {
+export function uncheckedByEnvironment(): string | null {
   const mode = process.env['PGSSLMODE'] ?? '';
   if (mode === 'no-verify') return 'PGSSLMODE is no-verify';
   const isOff = process.env['NODE_TLS_REJECT_UNAUTHORIZED'] === '0';

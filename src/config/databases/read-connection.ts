@@ -39,10 +39,7 @@ export function readConnection(
     variables,
     (field) => (tlsAt?.field(field) ?? step).place,
   );
-  if (urlAt === null) {
-    const inferred = inferConnection(step, query, targets);
-    return { ...inferred, tls: tls ?? defaultTls(inferred.database) };
-  }
+  if (urlAt === null) return { ...inferConnection(step, query, targets), tls };
   const [other] = ['service', 'port', 'driver'].flatMap((name) => step.field(name) ?? []);
   if (other !== undefined)
     throw other.problem(`${other.key} cannot be combined with url`, 'remove one of the two');
@@ -60,15 +57,8 @@ export function readConnection(
     database,
     instances: instancesAt(urlAt, url, database, context),
     inferred: url.login,
-    tls: merged ?? defaultTls(database),
+    tls: merged,
   };
-}
-
-/** `pg` reads this variable by itself, and would turn off certificate checks without a warning. */
-function defaultTls(database: DatabaseAccess['database']): TlsSetting | undefined {
-  return database.package === 'pg' && process.env['PGSSLMODE'] === 'no-verify'
-    ? { verify: false }
-    : undefined;
 }
 
 function inferConnection(
