@@ -1,29 +1,4 @@
 #!/usr/bin/env bash
-# Unpacks packages of Debian unstable, with their dependencies, into a directory. Installs nothing.
+# Unpacks packages of Debian unstable for this machine, with their dependencies, into a directory. Installs nothing.
 # Usage: unpack-unstable.sh DIRECTORY PACKAGE…
-set -euo pipefail
-mkdir -p "$1"
-target=$(realpath "$1")
-shift
-
-state=$(mktemp -d -t ordeal-apt.XXXXXX)
-trap 'rm -rf "$state"' EXIT
-mkdir -p "$state"/{lists/partial,cache/archives/partial,empty,debs}
-mirror=$(apt-get indextargets --no-release-info --format '$(REPO_URI)' | awk '/\/debian\/$/ && !seen++')
-echo "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] ${mirror:?no Debian mirror is configured} sid main" \
-  >"$state/sources.list"
-
-unstable_apt() {
-  apt-get -qq -o Dir::Etc::sourcelist="$state/sources.list" -o Dir::Etc::sourceparts="$state/empty" \
-    -o Dir::State::lists="$state/lists" -o Dir::State::status=/dev/null -o Dir::Cache="$state/cache" \
-    -o Acquire::Languages=none -o APT::Sandbox::User=root "$@" </dev/null
-}
-
-unstable_apt update
-# These only configure or start an installed system.
-unneeded='^(systemd|libsystemd-shared|debconf|sysvinit-utils|libc-gconv-modules-extra)$'
-packages=$(unstable_apt --simulate --no-install-recommends install "$@" | awk '/^Inst/ {print $2}' | grep -vE "$unneeded")
-cd "$state/debs"
-# shellcheck disable=SC2086
-unstable_apt download $packages
-for archive in ./*.deb; do dpkg-deb --extract "$archive" "$target"; done
+exec "$(dirname "$0")/unpack-debian.sh" sid "$(dpkg --print-architecture)" "$@"

@@ -45,8 +45,8 @@ export function serverOf<Servers extends ServerImplementation>(
 
 /** `architecture` is that of the machine on which it runs, as Docker or Node.js call it. */
 export function serverClock({ tellsTime }: ServerImplementation, architecture: string): Capability {
-  if (!['amd64', 'x64'].includes(architecture)) {
-    const reason = `setting server clocks requires x86-64, but this machine is ${architecture}`;
+  if (!['amd64', 'x64', 'arm64'].includes(architecture)) {
+    const reason = `setting server clocks requires x86-64 or arm64, but this machine is ${architecture}`;
     return { available: false, reason, remedy: 'remove the clock nemesis' };
   }
   const mechanism = 'vDSO of each process';

@@ -1,14 +1,17 @@
 // Applies a clock setting to a node's processes. The kernel copies a vDSO on write, so no other clock
 // moves. A fork inherits the patch, but a new program does not, so a skew is reapplied periodically.
 
-import { closeSync, openSync, readdirSync, readFileSync, readSync, writeSync } from 'node:fs';
+import { closeSync, openSync, readdirSync, writeSync } from 'node:fs';
 import { type ClockTimer, createRealClock, hostMonotonicMs } from '../../../base/clock.ts';
 import type { ClockSetting } from '../../abilities/clocks.ts';
 import { isRight } from '../../clocks/wrong-clocks.ts';
 import { statOf } from '../neighbours.ts';
 import { clearStamp, readStamp, stampAddress } from './read-stamp.ts';
 import { servingProcesses } from './serving-processes.ts';
-import { patchFor, UnsupportedVdso, type Write } from './vdso-patch.ts';
+import { UnsupportedVdso, type Write } from './instruction-set.ts';
+import { isEmulator, readMappings, readMemory } from './mappings.ts';
+import { type MappedVdso, muslPatch } from './musl-patch.ts';
+import { patchFor } from './vdso-patch.ts';
 
 /** For about so long a program that has just started has the right time. */
 const SWEEP_MS = 50;
@@ -56,9 +59,9 @@ export class ClockKeeper {
 
   #apply(pid: number, setting: ClockSetting): string | null {
     try {
-      withMemory(pid, (memory) => patch(pid, memory, setting));
-      if (!isRight(setting)) this.#patched.add(pid);
-      return null;
+      const refusal = withMemory(pid, (memory) => patch(pid, memory, setting));
+      if (refusal === null && !isRight(setting)) this.#patched.add(pid);
+      return refusal;
     } catch (error) {
       const { code, message } = error as NodeJS.ErrnoException;
       const isRefused = error instanceof UnsupportedVdso || FORBIDDEN.includes(code);
@@ -89,40 +92,46 @@ function lastReadOf(pid: number, memory: number, setting: ClockSetting): number 
   const vdso = readVdso(pid, memory);
   const stamp = stampAddress(pid, memory);
   if (vdso === null || stamp === null) return null;
+  // An emulator's own reads say nothing about its program. It may have been patched as it started.
+  if (isEmulator(memory, vdso.mappings, vdso.image)) return null;
   const { writes, jumps } = patchFor(vdso.image, setting, stamp);
   return writes.length + jumps.length === 0 ? readStamp(memory, stamp) : null;
 }
 
-function patch(pid: number, memory: number, setting: ClockSetting): void {
+/** Returns why the process is left unchanged, or null. */
+function patch(pid: number, memory: number, setting: ClockSetting): string | null {
   const vdso = readVdso(pid, memory);
-  if (vdso === null) return;
+  if (vdso === null) return null;
   const write = ({ at, bytes }: Write) =>
     writeSync(memory, bytes, 0, bytes.length, vdso.start + at);
   const stamp = stampAddress(pid, memory);
   const { writes, jumps } = patchFor(vdso.image, setting, stamp);
+  if (jumps.length > 0 && isEmulator(memory, vdso.mappings, vdso.image)) {
+    return 'its program is built for another architecture, and runs in an emulator';
+  }
   writes.forEach(write);
   if (writes.length > 0 && stamp !== null) clearStamp(memory, stamp);
-  if (jumps.length === 0) return;
-  // A thread that stands within the five bytes of a jump would go on in the middle of it. None that
-  // waits does; a process that never waits is there for a nanosecond of each look at the clock.
-  const end = hostMonotonicMs() + IDLE_WAIT_MS_MAX;
-  while (isBusy(pid) && hostMonotonicMs() < end);
+  if (jumps.length > 0) waitUntilIdle(pid);
   jumps.forEach(write);
+  if (!isRight(setting)) muslPatch(pid, memory, vdso).forEach(write);
+  return null;
 }
 
-/** Null where it has none, as in the middle of its start. */
-function readVdso(pid: number, memory: number): { start: number; image: Buffer } | null {
-  const maps = readFileSync(`/proc/${pid}/maps`, 'latin1');
-  const [, ...range] = /^(\w+)-(\w+) .* \[vdso\]$/m.exec(maps) ?? [];
-  const [start = 0, end = 0] = range.map((address) => Number.parseInt(address, 16));
-  const image = Buffer.alloc(end - start);
-  try {
-    readSync(memory, image, 0, image.length, start);
-  } catch (error) {
-    // `memory` is that of the program which it was a moment ago.
-    if ((error as NodeJS.ErrnoException).code !== 'EIO') throw error;
-  }
-  return image.toString('latin1', 0, ELF_64.length) === ELF_64 ? { start, image } : null;
+/** Null if the process has none, as in the middle of its start. */
+function readVdso(pid: number, memory: number): MappedVdso | null {
+  const mappings = readMappings(pid);
+  const { start = 0, end = 0 } = mappings.find(({ name }) => name === '[vdso]') ?? {};
+  const image = readMemory(memory, start, end - start);
+  return image.toString('latin1', 0, ELF_64.length) === ELF_64 ? { start, image, mappings } : null;
+}
+
+/**
+ * Replacing instructions that a thread is executing is unsafe. A waiting thread is never among
+ * them, and a process that never waits is there for a nanosecond of each read of the clock.
+ */
+function waitUntilIdle(pid: number): void {
+  const end = hostMonotonicMs() + IDLE_WAIT_MS_MAX;
+  while (isBusy(pid) && hostMonotonicMs() < end);
 }
 
 function isBusy(pid: number): boolean {

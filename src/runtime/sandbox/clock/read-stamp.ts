@@ -8,6 +8,7 @@ import { readFileSync, readSync, writeSync } from 'node:fs';
 
 const AT_EXECFN = 31n;
 const WORD_BYTES = 8;
+/** The stack ends at a multiple of this, also with the larger pages of some arm64 kernels. */
 const PAGE_BYTES = 4_096;
 
 /** `memory` is the open /proc/PID/mem. Null if the stack does not have the expected layout. */

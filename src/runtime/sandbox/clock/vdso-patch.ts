@@ -1,80 +1,49 @@
-// What is written into the vDSO of a process, so that its wall clock is wrong. Programs read the
-// time by this small library of the kernel's (vdso(7)), whatever their language and however they
-// are linked; libfaketime does not reach Go, and hangs Redis. The idea is that of Chaos Mesh's
-// TimeChaos. x86-64 only.
+// The patch of a process's vDSO that shifts its wall clock. Programs read the time through this small
+// kernel library (vdso(7)), whatever their language and however they are linked; libfaketime does
+// not reach Go, and hangs Redis. The idea comes from Chaos Mesh's TimeChaos.
 //
-//   clock_gettime: jmp ─┐        the last 256 bytes, which the kernel leaves unused:
-//   gettimeofday:  jmp ─┼─►      │ choice │ setting │ setting │ code │
-//   time:          jmp ─┘
+//   clock_gettime: jump ─┐        the end of the last page, which is not part of the loaded segment:
+//   gettimeofday:  jump ─┼─►      │ choice │ setting │ setting │ code │
+//   time (x86-64): jump ─┘
 //
-// A new setting is written beside the one in force, and one byte then chooses it: no thread ever
-// reads half of one.
+// A new setting is written beside the current one, and one byte then selects it, so that no thread
+// reads half of a setting.
 
 import type { ClockSetting } from '../../abilities/clocks.ts';
 import { isRight } from '../../clocks/wrong-clocks.ts';
-
-export class UnsupportedVdso extends Error {}
-
-export interface Write {
-  /** Bytes from the start of the vDSO. */
-  readonly at: number;
-  readonly bytes: Buffer;
-}
+import { ARM64 } from './arm64.ts';
+import { MACHINES, machineOf, readLibrary } from './elf.ts';
+import { type InstructionSet, UnsupportedVdso, type Write } from './instruction-set.ts';
+import { X86_64 } from './x86-64.ts';
 
 export interface VdsoPatch {
-  /** In this order, whatever the process does meanwhile. */
+  /** Safe at any time, in this order. */
   readonly writes: readonly Write[];
-  /** After those, over code that is in use; none where the process has them already. */
+  /** These come last, and replace code that is in use. Empty if the process has them already. */
   readonly jumps: readonly Write[];
 }
 
-const ROOM_BYTES = 256;
-/** Places in the room. */
+/** Offsets from the choice. */
 const SETTINGS = [8, 40] as const;
-const ENTRIES = { __vdso_clock_gettime: 0x48, __vdso_gettimeofday: 0xa4, __vdso_time: 0xcf };
-
-const CODE = Buffer.from(
-  [
-    // clock_gettime(edi: clock, rsi: timespec)
-    'b8e4000000 0f05 85c0 7550', // the system call; return where it failed,
-    '85ff 7405 83ff05 7547', // or where the clock is neither REALTIME nor REALTIME_COARSE
-    '4c690600ca9a3b 4c034608', // r8 = the real time in nanoseconds
-    '4c8d0d92ffffff 4d0309', // r9 = the chosen setting: since, deviation, offset, stamp
-    '498b4918 e303 4c8901', // *stamp = r8, unless stamp is null
-    '4c89c0 492b01 49f76908 480facd020', // rax = (r8 - since) * deviation >> 32, in 128 bits
-    '4c01c0 49034110', // rax += r8 + offset
-    '4899 b900ca9a3b 48f7f9 488906 48895608', // timespec = rax / 10^9, rax % 10^9
-    '31c0 c3', // return 0
-    // gettimeofday(rdi: timeval, rsi: timezone)
-    'b860000000 0f05 4885ff 741e', // the system call, for the zone; return where timeval is null
-    '4889fe 31ff e88effffff', // clock_gettime(REALTIME, timeval)
-    '488b4608 31d2 b9e8030000 48f7f1 48894608', // its nanoseconds / 1000
-    '31c0 c3', // return 0
-    // time(rdi: time_t)
-    '57 4883ec10 4889e6 31ff e86affffff', // clock_gettime(REALTIME, on the stack)
-    '58 59 5f 4885ff 7403 488907 c3', // return its seconds, and store them unless rdi is null
-  ]
-    .join('')
-    .replaceAll(' ', ''),
-  'hex',
-);
+const CODE_OFFSET = 0x48;
 
 /**
  * The writes that give a process this setting; none if it has it, or needs no patch. `vdso` is its
  * current mapping, and `stamp` an address (see read-stamp.ts). Throws an `UnsupportedVdso`.
  */
 export function patchFor(vdso: Buffer, setting: ClockSetting, stamp: number | null): VdsoPatch {
-  const room = vdso.length - ROOM_BYTES;
+  const processor = instructionSetOf(vdso);
+  const room = vdso.length - processor.reservedBytes;
   const isMissing = ({ at, bytes }: Write) => !vdso.subarray(at, at + bytes.length).equals(bytes);
-  const code = { at: room + ENTRIES.__vdso_clock_gettime, bytes: CODE };
+  const code = { at: codeOffset(vdso), bytes: processor.code };
   if (isRight(setting) && isMissing(code)) return { writes: [], jumps: [] };
-  const { end, symbols } = readElf(vdso);
+  const { end, symbols } = readLibrary(vdso);
   if (end > room) throw new UnsupportedVdso('the vDSO of this kernel has no room for a clock');
-  const jumps = Object.entries(ENTRIES)
+  const jumps = Object.entries(processor.entries)
     .map(([name, entry]) => {
       const at = symbols.get(name);
       if (at === undefined) throw new UnsupportedVdso(`the vDSO of this kernel has no ${name}`);
-      return jump(at, room + entry);
+      return processor.redirect(at, code.at + entry, vdso);
     })
     .filter(isMissing);
   const [chosen, other] = vdso[room] === SETTINGS[0] ? SETTINGS : [SETTINGS[1], SETTINGS[0]];
@@ -94,33 +63,13 @@ function encode({ sinceMs, ratePpm, offsetMs }: ClockSetting, stamp: number | nu
 
 const quadwords = (...values: bigint[]): Buffer => Buffer.from(BigInt64Array.from(values).buffer);
 
-function jump(at: number, to: number): Write {
-  const bytes = Buffer.from([0xe9, 0, 0, 0, 0]);
-  bytes.writeInt32LE(to - (at + bytes.length), 1);
-  return { at, bytes };
+/** Where the patch's code begins in this vDSO. */
+export function codeOffset(vdso: Buffer): number {
+  return vdso.length - instructionSetOf(vdso).reservedBytes + CODE_OFFSET;
 }
 
-const PT_LOAD = 1;
-const PT_DYNAMIC = 2;
-const [DT_HASH, DT_STRTAB, DT_SYMTAB] = [4, 5, 6];
-
-/** Where what is loaded ends, and where each function begins (elf(5)); a vDSO is linked at 0. */
-function readElf(image: Buffer): { end: number; symbols: ReadonlyMap<string, number> } {
-  const word = (at: number): number => image.readUInt32LE(at);
-  const table = (start: number, length: number, entryBytes: number): readonly number[] =>
-    Array.from({ length }, (_, place) => start + place * entryBytes);
-  const entryOf = (entries: readonly number[], type: number): number => {
-    const found = entries.find((entry) => word(entry) === type);
-    if (found === undefined) throw new UnsupportedVdso('the vDSO of this kernel cannot be read');
-    return found;
-  };
-  const segments = table(word(0x20), image.readUInt16LE(0x38), 56);
-  const dynamic = entryOf(segments, PT_DYNAMIC);
-  const tags = table(word(dynamic + 8), word(dynamic + 32) / 16, 16);
-  const placeOf = (tag: number): number => word(entryOf(tags, tag) + 8);
-  const symbols = table(placeOf(DT_SYMTAB), word(placeOf(DT_HASH) + 4), 24).map((symbol) => {
-    const name = placeOf(DT_STRTAB) + word(symbol);
-    return [image.toString('latin1', name, image.indexOf(0, name)), word(symbol + 8)] as const;
-  });
-  return { end: word(entryOf(segments, PT_LOAD) + 40), symbols: new Map(symbols) };
+function instructionSetOf(vdso: Buffer): InstructionSet {
+  if (machineOf(vdso) === MACHINES.x64) return X86_64;
+  if (machineOf(vdso) === MACHINES.arm64) return ARM64;
+  throw new UnsupportedVdso('the vDSO of this kernel is neither for x86-64 nor for arm64');
 }

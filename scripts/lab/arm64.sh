@@ -1,0 +1,45 @@
+#!/usr/bin/env bash
+# Runs a command as root on an emulated arm64 machine without a network card, and prints its console.
+# Usage: arm64.sh ROOT COMMAND
+#   ROOT: from `unpack-debian.sh trixie arm64 ROOT linux-image-cloud-arm64 busybox bash dash mount …`
+set -euo pipefail
+root=$(realpath "$1")
+version=$(ls "$root/usr/lib/modules")
+
+# The packages' installation scripts have not run.
+depmod --basedir "$root" "$version"
+cp "$root/usr/share/base-passwd/passwd.master" "$root/etc/passwd"
+cp "$root/usr/share/base-passwd/group.master" "$root/etc/group"
+echo '127.0.0.1 localhost' >"$root/etc/hosts"
+echo 'nameserver 127.0.0.1' >"$root/etc/resolv.conf"
+for name in ip{,6}tables{,-save,-restore}; do ln -sf xtables-nft-multi "$root/usr/sbin/$name"; done
+
+printf '%s\n' "$2" >"$root/command"
+cat >"$root/init" <<'INIT'
+#!/bin/bash
+export PATH=/usr/sbin:/usr/bin HOME=/root
+mount -t proc proc /proc
+mount -t sysfs sysfs /sys
+mount -t cgroup2 cgroup /sys/fs/cgroup
+mount -t devtmpfs dev /dev
+# In memory, so that a slow disk of the host causes no timeouts.
+mount -t tmpfs run /run
+mount -t tmpfs tmp /tmp
+mount --make-rshared /
+ln -s /proc/self/fd /dev/fd
+busybox ip link set lo up
+bash /command </dev/null 2>&1 | cat
+busybox poweroff -f
+INIT
+chmod +x "$root/init"
+
+rm -f "$root.ext4"
+mkfs.ext4 -q -O ^has_journal -d "$root" "$root.ext4" 2G
+# With -icount, the guest's clock counts instructions, so a slow or busy host causes no timeouts.
+# The processor has pointer authentication, with a cheap algorithm, and branch target identification.
+exec qemu-system-aarch64 -machine virt -cpu max,pauth-impdef=on,sve=off -m 3072 -icount shift=0 -rtc clock=vm \
+  -nic none -nographic -no-reboot \
+  -drive "file=$root.ext4,format=raw,if=none,id=root,cache=unsafe" -device nvme,drive=root,serial=root \
+  -kernel "$root/boot/vmlinuz-$version" \
+  -append 'root=/dev/nvme0n1 rootwait rw init=/init console=ttyAMA0 loglevel=1 panic=-1 mitigations=off cryptomgr.notests' \
+  </dev/null
