@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Runs a command as root on an emulated arm64 machine without a network card, and prints its console.
-# Usage: arm64.sh ROOT COMMAND
-#   ROOT: from `unpack-debian.sh trixie arm64 ROOT linux-image-cloud-arm64 busybox bash dash mount …`
+# Usage: arm64.sh ROOT COMMAND [QEMU-OPTION…]
+#   ROOT: from `unpack-debian.sh trixie arm64 ROOT linux-image-cloud-arm64 busybox bash dash mount base-passwd …`
+#   QEMU-OPTION: such as `-kernel FILE`, or `-cpu max,pauth-impdef=on` for pointer authentication, which is slower
 set -euo pipefail
 root=$(realpath "$1")
 version=$(ls "$root/usr/lib/modules")
@@ -36,10 +37,9 @@ chmod +x "$root/init"
 rm -f "$root.ext4"
 mkfs.ext4 -q -O ^has_journal -d "$root" "$root.ext4" 2G
 # With -icount, the guest's clock counts instructions, so a slow or busy host causes no timeouts.
-# The processor has pointer authentication, with a cheap algorithm, and branch target identification.
-exec qemu-system-aarch64 -machine virt -cpu max,pauth-impdef=on,sve=off -m 3072 -icount shift=0 -rtc clock=vm \
+exec qemu-system-aarch64 -machine virt -cpu cortex-a72 -m 2048 -icount shift=0 -rtc clock=vm \
   -nic none -nographic -no-reboot \
   -drive "file=$root.ext4,format=raw,if=none,id=root,cache=unsafe" -device nvme,drive=root,serial=root \
   -kernel "$root/boot/vmlinuz-$version" \
   -append 'root=/dev/nvme0n1 rootwait rw init=/init console=ttyAMA0 loglevel=1 panic=-1 mitigations=off cryptomgr.notests' \
-  </dev/null
+  "${@:3}" </dev/null

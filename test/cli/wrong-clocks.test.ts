@@ -2,11 +2,14 @@
 // reads it.
 
 import { spawn } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { expect, it, onTestFinished } from 'vitest';
 import { serverClock } from '../../src/runtime/deployment/server-capabilities.ts';
 import { ClockKeeper } from '../../src/runtime/sandbox/clock/clock-keeper.ts';
 import { isThere } from '../support/requirements.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
 /** For each line that it is given: all its clocks, in milliseconds. */
 const PROGRAM = `
@@ -24,6 +27,7 @@ for _ in sys.stdin:
     }), flush=True)
 `;
 
+const IS_SUPPORTED = process.platform === 'linux' && ['x64', 'arm64'].includes(process.arch);
 const DAY_MS = 86_400_000;
 const monotonicMs = (): number => Number(process.hrtime.bigint()) / 1e6;
 
@@ -33,7 +37,7 @@ function expectBetween(value: number, least: number, most: number): void {
 }
 
 it('jumps, drifts and is right again, while its monotonic clock goes on', async ({ skip }) => {
-  skip(process.arch !== 'x64' || process.platform !== 'linux', 'this needs Linux on x86-64');
+  skip(!IS_SUPPORTED, 'this needs Linux on x86-64 or arm64');
   if (!isThere('python3', 'wrong clocks of servers')) return;
   const child = spawn('python3', ['-c', PROGRAM]);
   const pids = [Number(child.pid)];
@@ -65,8 +69,8 @@ it('jumps, drifts and is right again, while its monotonic clock goes on', async 
 
 /** Evaluates each line. `raw` bypasses the vDSO. */
 const READER = `
-import ctypes, socket, sys, time
-raw = lambda: ctypes.CDLL(None).syscall(201, None)
+import ctypes, mmap, socket, sys, time
+raw = lambda: ctypes.CDLL(None).syscall(${process.arch === 'x64' ? 228 : 113}, 0, (ctypes.c_long * 2)())
 kept = []
 for line in sys.stdin:
     kept.append(eval(line))
@@ -74,7 +78,7 @@ for line in sys.stdin:
 `;
 
 it('counts only the reads of the shifted clock by the server itself', async ({ skip }) => {
-  skip(process.arch !== 'x64' || process.platform !== 'linux', 'this needs Linux on x86-64');
+  skip(!IS_SUPPORTED, 'this needs Linux on x86-64 or arm64');
   if (!isThere('python3', 'wrong clocks of servers')) return;
   const pids: number[] = [];
   const start = () => {
@@ -103,12 +107,22 @@ it('counts only the reads of the shifted clock by the server itself', async ({ s
     await server('time.time()');
     expectBetween(Number(keeper.lastRead()), sinceMs, Date.now() + 1);
   }
+
+  // An emulator maps the header and the data of a foreign program, here one for s390x.
+  const foreign = join(temporaryFolder('clocks'), 'program');
+  writeFileSync(foreign, `${'\x7fELF\x02'.padEnd(18, '\0')}\x16`.padEnd(2 ** 18, '\0'));
+  const load = `[mmap.mmap(file.fileno(), 4096, mmap.MAP_PRIVATE, offset=at) for file in [open("${foreign}")] for at in (0, 2 ** 17)]`;
+  await server(`${load}, time.time()`);
+  expect(keeper.lastRead()).toBeNull();
+  keeper.set({ offsetMs: 0, ratePpm: 1e6, sinceMs: 0 });
+  await start()(load);
+  expect(keeper.set({ offsetMs: DAY_MS, ratePpm: 1e6, sinceMs: 0 })).toContain('in an emulator');
   keeper.set({ offsetMs: 0, ratePpm: 1e6, sinceMs: 0 });
 });
 
 it('is refused on other architectures', () => {
-  expect(serverClock({ tellsTime: true }, 'arm64')).toMatchObject({
+  expect(serverClock({ tellsTime: true }, 's390x')).toMatchObject({
     available: false,
-    reason: expect.stringContaining('requires x86-64'),
+    reason: expect.stringContaining('requires x86-64 or arm64'),
   });
 });

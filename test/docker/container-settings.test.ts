@@ -156,7 +156,7 @@ describeWithEngine('containers with the settings of a Compose file', () => {
     cluster = new DockerCluster(engine(), image, new ServerImages(engine(), () => undefined), {
       ...specFor(['a', 'b'], runFolder, runId),
       implementation: { kind: 'server', node, helpers: ['c'], subnets: [FRONT, BACK] },
-      needs: ['cut-links', 'clog-links', ...(process.arch === 'x64' ? ['skew-clock-offset'] : [])],
+      needs: ['cut-links', 'clog-links', 'skew-clock-offset'],
     });
     await cluster.start();
   }, 120_000);
@@ -274,8 +274,8 @@ describeWithEngine('containers with the settings of a Compose file', () => {
   });
 
   it('can be paused, killed and restarted, and keep their copy and their clock', async () => {
-    const offsetMs = process.arch === 'x64' ? 3_600_000 : 0;
-    if (offsetMs > 0) await cluster.clocks.setClock('a', { offsetMs, ratePpm: 1_000_000 });
+    const offsetMs = 3_600_000;
+    await cluster.clocks.setClock('a', { offsetMs, ratePpm: 1_000_000 });
     await cluster.processes.pause('a');
     expect(await cluster.nodeState('a')).toMatchObject({ status: 'paused' });
     await cluster.processes.resume('a');

@@ -18,7 +18,7 @@ const PLAN = [
 
 describeWithEngine('the clock of etcd, a Go program without a clock hook', () => {
   it.for(['docker', ...nightlyRows('process')])('is verified in %s', async (runtime, { skip }) => {
-    skip(process.arch !== 'x64', 'clocks of servers are set on x86-64 only');
+    skip(process.arch !== 'x64', "Debian 12's etcd reads the time through the vDSO only on x86-64");
     const folder = temporaryFolder('clocks');
     writeFileSync(join(folder, 'plan.json'), JSON.stringify(PLAN));
     const words = `run etcd --nodes 1 --plan plan.json --time-limit 8s --json --runtime ${runtime}`;
@@ -35,8 +35,7 @@ describeWithEngine('the clock of etcd, a Go program without a clock hook', () =>
 describeWithEngine('the clock of Redis', () => {
   it.for(['docker', ...nightlyRows('process')])(
     'stays wrong over a kill in %s',
-    async (runtime, { skip }) => {
-      skip(process.arch !== 'x64', 'clocks of servers are set on x86-64 only');
+    async (runtime) => {
       const folder = temporaryFolder('clocks');
       writeFileSync(join(folder, 'plan.json'), JSON.stringify(PLAN));
       const words = `run redis --nodes 1 --plan plan.json --time-limit 8s --json --runtime ${runtime}`;

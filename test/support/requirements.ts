@@ -13,8 +13,10 @@ const mysql8 = (part, program) =>
 
 /** For programs that are not in a Debian package of the same name. */
 const REMEDIES = {
+  'aarch64-linux-gnu-gcc': apt('gcc-aarch64-linux-gnu libc6-dev-arm64-cross'),
   actionlint: conda('actionlint'),
   cc: apt('gcc libc6-dev'),
+  depmod: apt('kmod'),
   docker: apt('docker.io'),
   dockerd: apt('docker.io'),
   etcd: apt('etcd-server'),
@@ -29,6 +31,7 @@ const REMEDIES = {
   nsenter: apt('util-linux'),
   pg_ctlcluster: apt('postgresql'),
   postgres: apt('postgresql'),
+  'qemu-system-aarch64': apt('qemu-system-arm'),
   unshare: apt('util-linux'),
 };
 

@@ -1,16 +1,16 @@
 // Applies a clock setting to a node's processes. The kernel copies a vDSO on write, so no other clock
 // moves. A fork inherits the patch, but a new program does not, so a skew is reapplied periodically.
 
-import { closeSync, openSync, readdirSync, writeSync } from 'node:fs';
+import { closeSync, openSync, readdirSync, readFileSync, writeSync } from 'node:fs';
 import { type ClockTimer, createRealClock, hostMonotonicMs } from '../../../base/clock.ts';
 import type { ClockSetting } from '../../abilities/clocks.ts';
 import { isRight } from '../../clocks/wrong-clocks.ts';
 import { statOf } from '../neighbours.ts';
+import { UnsupportedVdso, type Write } from './instruction-set.ts';
+import { findMappings, isEmulator, readMemory } from './mappings.ts';
+import { type MappedVdso, muslPatch } from './musl-patch.ts';
 import { clearStamp, readStamp, stampAddress } from './read-stamp.ts';
 import { servingProcesses } from './serving-processes.ts';
-import { UnsupportedVdso, type Write } from './instruction-set.ts';
-import { isEmulator, readMappings, readMemory } from './mappings.ts';
-import { type MappedVdso, muslPatch } from './musl-patch.ts';
 import { patchFor } from './vdso-patch.ts';
 
 /** For about so long a program that has just started has the right time. */
@@ -93,7 +93,7 @@ function lastReadOf(pid: number, memory: number, setting: ClockSetting): number 
   const stamp = stampAddress(pid, memory);
   if (vdso === null || stamp === null) return null;
   // An emulator's own reads say nothing about its program. It may have been patched as it started.
-  if (isEmulator(memory, vdso.mappings, vdso.image)) return null;
+  if (isEmulator(memory, vdso.maps, vdso.image)) return null;
   const { writes, jumps } = patchFor(vdso.image, setting, stamp);
   return writes.length + jumps.length === 0 ? readStamp(memory, stamp) : null;
 }
@@ -106,7 +106,7 @@ function patch(pid: number, memory: number, setting: ClockSetting): string | nul
     writeSync(memory, bytes, 0, bytes.length, vdso.start + at);
   const stamp = stampAddress(pid, memory);
   const { writes, jumps } = patchFor(vdso.image, setting, stamp);
-  if (jumps.length > 0 && isEmulator(memory, vdso.mappings, vdso.image)) {
+  if (jumps.length > 0 && isEmulator(memory, vdso.maps, vdso.image)) {
     return 'its program is built for another architecture, and runs in an emulator';
   }
   writes.forEach(write);
@@ -119,10 +119,10 @@ function patch(pid: number, memory: number, setting: ClockSetting): string | nul
 
 /** Null if the process has none, as in the middle of its start. */
 function readVdso(pid: number, memory: number): MappedVdso | null {
-  const mappings = readMappings(pid);
-  const { start = 0, end = 0 } = mappings.find(({ name }) => name === '[vdso]') ?? {};
+  const maps = readFileSync(`/proc/${pid}/maps`, 'utf8');
+  const { start = 0, end = 0 } = findMappings(maps, ' [vdso]')[0] ?? {};
   const image = readMemory(memory, start, end - start);
-  return image.toString('latin1', 0, ELF_64.length) === ELF_64 ? { start, image, mappings } : null;
+  return image.toString('latin1', 0, ELF_64.length) === ELF_64 ? { start, image, maps } : null;
 }
 
 /**

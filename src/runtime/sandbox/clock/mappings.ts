@@ -1,9 +1,9 @@
 // The memory mappings of a process. See proc_pid_maps(5).
 
-import { readFileSync, readSync } from 'node:fs';
+import { readSync } from 'node:fs';
 import { HEADER_BYTES, machineOf } from './elf.ts';
 
-export interface Mapping {
+interface Mapping {
   readonly start: number;
   readonly end: number;
   /** Such as `r-xp`. */
@@ -15,9 +15,12 @@ export interface Mapping {
   readonly name: string;
 }
 
-/** Leaves out anonymous mappings. */
-export function readMappings(pid: number): readonly Mapping[] {
-  const text = readFileSync(`/proc/${pid}/maps`, 'utf8');
+/** Parses only the lines of /proc/PID/maps that contain `part`, because there can be thousands. */
+export function findMappings(maps: string, part: string): readonly Mapping[] {
+  const text = maps
+    .split('\n')
+    .filter((line) => line.includes(part))
+    .join('\n');
   return [...text.matchAll(/^(\w+)-(\w+) (\S+) (\w+) (\S+ \d+) +(\S.*)$/gm)].map(
     ([, start, end, permissions = '', fileOffset, fileId = '', name = '']) => ({
       start: Number(`0x${start}`),
@@ -41,9 +44,9 @@ export function readMemory(memory: number, address: number, length: number): Buf
   return bytes;
 }
 
-/** Whether the process has loaded a program for another processor, as QEMU and Rosetta do. */
-export function isEmulator(memory: number, mappings: readonly Mapping[], vdso: Buffer): boolean {
-  const files = mappings.filter(({ name, permissions }) => name[0] === '/' && permissions[3] === 'p');
+/** Whether the process has loaded a program for another processor, as an emulator does. */
+export function isEmulator(memory: number, maps: string, vdso: Buffer): boolean {
+  const files = findMappings(maps, ' /').filter(({ permissions }) => permissions[3] === 'p');
   // Only programs have a writable segment later in the file. Reading a mapped data file could
   // block on a disk fault.
   const programs = new Set(

@@ -6,14 +6,14 @@ import { readFileSync } from 'node:fs';
 import { findClockSystemCall, redirectSystemCall } from './arm64.ts';
 import { MACHINES, machineOf, readLibrary } from './elf.ts';
 import type { Write } from './instruction-set.ts';
-import { type Mapping, readMemory } from './mappings.ts';
+import { findMappings, readMemory } from './mappings.ts';
 import { codeOffset } from './vdso-patch.ts';
 
 export interface MappedVdso {
   readonly start: number;
   readonly image: Buffer;
-  /** All mappings of its process. */
-  readonly mappings: readonly Mapping[];
+  /** The text of its process's /proc/PID/maps. */
+  readonly maps: string;
 }
 
 /** Its names in Alpine and in Debian. */
@@ -25,7 +25,9 @@ const systemCalls = new Map<string, number | null>();
 /** The missing writes, in order, for a process whose vDSO is patched. */
 export function muslPatch(pid: number, memory: number, vdso: MappedVdso): readonly Write[] {
   if (machineOf(vdso.image) !== MACHINES.arm64) return [];
-  const text = vdso.mappings.find(({ name, permissions }) => permissions === 'r-xp' && MUSL.test(name));
+  const text = findMappings(vdso.maps, 'musl').find(
+    ({ name, permissions }) => permissions === 'r-xp' && MUSL.test(name),
+  );
   if (text === undefined) return [];
   if (!systemCalls.has(text.fileId)) {
     systemCalls.set(text.fileId, findInFile(`/proc/${pid}/root${text.name}`));
@@ -34,7 +36,10 @@ export function muslPatch(pid: number, memory: number, vdso: MappedVdso): readon
   if (offset === null) return [];
   const address = text.start - text.fileOffset + offset;
   const instruction = readMemory(memory, address, 4);
-  return redirectSystemCall({ at: address - vdso.start, bytes: instruction }, codeOffset(vdso.image));
+  return redirectSystemCall(
+    { at: address - vdso.start, bytes: instruction },
+    codeOffset(vdso.image),
+  );
 }
 
 function findInFile(path: string): number | null {

@@ -1,16 +1,10 @@
-# Runs in the emulated machine. Prints a line `result NAME JSON` for each step.
+# Runs in the emulated machine. Prints its results as lines `result NAME JSON`.
 cd /lab
-step() { echo "result $1 $("${@:2}" | tr -d '\n')"; }
-run() { node node_modules/ordeal/bin/ordeal.mjs run "$@" --seed 1 --time-limit 8s --json; }
+unshare --pid --fork --mount-proc bash container.sh
 
-step glibc node shift-reader.mjs ./reader-glibc
-step musl node shift-reader.mjs ./reader-musl
-step process run with-hook --runtime process --nodes 2 --plan two-nodes.json
-step stamps run without-hook --runtime process --nodes 3 --plan three-nodes.json
-
-dockerd --data-root /run/docker-data --ip6tables=false >/tmp/dockerd.log 2>&1 &
-until busybox grep -qs 'API listen' /tmp/dockerd.log; do
-  kill -0 $! || exec cat /tmp/dockerd.log
-  sleep 1
+node node_modules/ordeal/bin/ordeal.mjs run servers --runtime process --nodes 3 --seed 1 \
+  --plan plan.json --time-limit 8s --rate 2 --concurrency 3 --json >/tmp/run.json
+echo "result run $(tr -d '\n' </tmp/run.json)"
+for id in n1 n2; do
+  busybox find runs -name "$id.log" -exec busybox sed -En "s/.*offset (-?[0-9]+).*/result $id \1/p" {} +
 done
-step docker run with-hook --runtime docker --nodes 2 --plan two-nodes.json

@@ -4,8 +4,16 @@
 #include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/syscall.h>
 #include <sys/time.h>
 #include <time.h>
+#include <unistd.h>
+
+static double read_real(clockid_t clock) {
+  struct timespec now;
+  syscall(SYS_clock_gettime, clock, &now);
+  return now.tv_sec * 1e3 + now.tv_nsec / 1e6;
+}
 
 static double read_clock(clockid_t clock) {
   struct timespec now;
@@ -21,6 +29,8 @@ static double read_time_of_day(void) {
 }
 
 static void *keep_reading(void *unused) {
+  /* Leaves most of the single processor to the agent. */
+  nice(15);
   for (;;) {
     read_clock(CLOCK_REALTIME);
     read_time_of_day();
@@ -33,8 +43,11 @@ int main(void) {
   if (pthread_create(&thread, NULL, keep_reading, NULL) != 0) abort();
   while (getchar() != EOF) {
     if (clock_gettime(99, &unused) != -1 || errno != EINVAL) abort();
-    printf("{\"fine\": [%f, %f], \"coarse\": [%f, %f], \"monotonic\": %f}\n", read_clock(CLOCK_REALTIME),
-           read_time_of_day(), read_clock(CLOCK_REALTIME_COARSE), time(NULL) * 1e3, read_clock(CLOCK_MONOTONIC));
+    double before = read_real(CLOCK_REALTIME);
+    printf("{\"fine\": [%f, %f], ", read_clock(CLOCK_REALTIME), read_time_of_day());
+    printf("\"coarse\": [%f, %f], ", read_clock(CLOCK_REALTIME_COARSE), time(NULL) * 1e3);
+    printf("\"monotonicError\": %f, ", read_clock(CLOCK_MONOTONIC) - read_real(CLOCK_MONOTONIC));
+    printf("\"before\": %f, \"after\": %f}\n", before, read_real(CLOCK_REALTIME));
     fflush(stdout);
   }
 }

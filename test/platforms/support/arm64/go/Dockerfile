@@ -1,3 +1,0 @@
-FROM scratch
-COPY server /server
-ENTRYPOINT ["/server"]
