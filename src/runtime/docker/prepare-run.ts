@@ -1,9 +1,6 @@
 // What the nodes of a run share, prepared before the first of them is created: the network, their
 // addresses, and the copy of the project's files.
 
-import { CapabilityError } from '../../base/errors.ts';
-import type { NodeId } from '../../node/types.ts';
-import { disturbsClocks } from '../clocks/wrong-clocks.ts';
 import { type AddressPlan, planAddresses } from '../deployment/address-plan.ts';
 import type { Deployment } from '../deployment/deployment.ts';
 import { hostnameOf } from '../deployment/hostname.ts';
@@ -16,7 +13,6 @@ import type { ClusterSpec } from '../types.ts';
 import { fixedRanges } from './fixed-addresses.ts';
 import { runLabels } from './labels.ts';
 import { createNetwork, type Network, type RunName } from './network.ts';
-import { fitsPlatform, platformOf } from './platform.ts';
 import { copyProject, type ProjectCopy, type ProjectCopyParts } from './project-copy.ts';
 
 /** No node's name has a dot in this place. */
@@ -30,7 +26,7 @@ export interface RunPreparation {
 
 export interface PreparationParts extends Omit<ProjectCopyParts, 'name' | 'labels'> {
   readonly run: RunName;
-  readonly spec: LaunchSpec & Pick<ClusterSpec, 'needs' | 'snapshot'>;
+  readonly spec: LaunchSpec & Pick<ClusterSpec, 'snapshot'>;
   /** Null if the nodes are not servers. */
   readonly deployment: Deployment | null;
 }
@@ -40,11 +36,6 @@ export async function prepareRun(parts: PreparationParts): Promise<RunPreparatio
   const { engine, resources, run, spec, deployment } = parts;
   const subnets = deployment?.services.subnets ?? [];
   const members = deployment?.members.map((id) => ({ id, node: deployment.planned(id) })) ?? [];
-  if (spec.needs?.some(disturbsClocks)) {
-    for (const { id, node } of members.slice(0, spec.nodes.length)) {
-      for (const process of node.processes) checkClock(id, process, engine.architecture);
-    }
-  }
   const later = await prepareLaunches(parts);
   const fixed = members.flatMap(({ node }) => node.fixedAddresses ?? []);
   const network = await createNetwork(engine, resources, run, fixedRanges(subnets, fixed));
@@ -83,14 +74,4 @@ async function prepareLaunches({
     await withPlace(deployment.services, () => inVersion(node.launch, () => images.prepare(node)));
   }
   return later.flatMap(({ processes }) => processes);
-}
-
-/** A clock is set by patching the vDSO, which is known to work only without emulation. */
-function checkClock(id: NodeId, process: ServerProcess, architecture: string): void {
-  const platform = platformOf(process);
-  if (fitsPlatform(architecture, platform)) return;
-  throw new CapabilityError({
-    message: `the clock of ${id} cannot be set: its platform is ${platform}, and the engine's is ${architecture}`,
-    hint: 'remove the clock nemesis or the platform setting (platform: or DOCKER_DEFAULT_PLATFORM)',
-  });
 }

@@ -26,11 +26,11 @@ import { NODE_COUNT_MAX } from '../sandbox/subnet.ts';
 import type { Capabilities, Capability, Cluster, ClusterSpec, Runtime } from '../types.ts';
 import { DockerCluster } from './cluster.ts';
 import { tryEngineMount } from './disk-container.ts';
+import { emulatedClock } from './emulated-clock.ts';
 import { call, type Engine, engineLost, findEngine, pingEngine } from './engine.ts';
 import { findImage } from './find-image.ts';
 import { ensureNodeImage, type NodeImage } from './node-image.ts';
 import { findPayload, type Payload } from './package-files.ts';
-import { fitsPlatform, platformOf } from './platform.ts';
 import { ServerImages } from './server-image.ts';
 
 export interface DockerRuntimeOptions {
@@ -72,12 +72,8 @@ async function findCapabilities(
   const members = deployment.all();
   // The other images are prepared side by side, when their nodes start.
   for (const first of members.slice(0, 1)) await withPlace(server, () => servers.prepare(first));
-  const isEmulated = members
-    .flatMap(({ processes }) => processes)
-    .some((process) => !fitsPlatform(engine.architecture, platformOf(process)));
-  // With a hook, `prepareRun` refuses by name, so that a default nemesis is not dropped silently.
   const clock =
-    isEmulated && !server.tellsTime ? EMULATED_CLOCK : serverClock(server, engine.architecture);
+    (await emulatedClock(engine, deployment)) ?? serverClock(server, engine.architecture);
   const fixed = members.flatMap(({ fixedAddresses = [] }) => fixedAddresses);
   const isFixed = [...(server.subnets ?? []), ...fixed].length > 0;
   const usesTee = meansFor('duplicate-messages', image.facilities) === 'tee';
@@ -88,12 +84,6 @@ async function findCapabilities(
       addressObstacle(deployment) ?? fromFacility(image.facilities.found.addresses, IPROUTE_REMEDY),
   };
 }
-
-const EMULATED_CLOCK: Capability = {
-  available: false,
-  reason: 'the clock of a service with a foreign platform cannot be set',
-  remedy: 'remove the clock nemesis or the platform setting (platform: or DOCKER_DEFAULT_PLATFORM)',
-};
 
 interface Prepared {
   readonly servers: ServerImages;

@@ -1,9 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { planAddresses } from '../../../../src/runtime/deployment/address-plan.ts';
-import { deploymentOf } from '../../../../src/runtime/deployment/deployment.ts';
 import { fixedHosts, translationRules } from '../../../../src/runtime/docker/fixed-addresses.ts';
 import { networkSettingsOf } from '../../../../src/runtime/docker/network-settings.ts';
-import { prepareRun } from '../../../../src/runtime/docker/prepare-run.ts';
 import { inboundRules, parseListeners } from '../../../../src/runtime/sandbox/inbound-addresses.ts';
 
 const members = (...fixed: string[][]) =>
@@ -88,25 +86,5 @@ describe("a sandbox's settings", () => {
         'net.ipv4.ip_local_reserved_ports': '8080,10000-19999,61000-62999',
       },
     });
-  });
-});
-
-describe('a clock fault', () => {
-  it('is refused for a foreign platform', async () => {
-    const container = { platform: 'linux/arm64/v8' };
-    const implementation = {
-      kind: 'server',
-      node: () => ({ processes: [{ sources: [], container }] }),
-    };
-    const spec = { implementation, nodes: ['db'], needs: ['skew-clock-offset'] };
-    await expect(
-      prepareRun({
-        engine: { architecture: 'amd64' },
-        spec,
-        deployment: deploymentOf(spec, 'docker'),
-      }),
-    ).rejects.toThrow(
-      "the clock of db cannot be set: its platform is linux/arm64/v8, and the engine's is amd64",
-    );
   });
 });
