@@ -9,9 +9,10 @@ import { linkNodes, type PlaceAt } from './link-nodes.ts';
 
 /**
  * The parser's measured heap use, rounded up: at most 660 bytes for a token with its spaces, 90 for a
- * comment or line break, and 32 for each character of a quoted or block scalar. `base` is for Ordeal.
+ * comment or line break, 32 for each character in double quotes, and 240 for each line of another
+ * scalar. `base` is for Ordeal.
  */
-const HEAP_BYTES = { base: 32 * 2 ** 20, token: 700, layout: 100, character: 32 };
+const HEAP_BYTES = { base: 32 * 2 ** 20, token: 700, layout: 100, character: 32, line: 240 };
 /** Such a file fits in any heap in which Ordeal can run. */
 const SMALL_FILE_LENGTH = 20_000;
 
@@ -50,13 +51,21 @@ function checkSize(path: string, source: string, limit: Limit): void {
   const meter = createMeter(limit);
   let bytes = HEAP_BYTES.base;
   for (const token of new Lexer().lex(source)) {
-    if (/^["']|\n./.test(token)) bytes += token.length * HEAP_BYTES.character;
+    bytes += textBytes(token);
     if (token === CST.SCALAR || token.startsWith(' ')) continue;
     meter(1, path);
     bytes += /^[#\r\n]/.test(token) ? HEAP_BYTES.layout : HEAP_BYTES.token;
   }
   const limitBytes = heapLimitBytes();
   if (bytes > limitBytes) throw overHeap(path, limitBytes, bytes);
+}
+
+/** The parser joins a double-quoted scalar from characters, and others from lines and `''` escapes. */
+function textBytes(token: string): number {
+  if (token.startsWith('"')) return token.length * HEAP_BYTES.character;
+  let bytes = 0;
+  for (const joint = /\n(?!$)|''/g; joint.test(token); ) bytes += HEAP_BYTES.line;
+  return bytes;
 }
 
 function* syntaxTrees(source: string, lines: LineCounter, placeAt: PlaceAt): Generator<CST.Token> {
