@@ -7,8 +7,8 @@ import type { LocatedValue } from '../../yaml/located-value.ts';
 const BRACED_WORD = /(?<![$%@#^\\{])\{ *([a-z_][\w-]*) *\}/gi;
 /** Complete statements of awk and of kubectl's JSONPath. */
 const KEYWORDS = ['print', 'next', 'nextfile', 'exit', 'getline', 'break', 'continue', 'end'];
-/** After one of these, braces may be in a string, a comment or a here-document, or belong to xargs. */
-const OTHER_SYNTAX = /['"#]|<<|\bxargs\b/;
+/** After one of these, braces may be in a string, a comment or a here-document, or belong to a tool. */
+const OTHER_SYNTAX = /['"#]|<<|\b(xargs|parallel|sed|perl|[ef]?grep|jq|yq)\b/;
 const KNOWN = ['node', 'host'];
 
 /** Returns notes. Throws an `InputError` if the shell itself would get a variant such as `{Node}`. */

@@ -26,6 +26,8 @@ it.each([
   ['rm -f down-{nod}', '{nod}'],
   ["ssh {host} 'rm -f down-{Node}'", '{Node}'],
   ["jq '{Node}' members.json", '{Node}'],
+  ['sed s/{HOST}/{host}/ start.template | sh', '{HOST}'],
+  ['jq {Node} members.json', '{Node}'],
 ])('accepts %s with a note', async (heal, written) => {
   expect((await systemWith(heal)).notes).toEqual([
     expect.stringContaining(`heal: ${written} is passed on unchanged`),
