@@ -6,6 +6,7 @@ import { randomBytes } from 'node:crypto';
 import { hostWallMs } from '../../base/clock.ts';
 import { ownerName, stateOfOwner } from '../../base/owner.ts';
 import { shortHash } from '../../base/short-hash.ts';
+import type { ServerProcess } from '../implementation.ts';
 import { call, type Engine } from './engine.ts';
 import { findImage } from './find-image.ts';
 
@@ -54,6 +55,24 @@ export async function keepBuild(engine: Engine, name: string): Promise<string> {
   // The engine cannot always list images while another process removes one. The next build will.
   const tags = await listBuildTags(engine).catch(() => []);
   for (const tag of surplusTags(tags)) await removeTag(engine, tag.name);
+  return name;
+}
+
+/**
+ * Gives a built image a name for the user, which depends only on the build's settings, and which later
+ * builds do not remove. Resolves to null if the process has no Dockerfile.
+ */
+export async function addStableTag(
+  { docker }: Engine,
+  id: string,
+  { sources, container }: ServerProcess,
+): Promise<string | null> {
+  const source = sources.find(({ kind }) => kind !== 'command');
+  if (source?.kind !== 'build') return null;
+  const { kind: _, ...settings } = source;
+  const tag = shortHash(JSON.stringify({ ...settings, platform: container?.platform }));
+  const name = `${BUILD_REPOSITORY}:${tag}`;
+  await call(`tagging the image ${name}`, docker.getImage(id).tag({ repo: BUILD_REPOSITORY, tag }));
   return name;
 }
 

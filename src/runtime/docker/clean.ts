@@ -3,6 +3,7 @@
 
 import { createRealClock, sleep } from '../../base/clock.ts';
 import { BUILD_REPOSITORY } from './build-tags.ts';
+import { COMMIT_COMMENT } from './commit-image.ts';
 import { DISK_SUFFIX, DiskContainer } from './disk-container.ts';
 import { call, type Engine } from './engine.ts';
 import { BUILDING, IMAGE_LABEL, type Labels, ownerState, RUN_LABEL, TOOL_LABEL } from './labels.ts';
@@ -135,15 +136,25 @@ async function findImages(engine: Engine): Promise<readonly Leftover[]> {
       (filters) => call('listing images', engine.docker.listImages({ filters })),
     ),
   );
-  // By tag, so that the base goes when the last image on it has gone; nameless ones by id. An image
-  // that somebody built on ours inherits its labels, but not its name.
-  const names = listed.flat().flatMap((image) => {
-    const tags = (image.RepoTags ?? []).filter((tag) => tag !== '<none>:<none>');
-    return tags.length > 0 ? tags.filter((tag) => OWN_TAG.test(tag)) : [image.Id];
-  });
+  // An image that a user built on one of Ordeal's inherits its labels, but not its name.
+  const names: string[] = [];
+  for (const { Id, RepoTags } of listed.flat()) {
+    const tags = (RepoTags ?? []).filter((tag) => tag !== '<none>:<none>');
+    names.push(...tags.filter((tag) => OWN_TAG.test(tag)));
+    if (tags.length === 0 && (await hasOwnLastLayer(engine, Id))) names.push(Id);
+  }
   return [...new Set(names)]
     .sort((a, b) => Number(a.startsWith('ordeal-base:')) - Number(b.startsWith('ordeal-base:')))
     .map((name) => ({ kind: 'image', name, run: null, owner: 'unknown' }));
+}
+
+/** For an image with Ordeal's label. An import has no parent from which to inherit that. */
+async function hasOwnLastLayer({ docker }: Engine, id: string): Promise<boolean> {
+  const history: Promise<readonly { readonly Comment?: string }[]> = docker.getImage(id).history();
+  // Another process may have removed the image since it was listed.
+  const layers = await call('reading the history of an image', history).catch(() => []);
+  const comment = layers[0]?.Comment ?? '';
+  return comment === COMMIT_COMMENT || (layers.length === 1 && /^imported from/i.test(comment));
 }
 
 function leftover(kind: ResourceKind, name: string, labels: Labels | null): Leftover {

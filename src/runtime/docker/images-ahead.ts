@@ -2,6 +2,7 @@
 
 import { Deployment } from '../deployment/deployment.ts';
 import type { NodeKind } from '../implementation.ts';
+import { addStableTag } from './build-tags.ts';
 import type { Engine } from './engine.ts';
 import { type ServerImage, ServerImages } from './server-image.ts';
 
@@ -18,6 +19,13 @@ export async function imagesAhead(
   const images = new ServerImages(engine, progress);
   const deployment = new Deployment(kind, 'docker');
   const processes = deployment.nodes.flatMap((id) => deployment.planned(id).processes);
-  const found = await Promise.all(processes.map((process) => images.of(process)));
-  return [...new Map(found.map((image) => [image.name, image])).values()];
+  await Promise.all(processes.map((process) => images.of(process)));
+  const named = new Map<string, ServerImage>();
+  // One at a time: the containerd store refuses concurrent changes of a tag.
+  for (const process of processes) {
+    const image = await images.of(process);
+    const name = (await addStableTag(engine, image.id, process)) ?? image.name;
+    named.set(name, { ...image, name });
+  }
+  return [...named.values()];
 }

@@ -145,6 +145,20 @@ describe('clean', () => {
     );
   });
 
+  it('keeps an untagged image that a user built on one of Ordeal’s', async () => {
+    const base = [{ Comment: 'Imported from -' }];
+    const node = [{ Comment: 'Committed by Ordeal' }, ...base];
+    const histories = { node, base, users: [{ Comment: '' }, ...node], gone: undefined };
+    fake = await startFakeEngine(({ method, path }) => {
+      if (path === '/images/json') return [200, Object.keys(histories).map((Id) => ({ Id }))];
+      if (method === 'DELETE' || /^\/(containers|networks|volumes)/.test(path)) return [200, []];
+      const history = histories[path.split('/')[2]];
+      return history && [200, history];
+    });
+    const { removed } = await clean(await fake.open(), { ...gentle, images: true });
+    expect(removed.map(({ name }) => name)).toEqual(['node', 'base']);
+  });
+
   it('says what does not go, and why', async () => {
     const stuck = (): FakeAnswer => [501, { message: 'the driver is gone' }];
     const refusals = { '/volumes/dead-data': Array.from({ length: 50 }, stuck) };

@@ -2,7 +2,7 @@
 
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { ownerName } from '../../../../src/base/owner.ts';
-import { keepBuild, newBuildTag } from '../../../../src/runtime/docker/build-tags.ts';
+import { addStableTag, keepBuild, newBuildTag } from '../../../../src/runtime/docker/build-tags.ts';
 import { makeSharedImage } from '../../../../src/runtime/docker/shared-image.ts';
 import { startFakeEngine } from './support/fake-engine.ts';
 
@@ -51,6 +51,17 @@ describe('after a build', () => {
   it('an unchanged image loses the tags of exited processes only', async () => {
     const dead = tagOf(DEAD, 1);
     expect(await removedOf({ [dead]: 'new', [tagOf(ALIVE, 1)]: 'new' })).toEqual([dead]);
+  });
+
+  it('the name that `images build` printed stays', async () => {
+    const dead = tagOf(DEAD, 1);
+    const ids = { [dead]: 'new' };
+    const { engine } = await engineWith(ids);
+    const sources = [{ kind: 'build', dockerfile: '/app/Dockerfile' }];
+    const name = await addStableTag(engine, 'new', { sources });
+    expect(await addStableTag(engine, 'new', { sources })).toBe(name);
+    expect(ids[name]).toBe('new');
+    expect(await removedOf(ids)).toEqual([dead]);
   });
 
   it('at most 50 unused images stay', async () => {
