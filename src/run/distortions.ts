@@ -2,7 +2,7 @@
 // check. The violations of such a run are inconclusive.
 
 import type { UndecidedCause } from '../../checkers/checker.ts';
-import { usedUnsimulatedFeature } from '../verdict/run-facts.ts';
+import { hasUndecidedCheck, usedUnsimulatedFeature } from '../verdict/run-facts.ts';
 import { unconfirmed } from './interruption.ts';
 import type { RunResults } from './types.ts';
 
@@ -26,6 +26,11 @@ export function unlessDistorted(checkers: Checkers, run: Findings): Checkers {
       unconfirmed(result, why.text, why.cause),
     ]),
   );
+}
+
+/** Whether an undecided check of this run may be a violation that `unlessDistorted` withheld. */
+export function mayHideViolation(run: Findings): boolean {
+  return distortionOf(run) !== null && hasUndecidedCheck(run);
 }
 
 function distortionOf({ doubts, warnings = [] }: Findings): Distortion | null {

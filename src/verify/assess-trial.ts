@@ -4,6 +4,7 @@ import { hypothesesOf } from '../../checkers/diagnosis/hypotheses.ts';
 import { PANIC } from '../../checkers/panic.ts';
 import { RECOVERY } from '../../checkers/recovery.ts';
 import { RESTART } from '../../checkers/restart.ts';
+import { mayHideViolation } from '../run/distortions.ts';
 import { showsFinding } from '../run/findings.ts';
 import { outcomeOfRun } from '../run/outcome.ts';
 import type { RunResults } from '../run/types.ts';
@@ -27,7 +28,8 @@ export function assessTrial(trial: Trial, reproduction: Reproduction): AssessedT
   const whole = outcomeOfRun(results);
   // As in a sweep, another run replaces one that tested too little, but not one whose system misbehaved.
   const isReplaceable = wasOverloaded(results) || isCancelled;
-  const gaps = isReplaceable ? [] : mergeRepeated(whole, PASSED).gaps;
+  const kept = mayHideViolation(results) ? whole : mergeRepeated(whole, PASSED);
+  const gaps = isReplaceable ? [] : kept.gaps;
   const { violations, otherFindings, limits } = whole;
   const outcome = { ...PASSED, violations, otherFindings, limits, gaps };
   if (showsFinding(results, reproduction.finding) === 'yes')

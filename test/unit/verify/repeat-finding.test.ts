@@ -31,6 +31,8 @@ const violated = (id, check = 'linearizable') => ({
 });
 const doubted = (code) => ({ verdict: 'unknown', doubts: [{ code, text: code }] });
 const FAIL = violated('stale-read');
+const UNDECIDED = doubted('checker-undecided');
+const withheld = (code) => ({ ...UNDECIDED, warnings: [{ code, text: code }] });
 
 /** The last of `runs` repeats. */
 async function verify(runs, { runtime = 'process', ...options } = {}) {
@@ -56,6 +58,9 @@ it.each([
   ['a late failure', [PASS, PASS, FAIL], 'still-there', 'invalid', 3],
   ['a fault without effect', [doubted('fault-without-evidence'), PASS], 'gone', 'valid', 4],
   ['one hang', [doubted('no-recovery'), PASS], 'gone', 'unknown', 4],
+  ['an undecided check', [UNDECIDED, PASS], 'gone', 'valid', 4],
+  ['a violation after a kill', [withheld('agent-memory-kill'), PASS], 'gone', 'unknown', 4],
+  ['a violation without tracing', [withheld('syncs-untraced'), PASS], 'gone', 'unknown', 4],
   ['another diagnosis', [violated('lost-write'), PASS], 'gone', 'invalid', 3],
 ])('decides after %s', async (_, runs, answer, status, length) => {
   expect(await verify(runs)).toMatchObject({ answer, status, trials: { length } });
