@@ -20,6 +20,7 @@ const IDLE_WAIT_MS_MAX = 50;
 const GONE: readonly unknown[] = ['ENOENT', 'ESRCH'];
 /** The kernel or a security policy forbids access to the memory of a process. */
 const FORBIDDEN: readonly unknown[] = ['EACCES', 'EPERM', 'EIO'];
+const FORCED_WRITES_REMEDY = 'the kernel may need the boot option proc_mem.force_override=always';
 const ELF_64 = '\x7fELF\x02';
 
 const clock = createRealClock();
@@ -67,7 +68,7 @@ export class ClockKeeper {
       const isRefused = error instanceof UnsupportedVdso || FORBIDDEN.includes(code);
       // A process that was patched before would keep its skew.
       if (!isRefused || this.#patched.has(pid)) throw error;
-      return message;
+      return code === 'EIO' ? `${message}; ${FORCED_WRITES_REMEDY}` : message;
     }
   }
 }
