@@ -54,8 +54,8 @@ export const processVariables: Variables = [
   ['DOCKER_DEFAULT_PLATFORM', 'the [platform](engines.md#platforms) of services that set none'],
   ['DOCKER_BUILDKIT', '`0` or `false` disables BuildKit'],
   [
-    'COMPOSE_FILE COMPOSE_PATH_SEPARATOR COMPOSE_PROFILES',
-    'select [Compose](compose.md) files and profiles',
+    'COMPOSE_FILE COMPOSE_PATH_SEPARATOR COMPOSE_PROFILES COMPOSE_PROJECT_NAME',
+    'select [Compose](compose.md) files and profiles, and name the project',
   ],
   [
     'ANTITHESIS_SDK_LOCAL_OUTPUT',

@@ -2,9 +2,9 @@
 // BuildKit deletes an image when its last tag moves to another one, although a run may still need
 // it. Each build therefore has a tag of its own, which names the process that uses the image.
 
-import { randomBytes } from 'node:crypto';
 import { hostWallMs } from '../../base/clock.ts';
 import { ownerName, stateOfOwner } from '../../base/owner.ts';
+import { randomSeed } from '../../base/random.ts';
 import { shortHash } from '../../base/short-hash.ts';
 import type { ServerProcess } from '../implementation.ts';
 import { call, type Engine } from './engine.ts';
@@ -36,7 +36,7 @@ const held = new Map<string, string>();
 export function newBuildTag(source: string, owner = ownerName(), builtAt = hostWallMs()): string {
   const [machine = '', ...rest] = owner.split('/');
   const parts = [shortHash(source), Math.round(builtAt), [shortHash(machine), ...rest].join('.')];
-  return `${BUILD_REPOSITORY}:${parts.join('-')}-${randomBytes(4).toString('hex')}`;
+  return `${BUILD_REPOSITORY}:${parts.join('-')}-${randomSeed().toString(16).padStart(8, '0')}`;
 }
 
 /**
