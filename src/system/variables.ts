@@ -16,7 +16,7 @@ export interface UsedVariable {
   /** True for a secret in a file that a service loads. The user does not have to set it. */
   readonly isFromFile?: boolean;
   /** Why that file cannot be used. Like a missing variable, it is an error only in a run. */
-  readonly problem?: InputError;
+  readonly problem?: Error;
 }
 
 /** Throws an `InputError` with the first use of each required variable that is not set. */
