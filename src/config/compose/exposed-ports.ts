@@ -7,6 +7,7 @@ import {
   readDockerfile,
   readStages,
 } from '../../runtime/sim/nodejs/recognize/dockerfile.ts';
+import { lifetimeOf } from './jobs.ts';
 import { wordsOf } from './known-images.ts';
 import { isStore } from './service-kinds.ts';
 import type { ComposeContext, ComposeService } from './types.ts';
@@ -32,11 +33,10 @@ export function withGuessedPorts(
   services: readonly ComposeService[],
   { findings }: ComposeContext,
 ): readonly ComposeService[] {
-  const listening = services.filter(({ ports }) => ports.length > 0);
   return services.map((service) => {
     const { name, at } = service;
-    if (listening.includes(service) || at.field('expose') !== null) return service;
-    const ports = findings.attempt(() => numbersOf(guessPorts(service, listening))) ?? [];
+    if (service.ports.length > 0 || at.field('expose') !== null) return service;
+    const ports = findings.attempt(() => numbersOf(guessPorts(service, services))) ?? [];
     if (ports.length === 0) return service;
     findings.note(
       at,
@@ -48,13 +48,16 @@ export function withGuessedPorts(
 
 function guessPorts(
   service: ComposeService,
-  listening: readonly ComposeService[],
+  services: readonly ComposeService[],
 ): readonly ExposedPort[] {
   const build = buildOf(service);
   if (build === undefined) return [];
   const { built, all } = readStages(build);
+  const listening = services.filter(({ ports }) => ports.length > 0);
+  // A port would turn a job into a server, and the run would not wait for its end.
+  const mayServe = wordsOf(service).length === 0 && lifetimeOf(service, services) !== 'job';
   // Workers share such images too, so a variable counts only if clients have no other application.
-  if (built.exposed.length > 0 && listening.every(isStore) && wordsOf(service).length === 0) {
+  if (built.exposed.length > 0 && listening.every(isStore) && mayServe) {
     return built.exposed.map(({ port, variable = '' }) => ({
       port: Number(service.process.env[variable]) || port,
       variable,

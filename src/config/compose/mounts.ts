@@ -53,7 +53,7 @@ export function readVolumes(service: ComposeValue, context: ComposeContext): Mou
   const mounts = findings.each(volumes, (volume) => {
     if (volume.type === 'tmpfs') return [];
     return volume.type === 'volume'
-      ? [{ ...namedVolume(volume, context), ...(volume.startsEmpty && { startsEmpty: true }) }]
+      ? [namedVolume(volume, context)]
       : bindMount(service.key, volume, context);
   });
   return { mounts, tmpfs: Object.fromEntries(tmpfs) };
@@ -118,10 +118,10 @@ function tmpfsOptions(tmpfs: ComposeValue | null): string {
 }
 
 function namedVolume(
-  { at, source, shown, target, isReadOnly }: Volume,
+  { at, source, shown, target, isReadOnly, startsEmpty }: Volume,
   { tree, findings }: ComposeContext,
 ): ServerMount {
-  if (source === null) return { target };
+  if (source === null) return { target, ...(startsEmpty && { startsEmpty }) };
   const declared = new Map(tree.field('volumes')?.fields()).get(source);
   if (declared === undefined) {
     throw at.problem(
@@ -138,7 +138,8 @@ function namedVolume(
     );
   }
   const hasDriver = options !== null || (declared.field('driver')?.text() ?? 'local') !== 'local';
-  if (hasDriver || isExternal(declared) || declared.field('name') !== null) {
+  const isPrepared = hasDriver || isExternal(declared);
+  if (isPrepared || declared.field('name') !== null) {
     findings.note(declared, `the volume ${source} is replaced by an empty one for each run`);
   }
   if (options !== null)
@@ -146,7 +147,12 @@ function namedVolume(
       options,
       'driver_opts is ignored: storage faults and snapshots need a plain local volume',
     );
-  return { target, volume: source, isReadOnly };
+  if (startsEmpty && isPrepared)
+    findings.note(
+      at,
+      `nocopy is ignored: the replacement of ${source} needs the image's files and owner`,
+    );
+  return { target, volume: source, isReadOnly, ...(startsEmpty && !isPrepared && { startsEmpty }) };
 }
 
 function bindMount(

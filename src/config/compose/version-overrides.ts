@@ -24,9 +24,10 @@ function asComposeService(override: ComposeValue, base: ComposeValue): ComposeVa
     fields.delete('tag');
     fields.set('image', retagged(base, tag));
   }
-  // An inherited build would take precedence, and the new image would never run.
-  if (fields.has('image') && !fields.has('build')) {
-    fields.set('build', override.with({ key: 'build', tag: '!reset', content: null }));
+  // An inherited build or `pull_policy: never` would keep the new image from running.
+  for (const key of ['build', 'pull_policy']) {
+    if (fields.has('image') && !fields.has(key))
+      fields.set(key, override.with({ key, tag: '!reset', content: null }));
   }
   return override.with({ content: fields });
 }

@@ -18,8 +18,12 @@ const QUOTED = { lines: 3, length: 300 };
 /** A command in a container costs far more than reading its ports, so it runs less often. */
 const PROCESS_LIST = { everyMs: 2_000, timeoutMs: 30_000 };
 const LIST_PROCESSES = ['/bin/sh', '-c', 'cat /proc/[0-9]*/cmdline; true'];
-/** With `init: true`, the script's name stays in the arguments of PID 1, after `--`. */
-const ENTRY_POINT = /(?<!\0--)\0[\w./-]*docker-entrypoint\.sh\0/;
+/**
+ * The official script initializes only if its first argument is the server or a flag. With
+ * `init: true`, its name stays in the arguments of PID 1, after `--`.
+ */
+const ENTRY_POINT =
+  /(?<!\0--)\0[\w./-]*docker-entrypoint\.sh\0(-|[\w./-]*(postgres|mysqld|mariadbd|mongod)\0)/;
 
 export interface ContainerHealthParts {
   readonly id: NodeId;
@@ -102,9 +106,14 @@ function mayRunEntryPoint({ container }: ContainerHealthParts): Promise<boolean>
   return container()
     .execute(LIST_PROCESSES, signal)
     .then(
-      ({ stdout }) => ENTRY_POINT.test(stdout),
+      ({ stdout }) => showsEntryPoint(stdout),
       () => signal.aborted || !container().isUp,
     );
+}
+
+/** `commandLines` is the output of `LIST_PROCESSES`. */
+export function showsEntryPoint(commandLines: string): boolean {
+  return ENTRY_POINT.test(commandLines);
 }
 
 async function isListening({ agent }: ContainerHealthParts): Promise<boolean> {

@@ -12,7 +12,7 @@ const GRACE_MS = { withVolumes: 3_000, withoutVolumes: 1_000 };
 
 export interface SnapshotParts extends CopyParts {
   readonly servers: readonly ServerNode[];
-  readonly services: Pick<ServerImplementation, 'helpers' | 'possibleJobs'>;
+  readonly services: Pick<ServerImplementation, 'helpers' | 'jobs' | 'possibleJobs'>;
   /** Those of the servers. The next cluster has others. */
   readonly addresses: readonly string[];
   readonly traffic: ServiceTraffic;
@@ -25,9 +25,10 @@ export async function takeSnapshot(parts: SnapshotParts): Promise<VolumeSnapshot
   const completedJobs = servers
     .filter(({ id, exitCode }) => exitCode === 0 && services.helpers?.includes(id))
     .map(({ id }) => id);
-  // A job that is interrupted halfway can be neither skipped nor repeated.
-  const mayInterruptJob = services.possibleJobs?.some((id) => !completedJobs.includes(id));
-  if (volumes.length === 0 || mayInterruptJob) return null;
+  // A job that failed or is interrupted halfway can be neither skipped nor repeated.
+  const jobs = [...Object.keys(services.jobs ?? {}), ...(services.possibleJobs ?? [])];
+  const hasUnfinishedJob = jobs.some((id) => !completedJobs.includes(id));
+  if (volumes.length === 0 || hasUnfinishedJob) return null;
   const jobLinks = (await traffic.observe()).filter(({ from }) => completedJobs.includes(from));
   await shutDown(servers);
   const { used, hasAddress, ...saved } = await saveVolumes(parts, volumes, addresses);

@@ -16,8 +16,6 @@ const DOCKER_DEFAULTS: HealthTiming = {
 const INTERVAL_MS_MAX = 120_000;
 /** Docker's `timeout` excludes the start of the command, which can take this long. */
 const EXEC_MS = 1_000;
-/** Stacks start several times slower under storage faults and beside other clusters. */
-const SLOW_HOST = { factor: 10, minimumMs: 60_000 };
 
 /** Why a service is not healthy. `pending`: there is no result yet. */
 export interface HealthProblem {
@@ -83,7 +81,6 @@ export class HealthMonitor {
   #checking: Promise<HealthProblem | null> | null = null;
   /** When the latest check began and ended. */
   #latest = { fromMs: 0, toMs: 0 };
-  #initializedMs = 0;
   #failures = 0;
   #timeouts = 0;
   /** Whether the latest check might have passed with a longer timeout. */
@@ -136,9 +133,8 @@ export class HealthMonitor {
     const allowedMs = startPeriodMs + retries * intervalMs;
     if (!this.#isScheduled || this.#problem === INITIALIZING)
       return Math.max(START_WITHIN_MS, allowedMs);
-    if (!this.#hasExhaustedRetries) return Number.POSITIVE_INFINITY;
-    const slowMs = Math.max(SLOW_HOST.minimumMs, SLOW_HOST.factor * allowedMs);
-    return Math.min(START_WITHIN_MS, this.#initializedMs + slowMs);
+    // Stacks start several times slower under storage faults and beside other clusters.
+    return this.#hasExhaustedRetries ? START_WITHIN_MS : Number.POSITIVE_INFINITY;
   }
 
   async #check(): Promise<HealthProblem | null> {
@@ -151,8 +147,7 @@ export class HealthMonitor {
       : longestMs;
     const problem = await this.#findProblem(limitMs);
     if (problem === PENDING) return problem;
-    if (problem === INITIALIZING) this.#initializedMs = fromMs;
-    else if (problem !== null && fromMs >= startPeriodMs) this.#failures++;
+    if (problem !== null && problem !== INITIALIZING && fromMs >= startPeriodMs) this.#failures++;
     if (problem?.kind === 'timeout') this.#timeouts++;
     this.#wasCutShort = problem?.kind === 'timeout' && limitMs < longestMs;
     this.#latest = { fromMs, toMs: this.#elapsedMs };

@@ -115,8 +115,8 @@ describe('a temporary server', () => {
 });
 
 describe('the limits of a start', () => {
-  it('tolerate a slow host that exhausts the retries', async () => {
-    const seen = await start({ interval: '5s', retries: 5 }, { passesAt: 200 });
+  it.each(['1s', '5s'])('tolerate a slow host that exhausts retries of %s', async (interval) => {
+    const seen = await start({ interval, retries: 5 }, { passesAt: 200 });
     expect(seen).toMatchObject({ app: 200, warnings: ['retries-exhausted'] });
   });
 
@@ -135,10 +135,10 @@ describe('the limits of a start', () => {
   });
 
   it.each([
-    ['61 s: ping failed', {}],
+    ['241 s: ping failed', {}],
     ['6 s: ping failed', { spec: { startWithinMs: 5_500 } }],
     ['241 s: ping failed', { dependency: { condition: 'service_started' } }],
-    ['96 s: ping hangs', { takes: NEVER }],
+    ['288 s: ping hangs', { takes: NEVER }],
   ])('end a check that never passes within %s', async (text, options) => {
     const error = await start({ interval: '1s' }, { passesAt: NEVER, ...options }).catch((e) => e);
     expect(error.message).toBe(`db did not become healthy within ${text}`);
@@ -152,7 +152,7 @@ describe('a dependency with required: false', () => {
 
   it.each([
     ['passes', { dependency }, 2, []],
-    ['never passes', { dependency, passesAt: NEVER }, 62, ['dependency-skipped']],
+    ['never passes', { dependency, passesAt: NEVER }, 242, ['dependency-skipped']],
     ['exits', { dependency, exitsAt: 1 }, 1, ['dependency-skipped']],
     ['is a job that fails', { dependency: job, exitsAt: 1 }, 1, ['dependency-skipped']],
   ])('releases its dependents if it %s', async (_, options, app, warnings) => {

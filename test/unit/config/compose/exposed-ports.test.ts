@@ -44,6 +44,7 @@ it('gives each service the ports of its target, and a worker none', () => {
 it.each([
   ['app: { build: { args: { PORT: 81 } } }', [[81]]],
   ['app: { build: ., environment: { PORT: 82 } }', [[82]]],
+  ['app: { build: . }, migrate: { build: . }', [[80], []]],
   ['app: { build: ., expose: [] }', [[]]],
   ['app: { build: . }, worker: { build: ., command: work }', [[80], []]],
   ['app: { build: ., expose: [80] }, worker: { build: . }', [[80], []]],

@@ -69,6 +69,27 @@ it('pulls an image if any of its services allows that', () => {
   expect(containers[0].isNeverPulled).toBeUndefined();
 });
 
+it.each(['tag: v1', 'image: old'])('may pull the image of a version with %s', (fields) => {
+  const services = 'a: { image: a, build: ., pull_policy: never }';
+  const file = new LocatedFile('compose.yaml', `services: { ${services} }`);
+  const config = new LocatedFile('ordeal.yaml', `services: { a: { ${fields} } }`);
+  const version = { file: config, path: ['services'], folder };
+  const project = readProject({ file, folder, environment: {}, version });
+  const { sources, container } = project.services.get('a').process;
+  expect(sources).toMatchObject([{ kind: 'image' }]);
+  expect(container.isNeverPulled).toBeUndefined();
+});
+
+it.each(['external: true', 'driver_opts: { type: nfs }'])(
+  "keeps the image's files and owner in place of a volume with %s",
+  (fields) => {
+    const top = `volumes: { data: { ${fields} } }`;
+    const { containers, notes } = read('a: { image: a, volumes: ["data:/d:nocopy"] }', top);
+    expect(containers[0].mounts).toEqual([{ target: '/d', volume: 'data', isReadOnly: false }]);
+    expect(notes).toContain('nocopy is ignored');
+  },
+);
+
 it('uses a name server of the project', () => {
   const { containers } = read(`
     a: { image: a, dns: [10.5.0.2, 192.0.2.1], dns_search: consul, dns_opt: [use-vc] },

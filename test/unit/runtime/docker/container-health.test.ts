@@ -2,7 +2,10 @@
 
 import { expect, it } from 'vitest';
 import { Secrets } from '../../../../src/base/secrets/secrets.ts';
-import { containerHealth } from '../../../../src/runtime/docker/container-health.ts';
+import {
+  containerHealth,
+  showsEntryPoint,
+} from '../../../../src/runtime/docker/container-health.ts';
 import { imageHealthOf } from '../../../../src/runtime/docker/image-health.ts';
 import { PROBE_PORT } from '../../../../src/runtime/sandbox/prober.ts';
 import { CommandExitError } from '../../../../src/system/explain-command.ts';
@@ -56,4 +59,14 @@ it.each([
 ])('classifies a listener on %s', async (_, address, expected) => {
   const agent = { read: async () => `   0: ${address} 00000000:0000 0A 00000000:00000000` };
   expect(await containerHealth({ image, agent, hasPorts: true }).isUnreachable()).toBe(expected);
+});
+
+it.each([
+  ['bash /usr/local/bin/docker-entrypoint.sh postgres', true],
+  ['bash /usr/local/bin/docker-entrypoint.sh /usr/sbin/mysqld', true],
+  ['bash /usr/local/bin/docker-entrypoint.sh --replSet rs0', true],
+  ['/sbin/docker-init -- docker-entrypoint.sh postgres postgres', false],
+  ['sh /backup/docker-entrypoint.sh sleep 3600', false],
+])('knows whether the processes `%s` initialize a database', (words, expected) => {
+  expect(showsEntryPoint(`${words} `.replaceAll(' ', '\0'))).toBe(expected);
 });
