@@ -275,7 +275,11 @@ export type Fault = {
           readonly background: readonly string[];
           readonly heads: readonly string[];
         };
-        readonly plaintext?: readonly { readonly from: string; readonly to: string }[];
+        readonly plaintext?: readonly {
+          readonly from: string;
+          readonly to: string;
+          readonly decrypt?: true;
+        }[];
         readonly startWithinMs?: number;
       };
     }

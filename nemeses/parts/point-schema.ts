@@ -45,7 +45,10 @@ export const paramsSchema: JsonObject = objectSchema(
     follows: { const: true },
     quiet: { const: true },
     jobs: objectSchema({ background: hashes, heads: hashes }, {}),
-    plaintext: { type: 'array', items: objectSchema({ from: nameSchema, to: nameSchema }, {}) },
+    plaintext: {
+      type: 'array',
+      items: objectSchema({ from: nameSchema, to: nameSchema }, { decrypt: { const: true } }),
+    },
     startWithinMs: { type: 'integer', minimum: 1 },
   },
 );

@@ -8,6 +8,11 @@ import { count, sentenceList } from '../base/text.ts';
 import { registryOf } from '../config/load-config.ts';
 import { readYamlConfig } from '../config/yaml/read-config.ts';
 import { runDefaults } from '../run/defaults.ts';
+import {
+  afterTlsRefusal,
+  NO_TLS_ATTEMPTS,
+  type TlsAttempts,
+} from '../run/points/calls/tls-gate.ts';
 import { createRunDirectory, writeWholeFile } from '../run/stored-run.ts';
 import { type Chosen, chooseParts } from '../spec/choose-parts.ts';
 import type { TestRequest } from '../spec/request.ts';
@@ -73,9 +78,9 @@ export async function recordSweep(request: RecordingRequest): Promise<RecordedSw
 /** Starts again whenever a database, or one of its clients, turns out to require TLS. */
 async function findActions(
   request: RecordingRequest,
-  tlsServers: readonly string[] = [],
+  attempts: TlsAttempts = NO_TLS_ATTEMPTS,
 ): Promise<FoundActions> {
-  const stack = new WatchedStack(request, tlsServers);
+  const stack = new WatchedStack(request, attempts);
   try {
     return await recordAndProve(request, stack);
   } catch (error) {
@@ -83,8 +88,13 @@ async function findActions(
   } finally {
     await stack.discard();
   }
-  request.warn(`${stack.tlsServer} needs TLS, which hides its writes; recording again with TLS`);
-  return findActions(request, [...tlsServers, stack.tlsServer]);
+  const { tlsServer, wasDecrypting } = stack;
+  request.warn(
+    wasDecrypting
+      ? `a connection to ${tlsServer} failed with Ordeal's certificate; recording again without TLS`
+      : `${tlsServer} needs TLS, which hides its writes; recording again with TLS`,
+  );
+  return findActions(request, afterTlsRefusal(attempts, tlsServer, wasDecrypting));
 }
 
 async function recordAndProve(

@@ -7,7 +7,7 @@ import { instancesOf } from '../config/compose/composed-nodes.ts';
 import type { ComposeService } from '../config/compose/types.ts';
 import { findAllDatabases } from '../config/databases/find-database.ts';
 import type { ActionDefinition } from '../config/rules/definition.ts';
-import { TlsGate } from '../run/points/calls/tls-gate.ts';
+import { type TlsAttempts, TlsGate } from '../run/points/calls/tls-gate.ts';
 import type { Exploration } from '../run/points/types.ts';
 import { CLIENT } from '../runtime/abilities/points.ts';
 import type { Address, ClusterSpec, Runtime } from '../runtime/types.ts';
@@ -40,24 +40,31 @@ export class WatchedStack implements ProvingStack {
   readonly signal: AbortSignal;
   /** A database that turned out to require TLS. */
   tlsServer: string | undefined;
+  /** Its connection failed with Ordeal's certificate, and may still work without TLS. */
+  wasDecrypting = false;
   readonly #launch: WatchedLaunch;
   readonly #tls: TlsGate;
   #running: RunningStack | undefined;
   #isStopping = false;
   #serial = 0;
 
-  /** TLS is declined as in a sweep, except for `tlsServers`. */
-  constructor(launch: WatchedLaunch, tlsServers: readonly string[]) {
+  /** TLS is declined or decrypted as in a sweep. */
+  constructor(launch: WatchedLaunch, attempts: TlsAttempts) {
     const refusal = new AbortController();
     this.#launch = launch;
     this.node = instancesOf(launch.base.targets.clientServices[0] as ComposeService)[0] ?? '';
     this.signal = AbortSignal.any([launch.signal, refusal.signal]);
-    const exploration = { tlsServers } as Exploration;
-    this.#tls = new TlsGate({ plan: null, exploration }, (server) => {
-      if (this.#isStopping) return;
-      this.tlsServer ??= server;
-      refusal.abort();
-    });
+    const exploration = attempts as Exploration;
+    this.#tls = new TlsGate(
+      { plan: null, exploration },
+      (server, wasDecrypting) => {
+        if (this.#isStopping || this.tlsServer !== undefined) return;
+        this.tlsServer = server;
+        this.wasDecrypting = wasDecrypting;
+        refusal.abort();
+      },
+      launch.progress,
+    );
   }
 
   get detached(): ReadonlySet<string> {

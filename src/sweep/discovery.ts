@@ -5,7 +5,11 @@
 import { HookError, messageOf } from '../base/errors.ts';
 import { count, formatNumber } from '../base/text.ts';
 import type { StepKind } from '../faults/vocabulary/point.ts';
-import type { NodeId } from '../node/types.ts';
+import {
+  afterTlsRefusal,
+  NO_TLS_ATTEMPTS,
+  type TlsAttempts,
+} from '../run/points/calls/tls-gate.ts';
 import type { Explored } from '../run/points/types.ts';
 import type { RunObserver } from '../run/types.ts';
 import { sweepGap } from '../verdict/assess/gaps.ts';
@@ -72,30 +76,33 @@ async function search(
   state: SweepState,
   kinds: readonly StepKind[],
   isRestored: boolean,
-  tlsServers: readonly NodeId[] = [],
+  attempts: TlsAttempts = NO_TLS_ATTEMPTS,
 ): Promise<FinishedRun | null> {
   const progress = progressOf(state);
-  let server: NodeId | undefined;
+  let refusal: Explored | undefined;
   const discard = new AbortController();
   const explored = (results: Explored): void => {
     progress.explored?.(results);
-    server ??= results.tlsServer;
-    if (server !== undefined) discard.abort();
+    if (results.tlsServer === undefined) return;
+    refusal ??= results;
+    discard.abort();
   };
   const run = await state.runs.run(
     'control',
     () =>
       state.exploringSpec(
-        { group: null, kinds, faultsMax: 0, isRestored, tlsServers },
+        { group: null, kinds, faultsMax: 0, isRestored, ...attempts },
         DISCOVERY_MS,
       ),
     { observer: { ...progress, explored }, isTentative: isRestored, discard: discard.signal },
   );
+  const { tlsServer: server, wasDecrypting = false } = refusal ?? {};
   if (server === undefined) return run;
-  state.notes.add(
-    `a connection to ${server} failed without TLS, so its TLS was left on; make TLS optional to sweep each statement (see docs/sweep-protocols.md)`,
-  );
-  return search(state, kinds, isRestored, [...tlsServers, server]);
+  if (!wasDecrypting)
+    state.notes.add(
+      `a connection to ${server} failed without TLS, so its TLS was left on; make TLS optional to sweep each statement (see docs/sweep-protocols.md)`,
+    );
+  return search(state, kinds, isRestored, afterTlsRefusal(attempts, server, wasDecrypting));
 }
 
 /** Finds the points that `discover` has left out. */

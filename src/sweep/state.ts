@@ -215,7 +215,11 @@ export class SweepState {
       faultsMax,
       isRestored,
       tlsServers,
-    }: Pick<Exploration, 'group' | 'kinds' | 'faultsMax' | 'isRestored' | 'tlsServers'>,
+      undecryptable,
+    }: Pick<
+      Exploration,
+      'group' | 'kinds' | 'faultsMax' | 'isRestored' | 'tlsServers' | 'undecryptable'
+    >,
     runMs: number,
     withheld: readonly string[] = [],
   ): Partial<RunSpec> {
@@ -232,6 +236,7 @@ export class SweepState {
         ...{ kinds, group, selection, points, learned },
         ...(isRestored && { isRestored }),
         ...(tlsServers && { tlsServers }),
+        ...(undecryptable && { undecryptable }),
         ...(this.levels.required.includes('second-faults') && { awaitsDelays: true }),
         scope: ledger.scope,
         faultsMax: runtime.name === 'sim' ? Math.min(faultsMax, SIMULATED_FAULTS_MAX) : faultsMax,

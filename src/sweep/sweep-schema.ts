@@ -132,7 +132,7 @@ const learned = object(
     interleaved: list(text),
     scarce: list(text),
     opaque: list(text),
-    plaintext: list(object({ from: text, to: text })),
+    plaintext: list(object({ from: text, to: text }, { decrypt: { const: true } })),
   },
 );
 

@@ -8,7 +8,13 @@ import { withChangeReader } from '../support/change-reader.ts';
 import { isThere } from '../support/requirements.ts';
 import { tappedProxy } from '../support/tapped-proxy.ts';
 
-const LOGIN = { host: '127.0.0.1', user: 'shop', password: 'a b', database: 'shop', allowPublicKeyRetrieval: true };
+const LOGIN = {
+  host: '127.0.0.1',
+  user: 'shop',
+  password: 'a b',
+  database: 'shop',
+  allowPublicKeyRetrieval: true,
+};
 const fail = (call) => call.fail();
 
 describe.runIf(['mysqld-8', 'mysql-8'].every((each) => isThere(each, 'MySQL')))('mysql', () => {

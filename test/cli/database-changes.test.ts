@@ -166,7 +166,13 @@ describe.runIf(isThere('pg_ctlcluster', 'changes in PostgreSQL'))('postgres', ()
 function mysqlTests(name) {
   const user = name === 'mysql' ? 'root' : 'shop';
   const db = withChangeReader(name, (address) =>
-    mysql.createConnection({ ...address, ...LOGIN, user, allowPublicKeyRetrieval: true, multipleStatements: true }),
+    mysql.createConnection({
+      ...address,
+      ...LOGIN,
+      user,
+      allowPublicKeyRetrieval: true,
+      multipleStatements: true,
+    }),
   );
   const sql = async (text) => (await db.app.query(text))[0];
   const disconnect = async () => {

@@ -141,8 +141,12 @@ export interface PointParams extends PointFault {
   readonly quiet?: true;
   /** How long the cluster may take to come up after a fault in its first start. */
   readonly startWithinMs?: number;
-  /** The links on which the run declines database TLS. */
-  readonly plaintext?: readonly { readonly from: string; readonly to: string }[];
+  /** The links on which the run declines database TLS, or with `decrypt` decrypts it. */
+  readonly plaintext?: readonly {
+    readonly from: string;
+    readonly to: string;
+    readonly decrypt?: true;
+  }[];
   /** Hashes of the calls that a sweep saw in the background, and of those that begin a job. */
   readonly jobs?: { readonly background: readonly string[]; readonly heads: readonly string[] };
 }

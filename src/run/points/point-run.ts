@@ -97,7 +97,11 @@ export class PointRun {
     };
     const gate: typeof common = Object.assign(common, ...this.#explorers.map((each) => each.gate));
     const { call } = gate;
-    this.#tls = new TlsGate(session.spec, (server) => this.#announceRefusal(server));
+    this.#tls = new TlsGate(
+      session.spec,
+      (server, wasDecrypting) => this.#announceRefusal(server, wasDecrypting),
+      (text) => session.notes.add(text),
+    );
     this.gate = {
       ...gate,
       hasInjected: () => this.session.injections.length > 0,
@@ -182,10 +186,11 @@ export class PointRun {
     if (explored !== undefined) observer.explored?.(explored);
   }
 
-  #announceRefusal(tlsServer: NodeId): void {
+  #announceRefusal(tlsServer: NodeId, wasDecrypting: boolean): void {
     const { stage, dependencies } = this.session;
     const explored = stage === 'end' ? undefined : this.#explored(false);
-    if (explored !== undefined) dependencies.observer.explored?.({ ...explored, tlsServer });
+    if (explored !== undefined)
+      dependencies.observer.explored?.({ ...explored, tlsServer, wasDecrypting });
   }
 
   /** Undefined if the run has a written plan. */

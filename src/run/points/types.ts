@@ -78,8 +78,8 @@ export interface Learned {
   readonly interleaved?: readonly string[];
   /** The links whose protocol is encrypted or unknown. */
   readonly opaque?: readonly string[];
-  /** The links on which database TLS is optional, and is declined. */
-  readonly plaintext?: readonly Link[];
+  /** The links on which database TLS is declined, or with `decrypt` decrypted. */
+  readonly plaintext?: readonly (Link & { readonly decrypt?: true })[];
   /** The actions that used up their resource in the run without faults. */
   readonly scarce?: readonly string[];
   /** The facts of footprints that a successful request has lacked. */
@@ -127,6 +127,8 @@ export interface Exploration {
   readonly isRestored?: boolean;
   /** Set for a sweep's first run, which tries to decline TLS to all databases except these. */
   readonly tlsServers?: readonly NodeId[];
+  /** If set, that run decrypts logins that may need TLS, except those to these databases. */
+  readonly undecryptable?: readonly NodeId[];
   readonly faultsMax: number;
   readonly points: readonly SeenPoint[];
   /** The faults that need not be tried, as `POINT-ID:EFFECT`. */
@@ -171,6 +173,8 @@ export interface Explored {
   readonly hasEnded?: boolean;
   /** A connection to this database failed without TLS, so the run does not count. */
   readonly tlsServer?: NodeId;
+  /** That connection had Ordeal's certificate instead, so it may still work without TLS. */
+  readonly wasDecrypting?: boolean;
   readonly learned: Learned;
   readonly notes: readonly string[];
 }

@@ -56,6 +56,8 @@ export type ReplacedStatus = 500 | 504;
 export interface CallReply {
   readonly status: ReplyStatus;
   readonly requestIds: readonly string[];
+  /** Set for a login that Ordeal has decrypted. */
+  readonly isDecrypted?: true;
 }
 
 /** A request that the callee has not received. Later data on its connection waits behind it. */
@@ -69,6 +71,8 @@ export interface HeldCall extends CallRequest {
   readonly requestIds: readonly string[];
   /** Whether the caller sent it before an earlier request on its connection was answered. */
   readonly isPipelined: boolean;
+  /** With `tlsOfferBy`: the login may need TLS, and the tap can decrypt it. */
+  readonly canDecrypt?: boolean | undefined;
   /** False once either end has closed the connection. */
   isOpen(): boolean;
   /**
@@ -92,10 +96,10 @@ export interface HeldCall extends CallRequest {
    */
   fail(error?: CallError, onRefusal?: () => void): void;
   /**
-   * Instead of `send`, with `tlsOfferBy`: the caller sees a server without TLS, or Ordeal's
-   * certificate if its login may need TLS. Calls back with `ok` once both ends have accepted that.
+   * Instead of `send`, with `tlsOfferBy`: the caller sees a server without TLS, or with `decrypt`
+   * Ordeal's certificate. Calls back with `ok` once both ends have accepted that.
    */
-  declineTls(onLogin: (login: CallReply | null) => void): void;
+  declineTls(onLogin: (login: CallReply | null) => void, decrypt?: boolean): void;
 }
 
 export type FileOperationName =

@@ -280,6 +280,7 @@ export class CallTap {
       canTurnReadOnly: call.decoded.canTurnReadOnly,
       isInTransaction: call.decoded.isInTransaction,
       tlsOfferBy: call.decoded.tlsOfferBy,
+      canDecrypt: call.decoded.decryptTls && this.#parts.bridgeTls !== undefined,
       writesOthers: call.decoded.writesOthers,
       requestIds: idsIn(`${text}\n${call.decoded.compressedText?.() ?? ''}`),
       isPipelined: call.isPipelined,
@@ -295,7 +296,8 @@ export class CallTap {
         this.#advance();
       },
       close: (status) => act(() => this.#closeAt(call, status)),
-      declineTls: (onLogin) => act(() => this.#declineTls(call, onLogin)),
+      declineTls: (onLogin, decrypt) =>
+        act(() => this.#declineTls(call, onLogin, decrypt && held.canDecrypt)),
       fail: (error, onRefusal) => act(() => this.#fail(call, error, onRefusal)),
     };
     call.state = 'held';
@@ -325,15 +327,17 @@ export class CallTap {
     }
   }
 
-  #declineTls(call: Call, onLogin: OnReply): void {
+  #declineTls(call: Call, onLogin: OnReply, decrypt = false): void {
     const { declineTls, decryptTls } = this.#isOver || call.state !== 'held' ? {} : call.decoded;
-    if (decryptTls !== undefined && this.#parts.bridgeTls !== undefined) decryptTls();
+    if (decrypt) decryptTls?.();
     else if (declineTls !== undefined) {
       this.#write('callee', declineTls());
       call.bytes = NOTHING;
       this.#latest = null;
     }
-    this.#send(call, false, onLogin);
+    this.#send(call, false, (login) =>
+      onLogin(login && this.#tls ? { ...login, isDecrypted: true } : login),
+    );
   }
 
   #await(call: Call): void {

@@ -17,7 +17,8 @@ export type CallEvent =
 
 type Decision =
   | { readonly method: 'send'; readonly holdsReply: boolean }
-  | { readonly method: 'release' | 'reset' | 'declineTls' }
+  | { readonly method: 'release' | 'reset' }
+  | { readonly method: 'declineTls'; readonly decrypt: boolean | undefined }
   | { readonly method: 'delayClose'; readonly isOn: boolean }
   | { readonly method: 'close'; readonly status: ReplacedStatus | undefined }
   | { readonly method: 'fail'; readonly error: CallError | undefined };
@@ -82,7 +83,8 @@ export class CallReporter {
       call?.fail(command.error, () => this.#report({ refused: connection }));
     else if (method === 'release') call?.release();
     else if (call === undefined) this.#report({ id, reply: null });
-    else if (method === 'declineTls') call.declineTls((reply) => this.#report({ id, reply }));
+    else if (method === 'declineTls')
+      call.declineTls((reply) => this.#report({ id, reply }), command.decrypt);
     else call.send(holdsReply, (reply) => this.#report({ id, reply }));
   }
 }
@@ -129,7 +131,7 @@ export class RemoteCalls {
       ...event.call,
       isOpen: () => this.#open.has(connection),
       send: (holdsReply, onReply) => deliver({ method: 'send', holdsReply }, onReply),
-      declineTls: (onLogin) => deliver({ method: 'declineTls' }, onLogin),
+      declineTls: (onLogin, decrypt) => deliver({ method: 'declineTls', decrypt }, onLogin),
       release: () => {
         if (isSent) command({ method: 'release' });
       },

@@ -28,6 +28,27 @@ describe('a sweep', () => {
     expect(await sweep({ outcome })).toMatchObject({ verdict: 'valid', violations: [], notes });
   });
 
+  it('declines TLS after decryption has failed, before it leaves TLS on', async () => {
+    const attempts = [];
+    const outcome = (_, { spec }) => {
+      const { tlsServers, undecryptable } = spec.exploration;
+      if (tlsServers) attempts.push([undecryptable, tlsServers]);
+      return (
+        tlsServers?.length === 0 && {
+          ...INVALID,
+          tlsServer: 'db',
+          wasDecrypting: undecryptable.length === 0,
+        }
+      );
+    };
+    expect(await sweep({ outcome })).toMatchObject({ verdict: 'valid' });
+    expect(attempts).toEqual([
+      [[], []],
+      [['db'], []],
+      [['db'], ['db']],
+    ]);
+  });
+
   it('reports its progress while it finds the points', async () => {
     expect((await sweep()).activities).toContain('finding the points: 3 after 1 operation');
   });

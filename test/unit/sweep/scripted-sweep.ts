@@ -58,9 +58,10 @@ export async function sweep({
       early = [],
       withdrawn = [],
       tlsServer,
+      wasDecrypting,
       ...changes
     } = (await outcome(ids, { number, isAlone: !explored, spec, snapshot })) || {};
-    if (explored) observer.explored?.({ ...explored, suspicions: early, tlsServer });
+    if (explored) observer.explored?.({ ...explored, suspicions: early, tlsServer, wasDecrypting });
     for (const { id, params } of plan)
       if (withdrawn.includes(keyOf(params))) delete explored.tried[id];
     observer.op?.({ type: 'ok', process: 0, index: 0 });

@@ -35,11 +35,12 @@ describe('a login with caching_sha2_password', () => {
   const identity = createSelfSigned('db');
 
   /** The server confirms each packet, and closes directly behind its reply to `UPDATE`. */
-  async function startTls(options) {
+  async function greet(spec) {
     const received: string[] = [];
     const server = createServer(async (socket) => {
       socket.on('error', () => undefined).write(GREETING, 'latin1');
-      while (socket.read(mysql(1, WITH_TLS).length) === null) await once(socket, 'readable');
+      while (socket.read(mysql(1, WITH_TLS).length) === null)
+        await new Promise((resolve) => socket.once('readable', resolve));
       const secure = new TLSSocket(socket, { isServer: true, ...identity });
       secure.on('error', () => undefined);
       secure.on('data', (bytes) => {
@@ -49,16 +50,22 @@ describe('a login with caching_sha2_password', () => {
     });
     await once(server.listen(0, '127.0.0.1'), 'listening');
     onTestFinished(() => void server.close());
-    const proxy = await tappedProxy(server.address().port);
+    const proxy = await tappedProxy(server.address().port, { spec });
     const socket = connect(proxy.port, '127.0.0.1');
-    expect(textOf((await once(socket, 'data'))[0])).toBe(GREETING);
+    socket.on('error', () => undefined);
+    return { ...proxy, received, socket, greeting: textOf((await once(socket, 'data'))[0]) };
+  }
+
+  async function startTls(options, spec) {
+    const { socket, greeting, ...proxy } = await greet(spec);
+    expect(greeting).toBe(GREETING);
     socket.write(mysql(1, WITH_TLS), 'latin1');
     const client = connectTls({ socket, ...options }).on('error', () => undefined);
     const send = async (text) => {
       client.write(text, 'latin1');
       return textOf((await once(client, 'data'))[0]);
     };
-    return { ...proxy, received, send };
+    return { ...proxy, send };
   }
 
   it('keeps TLS at both ends, and has calls that can fail', async () => {
@@ -68,6 +75,36 @@ describe('a login with caching_sha2_password', () => {
     expect(await send(UPDATE)).toContain('Lock wait timeout');
     expect(await send(UPDATE)).toBe(MYSQL_OK);
     expect([calls, tlsRefusals]).toEqual([['UPDATE t: ok'], []]);
+  });
+
+  const LINK = { from: 'app', to: 'db' };
+  const planWith = (...plaintext) => ({ plan: [{ kind: 'point', params: { plaintext } }] });
+
+  it.each([
+    ['a first run', undefined],
+    ['a plan', planWith({ ...LINK, decrypt: true })],
+  ])('notes that %s decrypts the link', async (_, spec) => {
+    const { send, notes, plaintext } = await startTls({ rejectUnauthorized: false }, spec);
+    await send(mysql(2, WITH_TLS));
+    expect(notes).toEqual([expect.stringContaining('does not verify that of db')]);
+    expect(plaintext).toEqual([{ ...LINK, decrypt: true }]);
+  });
+
+  it.each([
+    ['in a plan without `decrypt`', planWith(LINK)],
+    ['in a resumed sweep that declined it', { exploration: { learned: { plaintext: [LINK] } } }],
+    ['in a replay of a first run that declined it', { exploration: { tlsServers: [] } }],
+    ['after decryption has failed', { exploration: { tlsServers: [], undecryptable: ['db'] } }],
+  ])('declines TLS %s', async (_, spec) => {
+    const { greeting } = await greet(spec);
+    expect(greeting).not.toBe(GREETING);
+    expect(greeting.replace('\xf7', '\xff')).toBe(GREETING);
+  });
+
+  it("keeps the server's certificate if a plan does not list the link", async () => {
+    const { send, calls } = await startTls({ ca: identity.cert, servername: 'db' }, planWith());
+    expect(await send(mysql(2, WITH_TLS))).toBe(MYSQL_OK);
+    expect(calls).toContain('exchange: ok');
   });
 
   it('is reported as refused if the client verifies the certificate', async () => {
