@@ -11,6 +11,8 @@ import { AccessError } from './tls/guard-access.ts';
 export const STARTING_MS = 15_000;
 /** For a refusal that may have a temporary cause. Shorter than the main phase of most runs. */
 export const DOUBTFUL_MS = 2_000;
+/** For a refusal that may be an application's regular answer. Less than the default time limit. */
+export const PERSISTENT_MS = 10_000;
 
 type State = 'accepted' | { readonly refusedAt: number };
 

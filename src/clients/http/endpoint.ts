@@ -43,6 +43,11 @@ export class Endpoint {
     this.#access = links[HTTP_ACCESS]?.find(node, port);
   }
 
+  /** Whether an entry of the system's `http` setting applies. */
+  get isConfigured(): boolean {
+    return this.#access !== undefined;
+  }
+
   /** After a redirect, only the system's nodes get a login and a client certificate. */
   readonly send: Send = (request, signal, bytesMax) => {
     const target = this.#links[HTTP_ACCESS] && this.#targetOf(new URL(request.url));

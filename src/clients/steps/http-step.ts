@@ -3,10 +3,10 @@
 import { namesCredential } from '../../base/secrets/credential-name.ts';
 import type { StepDefinition } from '../../config/steps/definition.ts';
 import { type AttemptOptions, attempt, isOutcome } from '../../system/outcome.ts';
-import { DOUBTFUL_MS, FirstUse } from '../first-use.ts';
+import { DOUBTFUL_MS, FirstUse, PERSISTENT_MS } from '../first-use.ts';
 import { HTTP_ACCESS } from '../http/access.ts';
 import type { Classify } from '../http/classify.ts';
-import { loginProblem } from '../http/endpoint.ts';
+import { type Endpoint, loginProblem } from '../http/endpoint.ts';
 import { overdueHandler } from '../http/overdue.ts';
 import { fillRequest } from '../http/request.ts';
 import { type FilledRequest, HandshakeError, type HttpResponse, type Send } from '../http/send.ts';
@@ -52,7 +52,7 @@ export function httpStep(
     const result = classify(response, input);
     // A session renews its own tokens and cookies.
     if (!cookie && Object.keys(identity?.captures ?? {}).length === 0)
-      watchLogin(input, headers, result);
+      watchLogin(input, endpoint, headers, result);
     return result;
   };
 }
@@ -60,23 +60,22 @@ export function httpStep(
 /** Ends the run if the servers refuse a step's fixed login, and have never accepted it. */
 function loginWatcher(
   step: StepDefinition,
-): (input: HttpInput, headers: object, result: StepResult) => void {
+): (input: HttpInput, endpoint: Endpoint, headers: object, result: StepResult) => void {
   const { method, path } = targetOf(step);
   // Each client compiles its own copy of a mapping's step.
   const subject = JSON.stringify(step);
-  return ({ links, node }, headers, { kind, code, reply }) => {
-    const isConfigured = HTTP_ACCESS in links;
+  return ({ links, node }, { isConfigured }, headers, { kind, code, reply }) => {
+    if (!(HTTP_ACCESS in links || Object.keys(headers).some(namesCredential))) return;
     // Setup steps and the first observations, which have no process, report a refusal themselves.
-    if (!isConfigured && !('process' in links && Object.keys(headers).some(namesCredential)))
-      return;
+    if (!('process' in links) && (!isConfigured || step.retries)) return;
     const status = reply?.http?.status ?? 0;
     // A status that `ok`, `fail` or `absent` lists is a regular answer.
     const problem =
       kind !== 'ok' && code === `http-${status}` ? loginProblem(`${method} ${path}`, status) : null;
     const login = new FirstUse(links, subject);
     // A follower may answer a write with 403, while the leader accepts it.
-    if (problem !== null)
-      login.refuse(node, problem, isConfigured && status === 401 ? 0 : DOUBTFUL_MS);
+    const graceMs = status === 401 && !step.retries ? 0 : DOUBTFUL_MS;
+    if (problem !== null) login.refuse(node, problem, isConfigured ? graceMs : PERSISTENT_MS);
     else if (status < 500) login.accept();
   };
 }

@@ -64,6 +64,10 @@ const PROBLEMS: readonly (readonly [RegExp, AccessProblem])[] = [
     CLIENT_WITHOUT_TLS,
   ],
   [
+    /^ERR_INVALID_PROTOCOL Protocol "https:"/,
+    { ...CLIENT_WITHOUT_TLS, message: "the system's http.tls does not apply to this client" },
+  ],
+  [
     /CommonName of client sending a request against gateway/,
     {
       kind: 'tls',

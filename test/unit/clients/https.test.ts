@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { createServer as createPlainServer } from 'node:http';
 import { createServer } from 'node:https';
 import { expect, it, onTestFinished } from 'vitest';
-import { DOUBTFUL_MS } from '../../../src/clients/first-use.ts';
+import { DOUBTFUL_MS, PERSISTENT_MS } from '../../../src/clients/first-use.ts';
 import { secretVariables } from '../../../src/system/variables.ts';
 import { attachedSystem } from '../../support/attached-system.ts';
 import { createAuthority } from '../../support/certificates.ts';
@@ -106,6 +106,40 @@ it.each([
     advance(DOUBTFUL_MS);
   }
   expect(errors).toEqual(isEnded ? [expect.stringContaining('refused the login')] : []);
+});
+
+it.each([401, 403])('without the setting, ends the run only if %i persists', async (status) => {
+  const { port } = await serve(null, (response) => response.writeHead(status).end());
+  const { add, advance, errors } = await attachedSystem([port], { client });
+  for (const ms of [0, DOUBTFUL_MS, PERSISTENT_MS]) {
+    expect(errors).toEqual([]);
+    advance(ms);
+    await add();
+  }
+  expect(errors).toEqual([expect.stringContaining('refused the login')]);
+});
+
+it('lets a setup step retry a refused login', async () => {
+  const { port, logins } = await serve(issue(), (response) =>
+    response.writeHead(logins.length === 1 ? 401 : 200).end('[]'),
+  );
+  const { setUp, errors } = await attachedSystem([port], {
+    http,
+    setup: [{ get: '/me', retries: 1 }],
+    actions: { add: { post: '/{id}' } },
+    checks: { once: { exactlyOnce: 'add', get: '/' } },
+  });
+  await setUp();
+  expect(logins.length).toBeGreaterThan(1);
+  expect(errors).toEqual([]);
+});
+
+it('reports that the etcd client needs its own tls', async () => {
+  const { port } = await serve();
+  const { system, access } = await attachedSystem([port], { http, client: 'etcd' });
+  await expect(system.status(access, 20_000)).rejects.toThrow(
+    'http.tls does not apply to this client',
+  );
 });
 
 it.each([
