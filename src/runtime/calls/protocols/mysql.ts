@@ -155,7 +155,8 @@ export class MysqlParser implements Parser {
     const login = greeting && loginStatus(body);
     if (!login) return span;
     this.#greeting = undefined;
-    return [span, reply(0, greeting, login)];
+    // mysql2 leaves a connection open if it lacks TLS, until the server reports a timeout.
+    return [span, reply(0, greeting, this.#hasNegotiated ? login : 'error')];
   }
 
   #readReply(length: number, body: Buffer): Span {

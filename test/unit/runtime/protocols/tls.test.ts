@@ -94,3 +94,11 @@ it("declines both of libpq's requests for encryption", () => {
     refusals: [],
   });
 });
+
+it('reports a refusal if a MySQL client sends no login before the server times out', () => {
+  const { refusals, plaintext } = connect(FIRST_RUN, [
+    ['callee', mysql(0, `\n8.4\0${'\xff'.repeat(31)}`)],
+    ['callee', mysql(1, '\xff\x87\x04Got timeout reading communication packets')],
+  ]);
+  expect([refusals, plaintext]).toEqual([['db'], []]);
+});
