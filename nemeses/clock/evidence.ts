@@ -128,9 +128,13 @@ export class ClockEvidence implements EvidenceCollector {
 
   async conclude(): Promise<Evidence> {
     await this.during();
+    const unavailableOn = this.#nodes.filter((node) => this.#isUnshiftable(node));
     return {
       effective: this.#isEffective(),
-      ...(this.#hasMissed() && { missed: true }),
+      ...(this.#hasMissed() && {
+        missed: true,
+        ...(unavailableOn.length > 0 && { unavailableOn }),
+      }),
       summary: this.#nodes.map((node) => this.#whyMissed(node) ?? this.#describe(node)).join(', '),
       mechanism: this.#mechanism,
       measurements: Object.fromEntries(this.#nodes.map((node) => [node, this.#data(node)])),
@@ -156,12 +160,16 @@ export class ClockEvidence implements EvidenceCollector {
     return others.length < this.#nodes.length && !isBroken && !this.#isEffective();
   }
 
+  /** The patch was refused, or the clock was measured and had not moved. Silence proves neither. */
+  #isUnshiftable(node: NodeId): boolean {
+    if (this.#whyMissed(node) === null) return false;
+    return Boolean(this.#cluster.clocks?.refusal?.(node)) || this.#significant(node).length > 0;
+  }
+
   /** Why the clock of a real server cannot be shifted or verified; null for any other outcome. */
   #whyMissed(node: NodeId): string | null {
     if (!this.#ran.has(node) || this.#compare(node) === 'as planned') return null;
     const samples = this.#significant(node);
-    const hasMoved = ({ offsetMs, uncertaintyMs }: ClockSample): boolean =>
-      Math.abs(offsetMs) > CLOCK_TOLERANCE_MS + uncertaintyMs;
     if (samples.some(hasMoved)) return null;
     const refusal = this.#cluster.clocks?.refusal?.(node) ?? null;
     if (refusal !== null) return `the clock of ${node} cannot be shifted (${refusal})`;
@@ -178,6 +186,7 @@ export class ClockEvidence implements EvidenceCollector {
     const samples = await Promise.all(this.#nodes.map((node) => this.#sample(node, () => 0)));
     const wrong = samples.flatMap((sample, index) => {
       if (sample === null) return [];
+      if (this.#isUnshiftable(this.#nodes[index] as NodeId) && !hasMoved(sample)) return [];
       const error = Math.abs(sample.offsetMs - sample.plannedMs);
       const tolerance = CLOCK_TOLERANCE_MS + sample.uncertaintyMs + sample.driftToleranceMs;
       if (error <= tolerance) return [];
@@ -243,6 +252,10 @@ export class ClockEvidence implements EvidenceCollector {
     if (skew.type !== 'drift') return skew.offsetMs;
     return ((time - this.#injectedAt) / 1e6) * (skew.ratePpm / 1_000_000 - 1);
   }
+}
+
+function hasMoved({ offsetMs, uncertaintyMs }: ClockSample): boolean {
+  return Math.abs(offsetMs) > CLOCK_TOLERANCE_MS + uncertaintyMs;
 }
 
 function dataOf(sample: ClockSample | null): Json {

@@ -272,7 +272,13 @@ function deriveDoubts(
       ? []
       : doubtCheckers(work.checkers)),
     ...doubtStorage(faults),
-    ...doubtFaults(history, asksForFaults(spec) ? plan : null, faults, hasGeneratedPlan(spec)),
+    ...doubtFaults(
+      history,
+      asksForFaults(spec) ? plan : null,
+      faults,
+      hasGeneratedPlan(spec),
+      spec.tentativeNemeses,
+    ),
     ...doubtEncounters(faults, spec.runtime),
     ...(services === undefined ? [] : doubtLinks(services)),
   ];

@@ -30,6 +30,8 @@ export interface RunSpec {
   readonly workload: string;
   /** Names of nemeses; empty for none. */
   readonly nemesis: readonly string[];
+  /** Those that are only defaults, and limit the verdict if they prove unavailable during the run. */
+  readonly tentativeNemeses?: readonly string[];
   readonly runtime: RuntimeName;
   readonly nodes: number;
   /** What they are called; absent: `n1`, `n2` … */

@@ -16,6 +16,7 @@ import {
 import type { Op } from '../history/types.ts';
 import type { FaultPlan } from '../runtime/faults.ts';
 import type { Doubt, EarlyStop, FaultRecord, RunResults, RunSpec } from './types.ts';
+import { unavailableFaults } from './unavailable-faults.ts';
 
 export interface Judged {
   readonly verdict: Verdict;
@@ -72,6 +73,7 @@ export function doubtFaults(
   plan: FaultPlan | null,
   faults: readonly FaultRecord[],
   isGenerated = false,
+  tentativeNemeses: readonly string[] = [],
 ): readonly Doubt[] {
   if (plan === null) return [];
   const isOptional = ({ id }: FaultRecord): boolean =>
@@ -82,6 +84,8 @@ export function doubtFaults(
         (planned.id === id || (scenarioOf(planned) && id.startsWith(`${planned.id}.`))),
     );
   const optional = new Set(plan.filter((planned) => planned.optional).map(({ id }) => id));
+  for (const { id, kind } of unavailableFaults(faults))
+    if (tentativeNemeses.includes(kind)) optional.add(id);
   const hits = faults.filter(
     (fault) =>
       !(

@@ -152,6 +152,8 @@ export interface Evidence {
   readonly effective: boolean;
   /** Set if it had no effect because its target offered nothing to act on, such as an empty disk. */
   readonly missed?: true;
+  /** With `missed`: the targets on which the attempt showed that this kind of fault cannot work. */
+  readonly unavailableOn?: readonly NodeId[];
   /** One sentence with the figures: `14 packets dropped on n1→n2`. */
   readonly summary: string;
   /** How it was done: `iptables`, `SIGKILL`, `libfaketime` … */

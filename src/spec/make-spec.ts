@@ -4,7 +4,7 @@
 import { isBuiltIn } from '../../workloads/index.ts';
 import { UsageError } from '../base/errors.ts';
 import type { Nemesis } from '../faults/vocabulary/nemesis.ts';
-import { deploymentFor } from '../registry/node-kind.ts';
+import { deploymentFor, hasServers } from '../registry/node-kind.ts';
 import { defaultNemeses, runDefaults } from '../run/defaults.ts';
 import { secretNotes } from '../run/secrets/known-secrets.ts';
 import type { RunSpec } from '../run/types.ts';
@@ -62,6 +62,7 @@ export function makeSpec(
     system: system.name,
     workload: chosen.workload.name,
     nemesis: nemeses.map(({ name }) => name),
+    ...tentativeDefaults(chosen, nemeses, runtime),
     runtime,
     nodes,
     ...(names === undefined ? {} : { names }),
@@ -108,6 +109,17 @@ export function makeSpec(
     roughness,
     open,
   };
+}
+
+/** Only an attempt shows whether the clock of a real server can be shifted. */
+function tentativeDefaults(
+  { system, nemeses: requested }: Chosen,
+  nemeses: readonly Nemesis[],
+  runtime: RuntimeName,
+): Pick<RunSpec, 'tentativeNemeses'> {
+  if (requested !== null || system.usualNemeses !== undefined) return {};
+  if (runtime === 'sim' || !hasServers(system)) return {};
+  return nemeses.some(({ name }) => name === 'clock') ? { tentativeNemeses: ['clock'] } : {};
 }
 
 /** Notes on the settings of the system's servers that the runtime ignores. */

@@ -19,6 +19,8 @@ export function settingsOfSpec(spec: Omit<RunSpec, 'system' | Derived | ReplayOn
     zones,
     workload,
     nemesis,
+    // The request names them, so a repetition does not pass without them.
+    tentativeNemeses: _tentativeNemeses,
     timeLimitMs,
     baseTimeLimitMs,
     // It follows from the nemeses, if there is no time limit.

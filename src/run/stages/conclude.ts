@@ -22,6 +22,7 @@ import { DEFAULT_CHECK_MEMORY_BYTES, DEFAULT_CHECK_TIME_MS } from '../run-checke
 import { serviceResults } from '../service-results.ts';
 import { trafficResults } from '../traffic.ts';
 import type { RunOutcome, RunResults, ServiceResults } from '../types.ts';
+import { unavailableFaultWarnings } from '../unavailable-faults.ts';
 import { countOperations } from '../verdict.ts';
 import { withWarnings } from '../warnings.ts';
 import { faultLimits } from './fault-limits.ts';
@@ -164,6 +165,7 @@ function measurementsOf(run: PreparedRun, live: LiveRun | null): Measurements {
   const { finalReads, nodeReadsNs } = run;
   const warnings = [
     ...run.warnings,
+    ...unavailableFaultWarnings(faults),
     ...(live === null ? [] : [...live.lateEffects.warnings, ...faultLimits(run, live, services)]),
   ];
   const cutShort = [...(live?.lateEffects.cutShort ?? [])];

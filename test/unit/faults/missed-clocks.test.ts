@@ -3,6 +3,7 @@
 import { expect, it } from 'vitest';
 import { ClockEvidence } from '../../../nemeses/clock/evidence.ts';
 import { defaultNemeses } from '../../../src/run/defaults.ts';
+import { unavailableFaultWarnings } from '../../../src/run/unavailable-faults.ts';
 import { doubtFaults } from '../../../src/run/verdict.ts';
 import { serverClock } from '../../../src/runtime/deployment/server-capabilities.ts';
 
@@ -36,6 +37,8 @@ it.each([
   const evidence = await collector.conclude();
   expect(evidence).toMatchObject({ effective: false, summary: expect.stringContaining(summary) });
   expect([evidence.missed === true, collector.endTells()]).toEqual([missed, missed]);
+  const isUnshiftable = evidence.summary.includes('cannot be shifted');
+  expect(evidence.unavailableOn).toEqual(isUnshiftable ? ['n1'] : undefined);
 });
 
 it.each([
@@ -50,6 +53,22 @@ it.each([
   ];
   const codes = doubtFaults([], faults, faults, isGenerated).map(({ code }) => code);
   expect(codes.includes('fault-without-evidence')).toBe(!isTolerated);
+});
+
+it.each([
+  { tentative: ['clock'], unavailableOn: ['n1'], shifted: 'n2', passes: true, limits: ['clock'] },
+  { tentative: [], unavailableOn: ['n1'], shifted: 'n2', passes: false, limits: ['clock'] },
+  { tentative: ['clock'], unavailableOn: ['n1'], shifted: 'n1', passes: false, limits: [] },
+  { tentative: ['clock'], shifted: 'n2', passes: false, limits: [] },
+])('only an unavailable default is excused: %j', (row) => {
+  const { tentative, unavailableOn, shifted, passes, limits } = row;
+  const faults = [
+    { id: 'f1', kind: 'clock', resolved: { nodes: [shifted] }, evidence: { effective: true } },
+    { id: 'f2', kind: 'clock', evidence: { effective: false, missed: true, unavailableOn } },
+  ];
+  const codes = doubtFaults([], faults, faults, true, tentative).map(({ code }) => code);
+  expect(codes.includes('fault-without-evidence')).toBe(!passes);
+  expect(unavailableFaultWarnings(faults).map(({ subject }) => subject)).toEqual(limits);
 });
 
 it.each([true, false])('clock is a default nemesis only with a hook: %s', (tellsTime) => {

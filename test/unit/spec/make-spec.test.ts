@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { readOptions } from '../../../src/cli/command.ts';
 import { runOptions } from '../../../src/cli/run/options.ts';
 import { requestOf } from '../../../src/cli/run/request.ts';
+import { registryFor } from '../../../src/registry/open.ts';
 import { bundled } from '../../../src/registry/registry.ts';
 import { repeatArguments, repeatCommand, shellQuote } from '../../../src/report/repeat-command.ts';
 import { runDefaults } from '../../../src/run/defaults.ts';
@@ -26,8 +27,8 @@ function capabilities(clockRate: Capability): Capabilities {
 }
 
 /** Flags as on a command line, with their names resolved. */
-function choose(system, texts) {
-  return chooseParts(requestOf(system, readOptions(runOptions, texts)), bundled);
+function choose(system, texts, registry = bundled) {
+  return chooseParts(requestOf(system, readOptions(runOptions, texts)), registry);
 }
 
 /** `taken` is what the planted bug sets, as it is announced. */
@@ -204,4 +205,18 @@ it("leaves out a bug's consistency model if the requested workload has none", ()
 it('notes that a written plan overrides the interval', () => {
   const { notes } = plan({ plan: 'plan.json', nemesisInterval: '5s' });
   expect(notes.join()).toContain('--nemesis-interval is ignored');
+});
+
+it("makes a real server's clock tentative only if the user did not ask for it", async () => {
+  const tentative = (chosen) =>
+    makeSpec(chosen, { runtime: 'process', capabilities: capabilities(yes), seed: 42 }).spec
+      .tentativeNemeses;
+  const registry = await registryFor(['redis'], null);
+  const chosen = choose('redis', {}, registry);
+  const listing = (usualNemeses) => ({ ...chosen, system: { ...chosen.system, usualNemeses } });
+  expect(tentative(listing(undefined))).toEqual(['clock']);
+  expect(tentative(listing(['kill', 'clock']))).toBeUndefined();
+  expect(
+    tentative(choose('redis', { nemesis: 'partition,kill,pause,clock' }, registry)),
+  ).toBeUndefined();
 });
