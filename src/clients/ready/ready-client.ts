@@ -182,7 +182,7 @@ export function readyClientWith(
     // The attempt that succeeds may start late, and then wait for replicas.
     setupMs: SETUP_MS,
     ...{ workloads: known?.workloads ?? [], packages: known?.packages ?? [] },
-    ...(options['tls'] ? { statusTimeoutMs: TLS_STATUS_MS } : {}),
+    ...(options['tls'] ? { statusTimeoutMs: TLS_STATUS_MS, usesTls: true } : {}),
     variables: (folder: string) => tlsVariables(options['tls'] as TlsSetting | undefined, folder),
     check() {
       if (readyClients.has(name)) return checkTls(options['tls']);

@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { createServer as createPlainServer } from 'node:net';
 import { connect, createServer } from 'node:tls';
 import { expect, it, onTestFinished } from 'vitest';
+import { readyClient } from '../../../src/clients/ready/ready-client.ts';
 import { accessProblemOf } from '../../../src/clients/tls/access-problem.ts';
 import { tlsLinksOf } from '../../../src/clients/tls/context.ts';
 import { mayBeTlsMismatch } from '../../../src/clients/tls/guard-access.ts';
@@ -102,4 +103,9 @@ it.each([
 it.each([true, undefined])('with isSimulated %s, decides whether to probe', (isSimulated) => {
   const links = tlsLinksOf({ definition: { node: {} } }, () => ({ isSimulated }));
   expect(mayBeTlsMismatch(links, new Error('socket hang up'))).toBe(!isSimulated);
+});
+
+it('a bundled client declares its TLS, which the simulator refuses', () => {
+  expect(readyClient('redis', { tls: true }).usesTls).toBe(true);
+  expect(readyClient('redis').usesTls).toBeUndefined();
 });
