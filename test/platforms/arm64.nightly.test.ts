@@ -11,7 +11,7 @@ import { temporaryFolder } from '../support/temporary-folder.ts';
 import { downloadPackages, installPrograms, runGuest } from './support/arm64-machine.ts';
 
 const TOOLS = ['qemu-system-aarch64', 'aarch64-linux-gnu-gcc', 'depmod', 'mkfs.ext4', 'micromamba'];
-/** Only ends a machine that hangs: a busy host needs about a fifth of it. */
+/** Only ends a machine that hangs: an overloaded host needs less than half of it. */
 const GUEST_TIMEOUT_MS = 1_500_000;
 const HOUR_MS = 3_600_000;
 
