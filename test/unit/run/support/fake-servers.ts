@@ -25,6 +25,8 @@ import { createVirtualClock } from '../../../support/virtual-clock.ts';
 
 const NODES = ['n1', 'n2', 'n3'];
 const NEEDS = ['kill', 'power-loss', 'kill-at-sync', 'disk-faults', 'file-faults', 'wipe-disks'];
+/** No test injects these, but each run would report them as unavailable defaults. */
+const DEFAULT_NEEDS = ['pause', 'cut-links', 'skew-clock-offset', 'skew-clock-rate'];
 
 export class FakeServers {
   readonly clock = createVirtualClock();
@@ -60,7 +62,7 @@ export class FakeServers {
       ...{ timeLimitMs: 8_000, rate: 10, concurrency: 3, keys: 1, ...parts },
     });
     const capabilities = Object.fromEntries(
-      NEEDS.map((need) => [need, { available: true, mechanism: 'fake' }]),
+      [...NEEDS, ...DEFAULT_NEEDS].map((need) => [need, { available: true, mechanism: 'fake' }]),
     ) as unknown as Capabilities;
     const running = runTest(spec, {
       ...partsOf(spec, this.registry),
