@@ -16,6 +16,7 @@ import { problemsOf } from './changes/check-changes.ts';
 import type { HttpDefinition } from './definition.ts';
 import type { OwnSystem } from './own.ts';
 import { readTls } from './read-tls.ts';
+import { basicAuthSchema } from './steps/step-schema.ts';
 import { ConfigVariables } from './variables.ts';
 
 const entrySchema: JsonObject = {
@@ -23,16 +24,7 @@ const entrySchema: JsonObject = {
   additionalProperties: false,
   properties: {
     tls: tlsSchema,
-    basicAuth: {
-      type: 'object',
-      description: 'HTTP Basic authentication',
-      additionalProperties: false,
-      required: ['user', 'password'],
-      properties: {
-        user: { type: 'string', description: 'the user name' },
-        password: { type: 'string', description: 'the password' },
-      },
-    },
+    basicAuth: basicAuthSchema,
     headers: {
       type: 'object',
       description: 'headers of every request, such as Authorization',

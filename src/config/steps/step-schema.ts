@@ -10,6 +10,17 @@ export const text = (description: string): JsonObject => ({
   description,
 });
 
+export const basicAuthSchema: JsonObject = {
+  type: 'object',
+  description: 'HTTP Basic authentication',
+  additionalProperties: false,
+  required: ['user', 'password'],
+  properties: {
+    user: text('the user name'),
+    password: { type: 'string', description: 'the password' },
+  },
+};
+
 const commandSchema = (description: string): JsonObject => ({
   description,
   oneOf: [
@@ -55,16 +66,7 @@ export const credentialSchemas: JsonObject = {
     additionalProperties: { type: 'string' },
     description: 'request headers by name',
   },
-  basicAuth: {
-    type: 'object',
-    description: 'HTTP Basic authentication',
-    additionalProperties: false,
-    required: ['user', 'password'],
-    properties: {
-      user: text('the user name'),
-      password: { type: 'string', description: 'the password' },
-    },
-  },
+  basicAuth: basicAuthSchema,
 };
 
 const part: JsonObject = {
