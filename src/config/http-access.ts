@@ -12,11 +12,11 @@ import { fillText, namesIn } from '../clients/template.ts';
 import { tlsSchema } from '../clients/tls/settings.ts';
 import type { NodeId } from '../node/types.ts';
 import { usualNodes } from '../system/node-names.ts';
+import { basicAuthSchema } from './basic-auth-schema.ts';
 import { problemsOf } from './changes/check-changes.ts';
 import type { HttpDefinition } from './definition.ts';
 import type { OwnSystem } from './own.ts';
 import { readTls } from './read-tls.ts';
-import { basicAuthSchema } from './steps/step-schema.ts';
 import { ConfigVariables } from './variables.ts';
 
 const entrySchema: JsonObject = {

@@ -2,6 +2,7 @@
 
 import type { JsonObject } from '../../base/json.ts';
 import { METHODS } from '../../clients/mapping/http-mapping.ts';
+import { basicAuthSchema } from '../basic-auth-schema.ts';
 import { databaseSchemas } from '../databases/read-database-step.ts';
 
 export const text = (description: string): JsonObject => ({
@@ -9,17 +10,6 @@ export const text = (description: string): JsonObject => ({
   minLength: 1,
   description,
 });
-
-export const basicAuthSchema: JsonObject = {
-  type: 'object',
-  description: 'HTTP Basic authentication',
-  additionalProperties: false,
-  required: ['user', 'password'],
-  properties: {
-    user: text('the user name'),
-    password: { type: 'string', description: 'the password' },
-  },
-};
 
 const commandSchema = (description: string): JsonObject => ({
   description,
