@@ -66,10 +66,13 @@ async function resultOf(command: string): Promise<Result> {
   }
 }
 
-/** Without what differs from one time to the next: where and when the run was stored. */
+/** Replaces the run's folder and all dates with fixed ones. */
 function timeless(line: Line, out: string): Line {
   const folder = new RegExp(`\\S*${out.split('/').at(-1)}(/[a-z-]+)/\\S+?Z-`);
-  const cleaned = (text: string) => text.replace(folder, 'runs$1/2026-01-02T030405.678Z-');
+  const cleaned = (text: string) =>
+    text
+      .replace(folder, 'runs$1/2026-01-02T030405.678Z-')
+      .replace(/expires: [\d-]+/, 'expires: 2026-04-02');
   return line.map((part) =>
     typeof part === 'string' ? cleaned(part) : { ...part, text: cleaned(part.text) },
   );
