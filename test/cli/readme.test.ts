@@ -49,12 +49,11 @@ function shape(output: string): string[] {
   return lasting.filter((kind, position) => kind !== lasting[position - 1]);
 }
 
-/** An output without what differs from one time to the next: the folder and the moment of a run. */
+/** An output without what differs from one time to the next: the run's folder, and dates. */
 function timeless(output: string): string {
-  return output.replaceAll(
-    /\S*\/([a-z0-9-]+)\/\d{4}-\d\d-\d\dT\d{6}\.\d{3}Z-(\d+)/g,
-    'runs/$1/…-$2',
-  );
+  return output
+    .replaceAll(/expires: \d{4}-\d\d-\d\d/g, 'expires: …')
+    .replaceAll(/\S*\/([a-z0-9-]+)\/\d{4}-\d\d-\d\dT\d{6}\.\d{3}Z-(\d+)/g, 'runs/$1/…-$2');
 }
 
 describe('README.md', () => {
