@@ -1,6 +1,6 @@
 // The argument of `defineSystem`: a definition, and the fields that it shares with `ordeal.yaml`.
 
-import type { ClockRequest, NodeRequest, StatusRequest } from '../clients/hooks/http-status.ts';
+import type { ClockRequest, NodeRequest, StatusRequest } from '../clients/hooks/node-requests.ts';
 import type {
   ClusterDefinition,
   ServedDefinition,

@@ -48,7 +48,7 @@ export type {
   NodeRequest,
   StatusRequest,
   YamlPort,
-} from '../clients/hooks/http-status.ts';
+} from '../clients/hooks/node-requests.ts';
 export type {
   HttpMapping,
   HttpOperations,

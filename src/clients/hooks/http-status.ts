@@ -9,31 +9,7 @@ import { outlineOf } from '../http/responses.ts';
 import { type HttpResponse, wholeText } from '../http/send.ts';
 import { parsePath, pathFrom, valueAt } from '../json-path.ts';
 import { portName } from '../known-servers.ts';
-
-/** By its number, or by its name. */
-export type YamlPort = number | string;
-
-/** A GET request to a node. */
-export interface NodeRequest {
-  /** A path. */
-  readonly http: string;
-  readonly port?: YamlPort;
-}
-
-/** A request that returns a node's time. */
-export interface ClockRequest extends NodeRequest {
-  /** Where the answer has the time, as `$.now`. */
-  readonly value: string;
-}
-
-/** A request that returns a node's status. */
-export interface StatusRequest extends NodeRequest {
-  /** Where the answer has it, as `$.role`; absent: it has none. */
-  readonly role?: string;
-  readonly leader?: string;
-  /** The JSON path of the name of the node's shard. */
-  readonly shard?: string;
-}
+import type { ClockRequest, NodeRequest, StatusRequest, YamlPort } from './node-requests.ts';
 
 export function portOf(port: YamlPort): string {
   return typeof port === 'number' ? portName(port) : port;

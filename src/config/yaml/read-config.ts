@@ -5,14 +5,8 @@ import { realpathSync, statSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { hintFor } from '../../base/suggest.ts';
 import type { ClientMaker } from '../../clients/client-maker.ts';
-import {
-  askClock,
-  askStatus,
-  type ClockRequest,
-  portOf,
-  type StatusRequest,
-  type YamlPort,
-} from '../../clients/hooks/http-status.ts';
+import { askClock, askStatus, portOf } from '../../clients/hooks/http-status.ts';
+import type { ClockRequest, StatusRequest, YamlPort } from '../../clients/hooks/node-requests.ts';
 import { parsePath } from '../../clients/json-path.ts';
 import type { HttpMapping } from '../../clients/mapping/http-mapping.ts';
 import { type ProcessClientSettings, processClient } from '../../clients/process/process-client.ts';
