@@ -70,6 +70,8 @@ function namesKinds(node: ts.Node): boolean {
       : [];
   // These two alone are resources, as in a Kubernetes pod.
   if (members.map(nameOf).join() === 'cpu,memory') return false;
+  // Its fields, such as `http` and `clock`, are settings and hooks of a system.
+  if (ts.isInterfaceDeclaration(node) && node.name.text === 'ClusterDefinition') return false;
   const names = members.map(nameOf).filter((name) => kinds.has(name));
   return names.length >= 3 || (names.length === 2 && members.length === 2);
 }
