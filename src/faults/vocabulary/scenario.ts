@@ -2,6 +2,7 @@
 // time in failovers, so that it fits any cluster.
 
 import type { NodeId } from '../../node/types.ts';
+import type { RaceParams, RaceRecord } from './race.ts';
 
 /**
  * The roles are assigned when a scenario begins, except for the last two. With shards, only the nodes
@@ -105,6 +106,7 @@ export interface ScenarioParams {
   readonly name?: string;
   readonly steps: readonly ScenarioStep[];
   readonly trigger?: ScenarioTrigger;
+  readonly race?: RaceParams;
   /** Default: the run's first failover. */
   readonly failoverMs?: number;
   /** Rotates the followers or, without a leader, all nodes. */
@@ -172,6 +174,7 @@ export interface ScenarioRecord {
   readonly unmet?: UnmetPremise;
   /** The event which proved that a lagging node installed a snapshot. */
   readonly install?: { readonly node: NodeId; readonly event: string };
+  readonly race?: RaceRecord;
   /** Empty if it has a trigger. */
   readonly events: readonly Sighting[];
   /** Set if there were too many different events to record all. */
