@@ -1,6 +1,7 @@
 // etcd, which clients reach over its HTTP gateway, without a client library.
 
 import { attempt, command, debian, defineConfig, defineSystem, fail, ok } from 'ordeal';
+import { electionFlags, electionOptions } from './elections.ts';
 import { findings } from './findings.ts';
 import { base64, post, put, valueIn } from './gateway.ts';
 import { equalHashes } from './hashes.ts';
@@ -23,8 +24,7 @@ const etcd = defineSystem({
       `--snapshot-count=${options['snapshot-count']}`,
       ...(options['fsync'] === 'off' ? ['--unsafe-no-fsync'] : []),
       `--strict-reconfig-check=${options['reconfig-check'] === 'on'}`,
-      // A single node also waits for an election at every start.
-      ...(nodes.length === 1 ? ['--heartbeat-interval=20', '--election-timeout=200'] : []),
+      ...electionFlags(options, nodes.length),
       '--listen-client-urls=http://0.0.0.0:2379',
       `--advertise-client-urls=http://${host(id)}:2379`,
       '--listen-peer-urls=http://0.0.0.0:2380',
@@ -82,6 +82,7 @@ const etcd = defineSystem({
       default: 'off',
       choices: ['off', 'on'],
     },
+    ...electionOptions,
   ],
   metrics: { port: 'client', only: ['etcd_server_', 'etcd_disk_wal_', 'etcd_network_peer_'] },
   // After etcd's own (contrib/mixin), which wait for minutes.
