@@ -7,39 +7,27 @@ import type {
   StepFault,
   TriggerFault,
 } from '../../src/faults/vocabulary/scenario.ts';
+import {
+  ANY,
+  instant,
+  isolateLeader,
+  type LeaderKind,
+  recovery,
+  type Scenario,
+  snapshot,
+  WITHOUT_LEADER,
+  writes,
+} from './entry.ts';
+import { transitions } from './transitions.ts';
 
-/** `hidden`: no leader was found, but the config does not say that there is none. */
-export type LeaderKind = 'known' | 'hidden' | 'none';
+export type { LeaderKind, Scenario };
 
-export interface Scenario {
-  readonly name: string;
-  /** A clause that follows "if". */
-  readonly clause: string;
-  readonly steps: readonly ScenarioStep[];
-  /** Default: 2. */
-  readonly nodesMin?: number;
-  /** A shard with one replica suffices despite `nodesMin`, because other shards vote. */
-  readonly suitsPair?: true;
-  /** The clusters that it applies to. Default: those with a known or hidden leader. */
-  readonly leaders?: readonly LeaderKind[];
-  /** It is a plain failover, which can be measured. */
-  readonly isRehearsal?: true;
-}
-
-const writes: ScenarioStep = { await: 'writes' };
 const failover: readonly ScenarioStep[] = [{ await: 'failover' }, writes];
 /** A correct cluster may keep its leader. */
 const possibleFailover: readonly ScenarioStep[] = [{ await: 'failover', failovers: 2 }, writes];
-const recovery: readonly ScenarioStep[] = [{ heal: 'all' }, { await: 'recovery' }];
-const instant: ScenarioStep = { await: 'time', failovers: 0.1 };
-const isolateLeader: ScenarioStep = { inject: 'isolate', on: 'leader' };
 /** Afterwards, only a bare majority has the latest writes. */
 const lag: readonly ScenarioStep[] = [{ inject: 'isolate', on: 'minority' }, writes];
 const reads: ScenarioStep = { await: 'reads' };
-const snapshot: ScenarioStep = { await: 'snapshot', restart: true };
-
-const WITHOUT_LEADER: readonly LeaderKind[] = ['hidden', 'none'];
-const ANY: readonly LeaderKind[] = ['known', ...WITHOUT_LEADER];
 
 /** The next minority leaves before the stale one returns, so that it cannot repair the stale one. */
 function swap(inject: StepFault, stale: CastRole, next: CastRole): readonly ScenarioStep[] {
@@ -389,7 +377,7 @@ export function suits({ leaders = ['known', 'hidden'] }: Scenario, kind: LeaderK
 }
 
 export function scenarioNamed(name: string): Scenario | undefined {
-  return [...scenarios, ...probes].find((each) => each.name === name);
+  return [...scenarios, ...probes, ...transitions].find((each) => each.name === name);
 }
 
 /**

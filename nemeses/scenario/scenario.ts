@@ -19,6 +19,7 @@ const FIELDS: Readonly<Record<string, readonly string[]>> = {
   heal: ['only'],
   await: ['failovers', 'restart'],
   promote: [],
+  race: [],
 };
 
 export const scenario = defineNemesis<{ readonly params: ScenarioParams }, object>({

@@ -32,6 +32,18 @@ const step = objectSchema(
     failovers: { type: 'number', minimum: 0, maximum: 100 },
     restart: { type: 'boolean' },
     promote: role,
+    race: role,
+  },
+);
+
+const race = objectSchema(
+  {},
+  {
+    operation: nameSchema,
+    functions: { type: 'array', items: nameSchema, minItems: 1 },
+    delayMs: { type: 'integer', minimum: 1 },
+    holdAt: { type: 'string', pattern: '^file .', description: 'file OPERATION PATTERN' },
+    learn: { type: 'boolean' },
   },
 );
 
@@ -47,6 +59,7 @@ export const scenarioSchema: JsonObject = objectSchema(
         steps: { type: 'array', items: step },
       },
     ),
+    race,
     failoverMs: { type: 'integer', minimum: 1 },
     turn: { type: 'integer', minimum: 0 },
     ignoreRoles: { type: 'boolean' },

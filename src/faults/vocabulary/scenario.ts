@@ -77,7 +77,12 @@ export interface PromoteStep {
   readonly promote: CastRole;
 }
 
-export type ScenarioStep = InjectStep | HealStep | AwaitStep | PromoteStep;
+/** Begins `ScenarioParams.race`, and names the affected nodes. The next recovery ends it. */
+export interface RaceStep {
+  readonly race: CastRole;
+}
+
+export type ScenarioStep = InjectStep | HealStep | AwaitStep | PromoteStep | RaceStep;
 
 /**
  * A node's role at an event. A `lagging-follower` has had a fault in this scenario. Without a leader,
@@ -113,7 +118,7 @@ export interface ScenarioParams {
   readonly turn?: number;
   /** The nodes take turns even if one of them leads. One scenario sets it for its whole plan. */
   readonly ignoreRoles?: boolean;
-  /** Whether the file operations of servers are observed. A `file` trigger implies it. */
+  /** Whether the file operations of servers are observed. A `file` trigger or `holdAt` implies it. */
   readonly watchFiles?: boolean;
 }
 
@@ -153,7 +158,7 @@ export interface UnmetPremise {
 /** One scenario as it was performed. The ids of its faults begin with its own and a dot. */
 export interface ScenarioRecord {
   readonly id: string;
-  /** `missed`: its trigger's event did not occur. `impossible`: a fault had nothing to act on. */
+  /** `missed`: its trigger or its hold did not occur. `impossible`: a fault had nothing to act on. */
   readonly outcome: 'performed' | 'missed' | 'impossible' | 'unfinished';
   /** Why it was not performed. */
   readonly reason?: string;
@@ -188,6 +193,7 @@ export function splitEvent(event: string): readonly [source: EventSource, text: 
   return [event.slice(0, space) as EventSource, event.slice(space + 1)];
 }
 
-export function watchesFiles({ watchFiles, trigger }: ScenarioParams): boolean {
-  return watchFiles === true || (trigger !== undefined && splitEvent(trigger.event)[0] === 'file');
+export function watchesFiles({ watchFiles, trigger, race }: ScenarioParams): boolean {
+  if (watchFiles === true || race?.holdAt !== undefined) return true;
+  return trigger !== undefined && splitEvent(trigger.event)[0] === 'file';
 }

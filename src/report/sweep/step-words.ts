@@ -73,6 +73,7 @@ function injectionText(fault: StepFault, nodes: string, peers = 'all other nodes
 function stepText(step: ScenarioStep, hasRoles: boolean): string {
   const nodes = (role: CastRole): string => nodesText(role, hasRoles);
   if ('await' in step) return waitText(step, hasRoles);
+  if ('race' in step) return `Begin the race on ${nodes(step.race)}`;
   if ('promote' in step) return `Use partitions to try to get ${nodes(step.promote)} elected`;
   if ('inject' in step)
     return injectionText(step.inject, nodes(step.on), step.from && nodes(step.from));

@@ -88,6 +88,7 @@ export class Steps {
   #perform(step: ScenarioStep, signal: AbortSignal): Promise<unknown> {
     const { cast } = this.#parts;
     if ('await' in step) return this.#await(step, signal);
+    if ('race' in step) return Promise.resolve();
     if ('promote' in step) return this.#promote(cast.nodesOf(step.promote)[0], signal);
     return 'heal' in step ? this.#heal(step) : this.#inject(step);
   }

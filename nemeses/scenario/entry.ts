@@ -1,0 +1,30 @@
+// An entry in the catalogs of scenarios, and the steps that they share.
+
+import type { ScenarioStep } from '../../src/faults/vocabulary/scenario.ts';
+
+/** `hidden`: no leader was found, but the config does not say that there is none. */
+export type LeaderKind = 'known' | 'hidden' | 'none';
+
+export interface Scenario {
+  readonly name: string;
+  /** A clause that follows "if" or "when". */
+  readonly clause: string;
+  readonly steps: readonly ScenarioStep[];
+  /** Default: 2. */
+  readonly nodesMin?: number;
+  /** A shard with one replica suffices despite `nodesMin`, because other shards vote. */
+  readonly suitsPair?: true;
+  /** The clusters that it applies to. Default: those with a known or hidden leader. */
+  readonly leaders?: readonly LeaderKind[];
+  /** It is a plain failover, which can be measured. */
+  readonly isRehearsal?: true;
+}
+
+export const writes: ScenarioStep = { await: 'writes' };
+export const recovery: readonly ScenarioStep[] = [{ heal: 'all' }, { await: 'recovery' }];
+export const instant: ScenarioStep = { await: 'time', failovers: 0.1 };
+export const isolateLeader: ScenarioStep = { inject: 'isolate', on: 'leader' };
+export const snapshot: ScenarioStep = { await: 'snapshot', restart: true };
+
+export const WITHOUT_LEADER: readonly LeaderKind[] = ['hidden', 'none'];
+export const ANY: readonly LeaderKind[] = ['known', ...WITHOUT_LEADER];
