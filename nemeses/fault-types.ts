@@ -283,4 +283,9 @@ export type Fault = {
         readonly startWithinMs?: number;
       };
     }
+  | {
+      readonly kind: 'delay-functions';
+      readonly targets: Target | string | readonly string[];
+      readonly params: { readonly functions: readonly string[]; readonly delayMs: number };
+    }
 );

@@ -10,6 +10,7 @@ import type { Evidence, FaultPlan, Link, PlannedFault } from '../src/runtime/fau
 import type { System } from '../src/system/system.ts';
 import { clock } from './clock/clock.ts';
 import { connection } from './connection/connection.ts';
+import { delayFunctions } from './delay-functions/delay-functions.ts';
 import { disk } from './disk/disk.ts';
 import { hold } from './hold/hold.ts';
 import { http } from './http/http.ts';
@@ -72,7 +73,7 @@ export const RESERVED_NAMES: readonly string[] = [
 ].map(({ name }) => name);
 
 /** Every kind that a fault of a plan can be of: what systems do themselves is a kind, too. */
-export const faultKinds: readonly Nemesis[] = [...nemeses, own, point, scenario];
+export const faultKinds: readonly Nemesis[] = [...nemeses, own, point, scenario, delayFunctions];
 
 const kindByName = new Map(faultKinds.map((kind) => [kind.name, kind]));
 

@@ -86,6 +86,11 @@ const UNDECLARED: Partial<Record<Need, Capability>> = {
     reason: 'simulated nodes have no CPU or memory of their own',
     remedy: 'use pause or kill, or use --runtime docker or --runtime process',
   },
+  'trace-functions': {
+    available: false,
+    reason: 'only the functions of real servers can be traced',
+    remedy: 'run servers with --runtime docker or --runtime process',
+  },
   'file-faults': NO_FILES,
   'restore-files': NO_FILES,
 };

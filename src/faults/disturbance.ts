@@ -20,6 +20,7 @@ import type { Asks } from './vocabulary/asks.ts';
 import {
   checksRestart,
   clockOf,
+  delaysOf,
   diskOf,
   linksOf,
   type PowerAsk,
@@ -27,6 +28,7 @@ import {
   RIGHT_CLOCK,
   runsOutOfMemory,
   statusOf,
+  traceRuleOf,
   unsyncedOf,
   type WantedStatus,
 } from './wanted.ts';
@@ -46,6 +48,7 @@ export class Disturbance {
   readonly #clocks = new Map<NodeId, { readonly state: ClockState; readonly since: number }>();
   #links = '[]';
   readonly #disks = new Map<NodeId, string>();
+  readonly #delays = new Map<NodeId, string>();
   readonly #health = new Map<NodeId, NodeHealth>();
   /** The power losses that were already injected. */
   readonly #cut = new WeakSet<PowerAsk>();
@@ -139,6 +142,10 @@ export class Disturbance {
     this.#cluster.holds?.setHolds(asks.flatMap(({ holds = [] }) => holds));
     if (places?.has('links') !== false) await this.#applyLinks(linksOf(asks));
     let changes = skewed.map((node) => this.#applyClock(node, asks));
+    if (this.#cluster.functions !== undefined) {
+      const traced = nodes.filter((node) => places?.has(`functions ${node}`) !== false);
+      changes.push(...traced.map((node) => this.#applyDelays(node, asks)));
+    }
     try {
       await Promise.all(changes);
       for (const node of hit) await this.#applyDisk(node, asks);
@@ -182,6 +189,16 @@ export class Disturbance {
     await abilityOf(this.#cluster, 'clocks').setClock(node, state);
     this.#uncertain.delete(`clock ${node}`);
     this.#clocks.set(node, { state, since });
+  }
+
+  async #applyDelays(node: NodeId, asks: readonly Asks[]): Promise<void> {
+    const delays = delaysOf(node, asks);
+    // Compared before they are joined, so that a second, equal fault sets the breakpoints again.
+    const text = JSON.stringify(delays);
+    if (!this.#beginChange(`functions ${node}`, text !== (this.#delays.get(node) ?? '[]'))) return;
+    await abilityOf(this.#cluster, 'functions').setTrace(node, traceRuleOf(delays));
+    this.#uncertain.delete(`functions ${node}`);
+    this.#delays.set(node, text);
   }
 
   async #applyDisk(node: NodeId, asks: readonly Asks[]): Promise<void> {

@@ -2,11 +2,12 @@
 
 import { OVER } from '../base/clock.ts';
 import type { NodeId } from '../node/types.ts';
+import { isFunctionNamed } from '../runtime/abilities/function-names.ts';
 import type { PlannedFault, ResolvedFault } from '../runtime/faults.ts';
 import type { Cluster } from '../runtime/types.ts';
 import type { Moment } from '../system/system.ts';
 import type { Action } from './timeline.ts';
-import { eventNamed } from './vocabulary/node-event.ts';
+import { enteredFunction, eventNamed } from './vocabulary/node-event.ts';
 
 export class Moments {
   readonly #cluster: Cluster;
@@ -31,12 +32,27 @@ export class Moments {
     }
     const declared = this.#moments.find(({ name }) => name === fault.moment);
     const event = declared?.event ?? eventNamed(fault.moment);
-    if (event === undefined) return null;
+    const entered = enteredFunction(fault.moment);
+    if (event === undefined && entered === undefined) return null;
     const end = new AbortController();
     this.#inWait.set(fault.id, end);
+    const armed = AbortSignal.any([signal, end.signal]);
+    if (event === undefined) return this.#nextHold(entered ?? '', armed);
     const { observation, nodes } = this.#cluster;
     const among = fault.targets?.select === 'there' ? nodes : undefined;
-    return observation?.next(event, AbortSignal.any([signal, end.signal]), among) ?? null;
+    return observation?.next(event, armed, among) ?? null;
+  }
+
+  /** The node on which the next hold in this function begins; null if the signal comes first. */
+  #nextHold(name: string, signal: AbortSignal): Promise<NodeId | null> {
+    return new Promise((resolve) => {
+      if (signal.aborted) return resolve(null);
+      signal.addEventListener('abort', () => resolve(null), { once: true });
+      // Shrinking may have removed the delay, and with it the ability.
+      this.#cluster.functions?.watchHits((node, hit) => {
+        if (hit.heldMs > 0 && isFunctionNamed(hit.name, name)) resolve(node);
+      }, signal);
+    });
   }
 }
 

@@ -8,7 +8,7 @@
 import type { NodeId } from '../node/types.ts';
 import type { Asks, Deed } from './vocabulary/asks.ts';
 
-export type Place = `node ${NodeId}` | `clock ${NodeId}` | 'links';
+export type Place = `node ${NodeId}` | `clock ${NodeId}` | `functions ${NodeId}` | 'links';
 
 /** Null stands for everywhere. */
 export type Places = ReadonlySet<Place> | null;
@@ -44,6 +44,7 @@ export function placesOf(all: readonly Asks[], deeds: readonly Deed[]): Readonly
     for (const { node } of clocks) places.add(`clock ${node}`);
     if (links.length > 0) places.add('links');
   }
+  for (const { node } of all.flatMap(({ delays = [] }) => delays)) places.add(`functions ${node}`);
   return places;
 }
 
@@ -78,7 +79,7 @@ class SideBySide implements Turns {
 
   constructor(nodes: readonly NodeId[]) {
     this.#everywhere = new Set([
-      ...nodes.flatMap((node): Place[] => [`node ${node}`, `clock ${node}`]),
+      ...nodes.flatMap((node): Place[] => [`node ${node}`, `clock ${node}`, `functions ${node}`]),
       'links',
     ]);
   }

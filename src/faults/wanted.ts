@@ -5,9 +5,10 @@
 import type { NodeId } from '../node/types.ts';
 import type { ClockState } from '../runtime/abilities/clocks.ts';
 import type { DiskState } from '../runtime/abilities/disks.ts';
+import type { TraceRule } from '../runtime/abilities/functions.ts';
 import type { LinkState } from '../runtime/abilities/links.ts';
 import type { Link, UnsyncedFate } from '../runtime/faults.ts';
-import type { Asks, LinkAsk, NodeAsk } from './vocabulary/asks.ts';
+import type { Asks, DelayAsk, LinkAsk, NodeAsk } from './vocabulary/asks.ts';
 
 /**
  * The status a node should have; `doomed`: it runs up to its next sync, and is down from then on.
@@ -84,6 +85,20 @@ export function clockOf(node: NodeId, all: readonly Asks[]): ClockState {
   return { offsetMs, ratePpm };
 }
 
+export function delaysOf(node: NodeId, all: readonly Asks[]): readonly DelayAsk[] {
+  return asksOf(node, all, 'delays');
+}
+
+/** A function that several faults name gets the longest of their delays. */
+export function traceRuleOf(delays: readonly DelayAsk[]): TraceRule | null {
+  const longest = new Map<string, number>();
+  for (const { functions, delayMs } of delays) {
+    for (const name of functions) longest.set(name, Math.max(delayMs, longest.get(name) ?? 0));
+  }
+  const functions = [...longest].map(([name, delayMs]) => ({ name, delayMs }));
+  return functions.length === 0 ? null : { type: 'delay', functions };
+}
+
 /** The state of every link that is not clear, in a stable order. */
 export function linksOf(all: readonly Asks[]): readonly LinkState[] {
   const states = new Map<string, LinkState>();
@@ -130,7 +145,7 @@ function worsen(link: Changing<LinkState>, ask: LinkAsk): void {
 }
 
 /** What all ask of one node, in their order. */
-function asksOf<K extends 'nodes' | 'clocks' | 'disks'>(
+function asksOf<K extends 'nodes' | 'clocks' | 'disks' | 'delays'>(
   node: NodeId,
   all: readonly Asks[],
   what: K,

@@ -40,6 +40,9 @@ function distortionOf({ doubts, warnings = [] }: Findings): Distortion | null {
   if (warnings.some(({ code }) => code === 'agent-memory-kill')) {
     return { text: "Ordeal's agent may have caused an out-of-memory kill" };
   }
+  if (warnings.some(({ code }) => code === 'tracer-failed')) {
+    return { text: "Ordeal's breakpoints may have caused a crash" };
+  }
   return warnings.some(({ code }) => code === 'syncs-untraced')
     ? { text: UNTRACED, cause: 'untraced' }
     : null;

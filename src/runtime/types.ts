@@ -9,6 +9,7 @@ import type { NodeId } from '../node/types.ts';
 import type { InspectedNode } from '../system/invariant.ts';
 import type { Clocks } from './abilities/clocks.ts';
 import type { Disks } from './abilities/disks.ts';
+import type { Functions } from './abilities/functions.ts';
 import type { Holds } from './abilities/holds.ts';
 import type { Launches } from './abilities/launches.ts';
 import type { Links } from './abilities/links.ts';
@@ -76,6 +77,7 @@ export type ExtraAbility =
   | 'watch-sends'
   | 'file-faults'
   | 'restore-files'
+  | 'trace-functions'
   | 'wipe-disks';
 
 export type Capabilities = Readonly<Record<Ability, Capability>> &
@@ -90,6 +92,7 @@ export interface RuntimeWarning {
     | 'files-outside-volumes'
     | 'sync-assumed'
     | 'syncs-untraced'
+    | 'tracer-failed'
     | 'agent-memory-low'
     | 'agent-memory-kill';
   /** One sentence. */
@@ -246,6 +249,8 @@ export interface ClusterAbilities {
   readonly holds: Holds;
   readonly clocks: Clocks;
   readonly disks: Disks;
+  /** Only if `ClusterSpec.needs` has `trace-functions`. */
+  readonly functions: Functions;
   readonly pressure: Pressure;
   readonly launches: Launches;
   readonly messages: Messages;

@@ -27,7 +27,7 @@ export function preparationOf(
   capabilities: Capabilities,
   run: PlannedRun,
 ): { readonly plan: FaultPlan; readonly needs: readonly Need[] } {
-  const onRequest: Need[] = [...[...COSTLY.values()].flat(), 'decode-calls'];
+  const onRequest: Need[] = [...[...COSTLY.values()].flat(), 'decode-calls', 'trace-functions'];
   // With fixed addresses, preparing for duplicates may fail the start.
   if (serversOf(run.system).subnets?.length) onRequest.push('duplicate-messages');
   const needs = (Object.keys(capabilities) as Need[]).filter(

@@ -63,6 +63,7 @@ export const limitLabels: Readonly<Record<LimitCode, Label | null>> = {
     of: (name) => `protocol faults on ${name}`,
   },
   'dependency-skipped': { general: 'optional services' },
+  'tracer-failed': { general: 'delayed functions' },
   'retries-exhausted': null,
   'start-abandoned': null,
   'late-effect': null,

@@ -2,13 +2,14 @@
 
 import { nemeses, nemesisOf, OWN, pointOf, scenarioOf } from '../../../nemeses/index.ts';
 import type { NodeId } from '../../node/types.ts';
+import { isFunctionNamed } from '../../runtime/abilities/function-names.ts';
 import type { FaultPlan, PlannedFault, Target } from '../../runtime/faults.ts';
 import type { DiskTolerance } from '../../runtime/types.ts';
 import type { FieldProblem, Nemesis } from '../vocabulary/nemesis.ts';
-import { eventNamed } from '../vocabulary/node-event.ts';
+import { enteredFunction, eventNamed } from '../vocabulary/node-event.ts';
 import { splitEvent } from '../vocabulary/scenario.ts';
 
-const EVENTS = ['sends TYPE', 'logs TEXT', 'syncs'];
+const EVENTS = ['sends TYPE', 'logs TEXT', 'syncs', 'enters FUNCTION'];
 
 /** One thing that is wrong with a plan. */
 export interface PlanProblem {
@@ -55,10 +56,8 @@ export function planProblems(plan: FaultPlan, limits: PlanLimits): readonly Plan
     if (fault.until > limits.timeLimitMs) {
       complain('until', `is after the end of the run (${limits.timeLimitMs} ms)`);
     }
-    const { moment } = fault;
-    if (moment !== undefined && !eventNamed(moment) && limits.moments?.includes(moment) === false) {
-      complain('moment', `is unknown: ${moment} (${validValues([...limits.moments, ...EVENTS])})`);
-    }
+    const wrongMoment = momentProblem(fault, plan, limits);
+    if (wrongMoment !== null) complain('moment', wrongMoment);
     const lengthMs = fault.until - fault.at;
     if (lengthMs > 0 && (fault.endsWhen?.marginMs ?? 0) >= lengthMs) {
       complain('endsWhen/marginMs', `must be less than until - at (${lengthMs})`);
@@ -99,6 +98,26 @@ export function unbearableFaults(
     const problems = nemesisOf(fault.kind).unbearable?.(fault, nodes, tolerance) ?? [];
     return problems.map((problem) => pointed(index, problem));
   });
+}
+
+function momentProblem(
+  fault: PlannedFault,
+  plan: FaultPlan,
+  { moments }: PlanLimits,
+): string | null {
+  const { moment, at, until } = fault;
+  if (moment === undefined || eventNamed(moment) || moments?.includes(moment) !== false)
+    return null;
+  const entered = enteredFunction(moment);
+  if (entered === undefined)
+    return `is unknown: ${moment} (${validValues([...moments, ...EVENTS])})`;
+  const isDelayed = plan
+    .filter((other) => other !== fault && other.at < until && at < other.until)
+    .flatMap((other) => nemesisOf(other.kind).delayedFunctions?.(other) ?? [])
+    .some((name) => isFunctionNamed(name, entered));
+  return isDelayed
+    ? null
+    : `needs a delay-functions fault that lists ${entered}, between ${at} and ${until} ms`;
 }
 
 function scenarioProblems(fault: PlannedFault, { moments }: PlanLimits): readonly FieldProblem[] {

@@ -19,6 +19,7 @@ export interface Asks {
   readonly disks?: readonly DiskAsk[];
   /** CPU limits, in percent of one core. */
   readonly cpus?: readonly { readonly node: NodeId; readonly percent: number }[];
+  readonly delays?: readonly DelayAsk[];
   readonly own?: readonly OwnAsk[];
 }
 
@@ -45,6 +46,13 @@ export type LinkAsk = Pick<LinkState, 'from' | 'to'> & Partial<LinkState>;
 export type ClockAsk = Partial<ClockState> & { readonly node: NodeId };
 
 export type DiskAsk = DiskState & { readonly node: NodeId };
+
+/** See `TraceRule`. */
+export interface DelayAsk {
+  readonly node: NodeId;
+  readonly functions: readonly string[];
+  readonly delayMs: number;
+}
 
 /** What the system's own definition is to do to a node, and to undo. */
 export interface OwnAsk {
@@ -81,9 +89,9 @@ export interface Beat {
 }
 
 /** The nodes of which anything is asked, but for their links; one may come several times. */
-export function nodesIn({ nodes, clocks, disks, cpus, own }: Asks): NodeId[] {
+export function nodesIn({ nodes, clocks, disks, cpus, delays, own }: Asks): NodeId[] {
   const named: NodeId[] = [];
-  for (const asked of [nodes, clocks, disks, cpus, own])
+  for (const asked of [nodes, clocks, disks, cpus, delays, own])
     asked?.forEach(({ node }) => void named.push(node));
   return named;
 }

@@ -171,6 +171,8 @@ export interface NemesisRecord<Fields extends FaultFields, Resolved extends obje
 
   /** Its faults are injected when the system reaches a point, instead of at a time. */
   atPoint?(fields: Fields): PointParams;
+  /** The functions in which it holds threads, so that another fault can trigger there. */
+  delayedFunctions?(fields: Fields): readonly string[];
   /** Its faults are sequences of other faults. */
   asScenario?(fields: Fields): ScenarioParams;
 

@@ -6,3 +6,8 @@ import type { NodeEvent } from '../../runtime/faults.ts';
 export function eventNamed(text = ''): NodeEvent | undefined {
   return /^(logs .+|sends .+|syncs)$/.test(text) ? (text as NodeEvent) : undefined;
 }
+
+/** The function of the moment `enters FUNCTION`; undefined for any other text. */
+export function enteredFunction(text = ''): string | undefined {
+  return /^enters (.+)$/.exec(text)?.[1];
+}

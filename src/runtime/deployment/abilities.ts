@@ -51,6 +51,7 @@ const SUPPORT: Readonly<Record<AnyAbility, Support>> = {
   'skew-clock-offset': CLOCKS,
   'skew-clock-rate': CLOCKS,
   'limit-resources': { ...STARTED, sim: SERVER },
+  'trace-functions': { ...SERVERS, sim: [] },
   ...STORAGE,
 };
 

@@ -46,6 +46,7 @@ export const MEASUREMENTS = {
     process: 'the control group’s `oom_kill` counter',
     sim: 'the node’s state',
   },
+  breakpoints: 'the holds that the tracer reports',
   address: 'the address of the node’s network interface',
   voters: 'the voters that the system reports before and after',
   version: 'each node’s version and fingerprint before and after its restart',
