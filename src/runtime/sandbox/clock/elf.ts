@@ -12,7 +12,8 @@ export const MACHINES = { x64: 62, arm64: 183 } as const;
 /** The part of the header that `machineOf` reads. */
 export const HEADER_BYTES = 20;
 
-const [PT_LOAD, PT_DYNAMIC] = [1, 2];
+export const PT_LOAD = 1;
+const PT_DYNAMIC = 2;
 const [DT_HASH, DT_STRTAB, DT_SYMTAB, DT_GNU_HASH] = [4, 5, 6, 0x6ffffef5];
 
 /** Null if this is not an ELF file. */
@@ -52,7 +53,8 @@ function countGnuSymbols(start: number, word: (at: number) => number): number {
   return last + 1;
 }
 
-function table(start: number, length: number, entryBytes: number): readonly number[] {
+/** The offsets of the entries of a table. */
+export function table(start: number, length: number, entryBytes: number): readonly number[] {
   return Array.from({ length }, (_, index) => start + index * entryBytes);
 }
 
