@@ -2,14 +2,14 @@
 
 import { formatDuration } from '../../src/base/duration.ts';
 import { defineNemesis, type Targeted } from '../../src/faults/vocabulary/nemesis.ts';
-import { withoutOne, withParams } from '../parts/narrowing.ts';
+import { halves, withoutOne, withParams } from '../parts/narrowing.ts';
 import { nameSchema, nodesSchema, objectSchema, targetSchema } from '../parts/schemas.ts';
 import { aimedAt, chooseTargets } from '../parts/targets.ts';
 import { nodesText } from '../parts/words.ts';
 import { type Delay, delayEvidence, functionsText } from './evidence.ts';
 
 /** Beyond a minute, a hold outlasts the usual timeouts, and only resembles a deadlock. */
-const DELAY_MS_MAX = 60_000;
+export const DELAY_MS_MAX = 60_000;
 
 const paramsSchemas = {
   functions: { type: 'array', items: nameSchema, minItems: 1 },
@@ -63,8 +63,3 @@ export const delayFunctions = defineNemesis<PlannedDelay, Delay>({
     ),
   ],
 });
-
-function halves<Item>(items: readonly Item[]): readonly (readonly Item[])[] {
-  const middle = Math.ceil(items.length / 2);
-  return items.length < 2 ? [] : [items.slice(0, middle), items.slice(middle)];
-}

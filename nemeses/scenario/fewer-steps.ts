@@ -1,6 +1,7 @@
 // The shorter variants of a scenario that shrinking tries.
 
 import type { ScenarioParams, ScenarioStep } from '../../src/faults/vocabulary/scenario.ts';
+import { halves } from '../parts/narrowing.ts';
 
 type Steps = readonly ScenarioStep[];
 
@@ -9,8 +10,9 @@ export function fewerSteps({ name, ...params }: ScenarioParams): readonly Scenar
   const { trigger, ...untriggered } = params;
   const variants: ScenarioParams[] = shorter(params.steps)
     .map(withoutIdleHeals)
-    .filter((steps) => steps.some((step) => 'inject' in step || 'promote' in step))
+    .filter((steps) => (params.race ? steps.some((step) => 'race' in step) : hasFault(steps)))
     .map((steps) => ({ ...params, steps }));
+  variants.push(...smallerRaces(params));
   if (trigger !== undefined) {
     const after = shorter(trigger.steps ?? []);
     variants.push(
@@ -22,9 +24,28 @@ export function fewerSteps({ name, ...params }: ScenarioParams): readonly Scenar
   return [...distinct.values()].sort((a, b) => stepCount(a) - stepCount(b));
 }
 
-/** A trigger counts as a step. */
-export function stepCount({ steps, trigger }: ScenarioParams): number {
-  return steps.length + (trigger ? 1 + (trigger.steps?.length ?? 0) : 0);
+function hasFault(steps: Steps): boolean {
+  return steps.some((step) => 'inject' in step || 'promote' in step);
+}
+
+function smallerRaces({ race, ...params }: ScenarioParams): readonly ScenarioParams[] {
+  if (race === undefined) return [];
+  const { operation, ...delay } = race;
+  const steps = params.steps.filter((step) => !('race' in step));
+  return [
+    ...(hasFault(steps) ? [{ ...params, steps }] : []),
+    ...halves(race.functions ?? []).map((functions) => ({
+      ...params,
+      race: { ...race, functions },
+    })),
+    ...(operation !== undefined && race.functions ? [{ ...params, race: delay }] : []),
+  ];
+}
+
+/** A trigger counts as a step, and so do the operation and each function of a race. */
+export function stepCount({ steps, trigger, race }: ScenarioParams): number {
+  const raced = (race?.functions?.length ?? 0) + Number(race?.operation !== undefined);
+  return steps.length + raced + (trigger ? 1 + (trigger.steps?.length ?? 0) : 0);
 }
 
 /** A heal or a recovery is never removed alone: a correct system could fail the steps after it. */

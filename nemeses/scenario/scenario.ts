@@ -10,6 +10,7 @@ import {
 } from '../../src/faults/vocabulary/scenario.ts';
 import { partition } from '../partition/partition.ts';
 import { fewerSteps } from './fewer-steps.ts';
+import { raceProblems } from './race.ts';
 import { scenarioSchema } from './schema.ts';
 import { faultsIn, stepFaultRecords, unaimedFields } from './step-faults.ts';
 
@@ -30,9 +31,10 @@ export const scenario = defineNemesis<{ readonly params: ScenarioParams }, objec
   // Only for the example in an error message.
   draw: () => ({ params: { steps: [{ inject: 'isolate', on: 'leader' }, { await: 'failover' }] } }),
   schema: { params: scenarioSchema },
-  problems: ({ params: { steps, trigger } }) => [
-    ...steps.flatMap((step, index) => stepProblems(step, `params/steps/${index}`, false)),
-    ...(trigger?.steps ?? []).flatMap((step, index) =>
+  problems: ({ params }) => [
+    ...raceProblems(params),
+    ...params.steps.flatMap((step, index) => stepProblems(step, `params/steps/${index}`, false)),
+    ...(params.trigger?.steps ?? []).flatMap((step, index) =>
       stepProblems(step, `params/trigger/steps/${index}`, true),
     ),
   ],
@@ -51,6 +53,7 @@ export const scenario = defineNemesis<{ readonly params: ScenarioParams }, objec
       stepFaultRecords[name].nemesis.needs(unaimedFields(name)),
     ),
     ...(watchesFiles(params) ? (['file-faults'] as const) : []),
+    ...(params.race?.functions || params.race?.learn ? (['trace-functions'] as const) : []),
   ],
   asScenario: ({ params }) => params,
   resolve: () => ({}),

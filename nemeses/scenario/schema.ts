@@ -8,6 +8,7 @@ import {
   stepFaults,
   triggerFaults,
 } from '../../src/faults/vocabulary/scenario.ts';
+import { DELAY_MS_MAX } from '../delay-functions/delay-functions.ts';
 import { nameSchema, objectSchema } from '../parts/schemas.ts';
 
 const role = { enum: castRoles };
@@ -41,7 +42,7 @@ const race = objectSchema(
   {
     operation: nameSchema,
     functions: { type: 'array', items: nameSchema, minItems: 1 },
-    delayMs: { type: 'integer', minimum: 1 },
+    delayMs: { type: 'integer', minimum: 1, maximum: DELAY_MS_MAX },
     holdAt: { type: 'string', pattern: '^file .', description: 'file OPERATION PATTERN' },
     learn: { type: 'boolean' },
   },

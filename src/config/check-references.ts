@@ -8,6 +8,7 @@ import { planProblems } from '../faults/plan/rules.ts';
 import { NO_NEMESIS } from '../registry/named.ts';
 import { keysOf } from '../schema/problem.ts';
 import { usualNodes } from '../system/node-names.ts';
+import { declaredOperations } from '../system/race-operations.ts';
 import type { Finding, System } from '../system/system.ts';
 import { type FoundFile, placeOfPath } from './place-in.ts';
 
@@ -57,6 +58,7 @@ function checkPlan(file: FoundFile, system: System, { name, plan, settings }: Fi
     stubs: system.stubs ?? [],
     timeLimitMs: Number.POSITIVE_INFINITY,
     moments: (system.moments ?? []).map((moment) => moment.name),
+    operations: declaredOperations(system),
     own: (system.faults ?? []).map((fault) => fault.name),
   });
   if (problem === undefined) return;

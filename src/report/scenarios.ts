@@ -3,6 +3,7 @@
 import { scenarioOf } from '../../nemeses/index.ts';
 import { formatDuration, formatElapsed } from '../base/duration.ts';
 import { count } from '../base/text.ts';
+import type { RaceParams, RaceRecord } from '../faults/vocabulary/race.ts';
 import type { ScenarioRecord } from '../faults/vocabulary/scenario.ts';
 import type { FaultRecord, RunResults, RunSpec } from '../run/types.ts';
 import type { FaultPlan, PlannedFault } from '../runtime/faults.ts';
@@ -58,7 +59,7 @@ export function scenarioNotes(
 }
 
 function scenarioText(fault: PlannedFault, record: ScenarioRecord | undefined): string {
-  const { name, trigger } = scenarioOf(fault) ?? {};
+  const { name, trigger, race } = scenarioOf(fault) ?? {};
   const label = name === undefined ? fault.id : `${fault.id} ${name}`;
   if (record === undefined) return `${label} (not started)`;
   // The run's violation or doubt gives the cause.
@@ -69,6 +70,21 @@ function scenarioText(fault: PlannedFault, record: ScenarioRecord | undefined): 
     ...(trigger && record.there ? [`triggered by "${trigger.event}" on ${record.there}`] : []),
     ...(record.lacksFailover ? ['no new leader served'] : []),
     ...(record.install ? [`${record.install.node} installed a snapshot`] : []),
+    ...(race && record.race ? raceRemarks(race, record.race) : []),
   ];
   return remarks.length === 0 ? label : `${label} (${remarks.join('; ')})`;
+}
+
+function raceRemarks(
+  { operation, holdAt }: RaceParams,
+  { operations, delayed, rare, limit }: RaceRecord,
+): readonly string[] {
+  return [
+    holdAt && `held at "${holdAt}"`,
+    delayed && `${count(delayed.length, 'function')} delayed`,
+    rare && count(rare.length, 'rare function'),
+    operations &&
+      `${operation} succeeded in ${operations.succeeded} of ${count(operations.begun, 'attempt')}`,
+    limit,
+  ].flatMap((text) => text ?? []);
 }

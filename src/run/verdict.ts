@@ -3,7 +3,7 @@
 // makes the run `unknown`, never `valid`.
 
 import type { CheckResult, Verdict } from '../../checkers/checker.ts';
-import { filesOfFault, kindNamed, pointOf, scenarioOf } from '../../nemeses/index.ts';
+import { filesOfFault, kindNamed, OWN, pointOf, scenarioOf } from '../../nemeses/index.ts';
 import { count } from '../base/text.ts';
 import { metNothing, notCarriedOut } from '../faults/punctuality.ts';
 import {
@@ -86,6 +86,8 @@ export function doubtFaults(
   const optional = new Set(plan.filter((planned) => planned.optional).map(({ id }) => id));
   for (const { id, kind } of unavailableFaults(faults))
     if (tentativeNemeses.includes(kind)) optional.add(id);
+  // A system may refuse the operation of a race. Its scenario checks that one attempt succeeds.
+  if (plan.some(scenarioOf)) for (const { id, kind } of faults) if (kind === OWN) optional.add(id);
   const hits = faults.filter(
     (fault) =>
       !(

@@ -11,6 +11,7 @@ import type { Nemesis } from '../faults/vocabulary/nemesis.ts';
 import { NO_TOLERANCE } from '../faults/vocabulary/nemesis.ts';
 import type { FaultPlan, PlannedFault } from '../runtime/faults.ts';
 import { type NamedNodes, nodeNames } from '../system/node-names.ts';
+import { declaredOperations } from '../system/race-operations.ts';
 import type { System } from '../system/system.ts';
 import { checkJson, type ExampleFor, readJsonFile } from './json-file.ts';
 
@@ -95,9 +96,10 @@ export function problemsOfPlan(
   const nodes = [...names, ...sparesFor(plan, system, names)];
   const limits = { nodes, timeLimitMs, roles: system.roles, named: system.targets ?? [] };
   const own = (system.faults ?? []).map(({ name }) => name);
+  const operations = declaredOperations(system);
   const moments = (system.moments ?? []).map(({ name }) => name);
   return [
-    ...planProblems(plan, { ...limits, moments, own, stubs: system.stubs ?? [] }),
+    ...planProblems(plan, { ...limits, moments, own, operations, stubs: system.stubs ?? [] }),
     ...unbearableFaults(plan, names, system.disks ?? NO_TOLERANCE),
     ...changeProblems(plan, { system, nodes: names }).map(({ fault, field, ...problem }) => ({
       path: `/${plan.indexOf(fault)}/${field}`,

@@ -22,3 +22,12 @@ export function raceOperations(
   ];
   return [...new Set(operations.map(({ name }) => name))];
 }
+
+/** The operations that a written plan may name. */
+export function declaredOperations({
+  maintenance = [],
+  faults = [],
+}: Pick<System, 'maintenance' | 'faults'>): readonly string[] {
+  const oneShot = faults.filter(({ heal }) => heal === undefined);
+  return [...new Set([...maintenance, ...oneShot].map(({ name }) => name))];
+}

@@ -32,6 +32,8 @@ export interface PlanLimits {
   readonly moments?: readonly string[];
   /** What the system's own definition can do to its nodes; not checked where absent. */
   readonly own?: readonly string[];
+  /** The operations that a race can run; not checked where absent. */
+  readonly operations?: readonly string[];
 }
 
 /**
@@ -120,13 +122,21 @@ function momentProblem(
     : `needs a delay-functions fault that lists ${entered}, between ${at} and ${until} ms`;
 }
 
-function scenarioProblems(fault: PlannedFault, { moments }: PlanLimits): readonly FieldProblem[] {
+function scenarioProblems(
+  fault: PlannedFault,
+  { moments, operations }: PlanLimits,
+): readonly FieldProblem[] {
   const params = scenarioOf(fault);
   if (params === undefined)
     return [{ field: 'kind', message: 'cannot be combined with scenarios; make it a step' }];
   const unsupported = ['moment', 'endsWhen']
     .filter((field) => field in fault)
     .map((field) => ({ field, message: 'does not apply to a scenario; use its steps or trigger' }));
+  const operation = params.race?.operation;
+  if (operation !== undefined && operations?.includes(operation) === false) {
+    const message = `is neither a maintenance command nor a custom nemesis without heal: ${operation} (${validValues(operations)})`;
+    unsupported.push({ field: 'params/race/operation', message });
+  }
   const [source, name] = splitEvent(params.trigger?.event ?? '');
   if (source !== 'moment' || moments?.includes(name) !== false) return unsupported;
   const message = `names an unknown moment: ${name} (${validValues(moments)})`;

@@ -12,9 +12,9 @@ export interface RaceParams {
   readonly operation?: string;
   /** These functions are delayed on all nodes. */
   readonly functions?: readonly string[];
-  /** For each hold in a function. */
+  /** For each hold in a function. Default: 20. */
   readonly delayMs?: number;
-  /** A `file` event. A node of the `race` step is held there until the operation has ended. */
+  /** A `file` event. A node of the `race` step is held there until the operation has ended, at most for 2 s. */
   readonly holdAt?: string;
   /** Records the rare functions, and delays none. */
   readonly learn?: boolean;

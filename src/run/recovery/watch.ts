@@ -117,10 +117,18 @@ export class RecoveryWatch {
 
   injected({ id, kind }: Pick<FaultRecord, 'id' | 'kind'>): void {
     if (nemesisOf(kind).procedure !== undefined) this.#procedures.add(id);
-    else {
-      this.#active.add(id);
-      this.cancel();
-    }
+    else this.suspend(id);
+  }
+
+  /** No recovery is tested until this disturbance is healed, or `resume` is called. */
+  suspend(id: string): void {
+    this.#active.add(id);
+    this.cancel();
+  }
+
+  resume(id: string): void {
+    this.#active.delete(id);
+    if (this.hasServed) this.reconsider();
   }
 
   healed(fault: FaultRecord): void {

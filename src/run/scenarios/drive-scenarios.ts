@@ -26,10 +26,13 @@ import type { EventFeed } from './event-feed.ts';
 import { Execution } from './execution.ts';
 import { FailoverTiming } from './failover-timing.ts';
 import { describeUnmet } from './premises.ts';
+import { learnCommonFunctions } from './race/common-functions.ts';
+import { Race } from './race/race.ts';
 import { ScenarioFaults } from './scenario-faults.ts';
 import type { ScenarioRun } from './scenario-run.ts';
 import { Scope } from './scope.ts';
 import { SnapshotWatch } from './snapshot-watch.ts';
+import type { StepParts } from './steps.ts';
 import { Waits } from './waits.ts';
 
 /** A deposed leader needs some time to notice. */
@@ -44,6 +47,10 @@ interface Context {
   readonly feed: EventFeed;
   readonly scope: Scope;
   readonly timing: FailoverTiming;
+  /** When the load began, in nanoseconds since the start of the run. */
+  readonly start: number;
+  /** The functions that a calm load keeps running. Empty unless a race learns. */
+  readonly common: ReadonlySet<string>;
 }
 
 /** Call it when the load begins. */
@@ -70,6 +77,7 @@ export async function driveScenarios(
     live,
     run.plan.some((fault) => scenarioOf(fault)?.ignoreRoles),
   );
+  const learns = run.plan.some((fault) => scenarioOf(fault)?.race?.learn);
   const context = {
     run,
     live,
@@ -77,6 +85,8 @@ export async function driveScenarios(
     feed,
     scope,
     timing: new FailoverTiming(run, live, scope),
+    start,
+    common: learns ? await learnCommonFunctions(live, scope.nodes) : new Set<string>(),
   };
   for (const fault of run.plan) {
     await until(fault.at, signals.work);
@@ -108,15 +118,23 @@ async function perform(
   const waits = new Waits(run, live, faults, scope);
   const { moments = [] } = run.dependencies.system;
   const snapshots = new SnapshotWatch(moments.some(({ name }) => name === INSTALL_MOMENT));
-  const parts = { live, scope, cast, faults, waits, timing, snapshots };
+  const deadline = context.start + fault.until * 1e6;
+  const race =
+    params.race && new Race(fault.id, params, params.race, { ...context, waits, deadline, signal });
+  const parts = { live, scope, cast, faults, waits, timing, snapshots, race };
   const execution = new Execution(params, parts, feed);
   if (fault === run.plan[0]) await waits.writes(WARM_UP.writes, WARM_UP.limitMs, signal);
   await execution.run(signal);
   const { steps, sightings } = execution;
+  // A sweep checks that each operation succeeds in one of its scenarios.
+  if (race && !fault.mayMiss && steps.obstacle === null) {
+    await race.retryOperation();
+    await steps.perform([], signal);
+  }
   // The script of a shrunk run ends early on purpose.
   const isIdle = live.recovery?.hasLoad === false && run.spec.script === null;
   const obstacle = steps.obstacle ?? (signal.aborted ? OUT_OF_TIME : isIdle ? OUT_OF_LOAD : null);
-  const outcome = outcomeOf(params, obstacle, faults, cast);
+  const outcome = outcomeOf(params, obstacle, parts);
   const isReported = live.signals.work.aborted || Boolean(live.recovery?.failure);
   if (outcome.reason !== undefined && (obstacle === null ? !fault.mayMiss : !isReported)) {
     const text = `scenario ${params.name ?? fault.id}: ${outcome.reason}`;
@@ -135,6 +153,7 @@ async function perform(
     ...(steps.lacksFailover && { lacksFailover: true }),
     ...(unmet && { unmet }),
     ...(snapshots.install && { install: snapshots.install }),
+    ...(race && { race: race.record }),
     events: sightings.all,
     ...(sightings.isTruncated && { hasMoreEvents: true }),
   };
@@ -164,12 +183,11 @@ const OUT_OF_LOAD: Doubt = {
 function outcomeOf(
   { trigger }: ScenarioParams,
   obstacle: Doubt | null,
-  { miss }: ScenarioFaults,
-  { there }: Cast,
+  { faults: { miss }, cast: { there }, race }: StepParts,
 ): Pick<ScenarioRecord, 'outcome' | 'reason'> {
   if (obstacle !== null) return { outcome: 'unfinished', reason: obstacle.text };
   if (miss !== undefined) return { outcome: 'impossible', reason: miss };
-  if (trigger === undefined || there !== null) return { outcome: 'performed' };
+  if (trigger === undefined || there !== null) return race?.miss ?? { outcome: 'performed' };
   return { outcome: 'missed', reason: `the event "${trigger.event}" did not occur` };
 }
 

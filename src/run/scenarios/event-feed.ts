@@ -23,10 +23,13 @@ export type EventListener = (node: NodeId, event: string, line?: string) => void
 export class EventFeed {
   /** This node is about to be killed, so its next file operation must not take effect. */
   doomed: NodeId | null = null;
+  /** A file operation takes effect when this resolves. */
+  hold: ((node: NodeId, event: string) => Promise<void>) | undefined;
   readonly gate: ClusterSpec['gate'] = {
     attach: () => undefined,
     absorbs: () => false,
     file: (operation) => this.#file(operation),
+    holdFile: (operation) => this.hold?.(operation.node, this.#fileEvent(operation)),
     ignoresRoutine: true,
   };
   readonly #moments: readonly Moment[];
@@ -66,14 +69,17 @@ export class EventFeed {
   }
 
   #file(operation: FileOperation): FileDecision {
-    const { node, name, path, target } = operation;
+    const { node } = operation;
     if (node === this.doomed) return 'stop';
-    if (isRoutine(operation)) return 'pass';
+    if (!isRoutine(operation)) this.#listener?.(node, this.#fileEvent(operation));
+    return 'pass';
+  }
+
+  #fileEvent({ name, path, target }: FileOperation): string {
     const paths = (target === undefined ? [path] : [path, target]).map((each) =>
       this.#pattern(each),
     );
-    this.#listener?.(node, `file ${name} ${paths.join(' to ')}`);
-    return 'pass';
+    return `file ${name} ${paths.join(' to ')}`;
   }
 
   #pattern(path: string): string {

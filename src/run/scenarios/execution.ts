@@ -37,9 +37,10 @@ export class Execution {
 
   async run(signal: AbortSignal): Promise<void> {
     const { steps, trigger } = this.#params;
-    const { live, faults } = this.#parts;
+    const { live, faults, race } = this.#parts;
     const armed = AbortSignal.any([signal, this.#armed.signal]);
     this.#feed.listen(live.cluster, (...event) => this.#observe(...event), armed);
+    this.#feed.hold = race && ((node, event) => race.hold(node, event));
     if (trigger && splitEvent(trigger.event)[0] === 'becomes')
       this.#poll(armed).catch((error) => live.failures.fail(error));
     try {
@@ -47,6 +48,7 @@ export class Execution {
     } finally {
       this.#armed.abort(OVER);
       await this.#injecting;
+      if (race?.isOpen) await race.close();
     }
     if (this.#injecting === null) return;
     this.steps.interrupt();
@@ -67,6 +69,7 @@ export class Execution {
     const { trigger } = this.#params;
     const role = cast.roleOf(node);
     const leader = scope.hasLeader && faults.latestLeader !== node ? faults.latestLeader : null;
+    this.#parts.race?.observe(node, event);
     snapshots.observe(
       node,
       event,

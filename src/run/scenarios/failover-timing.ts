@@ -69,6 +69,11 @@ export class FailoverTiming {
     return Math.max(this.of(USUAL_FAILOVERS), isLikely ? RESTART_MS : 0);
   }
 
+  /** How long a node gets to start and rejoin. */
+  get restartMs(): number {
+    return Math.max(this.of(USUAL_FAILOVERS), RESTART_MS);
+  }
+
   /** Call it if the whole limit has passed. Returns a reason for `unknown`, or adds a warning. */
   reportMissingFailover(): Doubt | null {
     const code = 'no-failover';

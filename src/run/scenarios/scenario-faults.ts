@@ -35,7 +35,7 @@ export class ScenarioFaults {
   readonly #scope: Scope;
   readonly #active = new Map<string, ScenarioFault>();
   #omission: string | undefined;
-  #count = 0;
+  readonly #ids: string[] = [];
   #procedures = 0;
 
   constructor(id: string, live: LiveRun, controller: FaultController, cast: Cast, scope: Scope) {
@@ -84,7 +84,7 @@ export class ScenarioFaults {
   get miss(): string | undefined {
     if (this.#omission !== undefined) return this.#omission;
     return this.#controller.records.find(
-      ({ id, evidence }) => id.startsWith(`${this.#id}.`) && evidence.missed,
+      ({ id, evidence }) => this.#ids.includes(id) && evidence.missed,
     )?.evidence.summary;
   }
 
@@ -99,7 +99,8 @@ export class ScenarioFaults {
         this.#omission ??= `${name} on ${on} leaves no node on the other side`;
       return;
     }
-    const id = `${this.#id}.${++this.#count}`;
+    const id = `${this.#id}.${this.#ids.length + 1}`;
+    this.#ids.push(id);
     const at = Math.floor(cluster.clock.now() / 1e6);
     const planned = { id, kind: nemesis.name, at, until: at + 1, ...fields(nodes, peers) };
     this.mayPreventFailover ||= mayPreventFailover;

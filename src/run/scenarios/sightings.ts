@@ -3,7 +3,7 @@
 import { type EventSource, type Sighting, splitEvent } from '../../faults/vocabulary/scenario.ts';
 
 /** For each source, so that a noisy log does not displace role changes and file operations. */
-const EVENTS_MAX = 300;
+export const EVENTS_MAX = 300;
 
 export class Sightings {
   isTruncated = false;

@@ -15,6 +15,7 @@ import type { LiveRun } from '../live-run.ts';
 import type { Doubt } from '../types.ts';
 import type { Cast } from './cast.ts';
 import { type FailoverTiming, USUAL_FAILOVERS } from './failover-timing.ts';
+import type { Race } from './race/race.ts';
 import type { ScenarioFault, ScenarioFaults } from './scenario-faults.ts';
 import type { Scope } from './scope.ts';
 import type { SnapshotWatch } from './snapshot-watch.ts';
@@ -22,10 +23,11 @@ import type { Waits } from './waits.ts';
 
 /** Enough to read or change every key that is in use. */
 const OPERATIONS = 15;
-/** After a trigger, a promotion is not a premise, so it gets fewer attempts. */
+/** After a trigger or a race, a promotion is not a premise, so it gets fewer attempts. */
 const PROMOTION = {
   attempts: 3,
   attemptsAfterTrigger: 2,
+  attemptsAfterRace: 1,
   leadFailovers: 0.12,
   electionFailovers: 4,
 };
@@ -40,6 +42,7 @@ export interface StepParts {
   readonly faults: ScenarioFaults;
   readonly waits: Waits;
   readonly timing: FailoverTiming;
+  readonly race?: Race | undefined;
 }
 
 export class Steps {
@@ -52,6 +55,7 @@ export class Steps {
   readonly #unmet = new Set<Premise>();
   #hasTargetedLeader = false;
   #hasHealed = false;
+  #hasRaced = false;
   #awaitsInstall = false;
   /** The last wait for service was in vain, and no fault has been healed since. */
   #isStalled = false;
@@ -82,15 +86,27 @@ export class Steps {
     for (const group of grouped([...steps, { heal: 'all' }, { await: 'recovery' }])) {
       if (signal.aborted || this.obstacle !== null) return;
       await allEnded(group.map((step) => this.#perform(step, signal)));
+      this.obstacle = this.#parts.race?.obstacle ?? this.obstacle;
     }
   }
 
   #perform(step: ScenarioStep, signal: AbortSignal): Promise<unknown> {
     const { cast } = this.#parts;
     if ('await' in step) return this.#await(step, signal);
-    if ('race' in step) return Promise.resolve();
+    if ('race' in step) return this.#race(cast.nodesOf(step.race));
     if ('promote' in step) return this.#promote(cast.nodesOf(step.promote)[0], signal);
     return 'heal' in step ? this.#heal(step) : this.#inject(step);
+  }
+
+  async #race(nodes: readonly NodeId[]): Promise<void> {
+    this.#hasRaced = true;
+    this.#promotionAttempts = PROMOTION.attemptsAfterRace;
+    await this.#parts.race?.open(nodes);
+  }
+
+  /** Holds and operations can delay a correct cluster, so no promise applies and nothing is measured. */
+  get #isRacing(): boolean {
+    return this.#parts.race?.isOpen === true;
   }
 
   #inject({ inject: name, on, from }: InjectStep): Promise<void> {
@@ -153,7 +169,7 @@ export class Steps {
       isPromised ? timing.withinMs : 0,
     );
     if (await waits[kind](1, limitMs, signal)) return true;
-    this.#unmet.add(isPromised ? 'quorum' : kind);
+    this.#unmet.add(isPromised && !this.#isRacing ? 'quorum' : kind);
     this.#isStalled = true;
     return false;
   }
@@ -194,6 +210,7 @@ export class Steps {
     const limitMs = this.#awaitsInstall ? INSTALL_MS : 0;
     this.#awaitsInstall = false;
     await waits.until(() => snapshots.install !== undefined, limitMs, signal);
+    if (this.#isRacing) await this.#parts.race?.finish();
     if ((await waits.recovery(signal)) || signal.aborted) return;
     this.obstacle = { code: 'no-recovery', text: 'the cluster did not serve again' };
   }
@@ -215,7 +232,7 @@ export class Steps {
     const limitMs = isAwaited ? timing.withinMs : faults.remaining.length === 0 ? 0 : usualMs;
     if ((await this.#awaitLeader(limitMs, signal)) || signal.aborted) return;
     this.#isStalled = true;
-    if (isAwaited) this.obstacle = timing.reportMissingFailover();
+    if (isAwaited && !this.#isRacing) this.obstacle = timing.reportMissingFailover();
     if (isPremise) this.#unmet.add('failover');
     this.lacksFailover ||= failovers === undefined && this.obstacle === null;
   }
@@ -226,7 +243,8 @@ export class Steps {
     const hadLeader = faults.leader !== null;
     if (!(await waits.writes(1, limitMs, signal, true))) return false;
     if (faults.leader !== null) cast.noteLeader(faults.leader);
-    if (!hadLeader) timing.noteFailover((live.cluster.clock.now() - faults.disabledAt) / 1e6);
+    if (!hadLeader && !this.#isRacing)
+      timing.noteFailover((live.cluster.clock.now() - faults.disabledAt) / 1e6);
     return true;
   }
 
@@ -238,7 +256,7 @@ export class Steps {
     const { live, scope, faults, waits, timing } = this.#parts;
     if (node === undefined || !timing.failsOver) return;
     if (!scope.knowsFollowers) return void this.#unmet.add('shard');
-    const mayGoOn = (): boolean => !signal.aborted && this.obstacle === null;
+    const mayGoOn = (): boolean => !signal.aborted && this.obstacle === null && !waits.isFutile();
     for (let attempt = 0; attempt < this.#promotionAttempts && faults.leader !== node; attempt++) {
       if (attempt > 0) await this.perform([], signal);
       // A returning node may start an election only now.
@@ -255,7 +273,7 @@ export class Steps {
       if (!timing.hasFailedOver) break;
     }
     this.isPromoted = faults.leader === node;
-    if (!this.isPromoted) this.#unmet.add('promotion');
+    if (!this.isPromoted && !this.#hasRaced) this.#unmet.add('promotion');
     await waits.writes(OPERATIONS, timing.writesMs, signal);
   }
 }

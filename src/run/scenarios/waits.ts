@@ -2,11 +2,13 @@
 
 import { OVER, sleep, within } from '../../base/clock.ts';
 import type { Op } from '../../history/types.ts';
+import type { NodeId } from '../../node/types.ts';
 import { appliesTo } from '../../system/maintenance.ts';
 import type { LiveRun } from '../live-run.ts';
 import type { PreparedRun } from '../stages/prepare.ts';
 import { changesState } from '../untested.ts';
 import { warn } from '../warnings.ts';
+import { HeldTime } from './race/held-time.ts';
 import type { ScenarioFaults } from './scenario-faults.ts';
 import type { Scope } from './scope.ts';
 import type { SnapshotWatch } from './snapshot-watch.ts';
@@ -14,17 +16,22 @@ import type { SnapshotWatch } from './snapshot-watch.ts';
 const TICK_MS = 20;
 /** A node that is away gets this far behind, unless that takes longer than the limit. */
 const LAG = { writes: 60, snapshots: 2, limitMs: 15_000 };
-const MAINTENANCE_MS = 10_000;
+export const MAINTENANCE_MS = 10_000;
 const PROCEDURE_MS = 60_000;
 const RECOVERY_WRITES = 10;
 
 export class Waits {
+  /** It does not count toward any limit. */
+  readonly held: HeldTime;
+  /** While this is true, each wait ends at once. */
+  isFutile: () => boolean = () => false;
   readonly #run: PreparedRun;
   readonly #live: LiveRun;
   readonly #faults: ScenarioFaults;
   readonly #scope: Scope;
 
   constructor(run: PreparedRun, live: LiveRun, faults: ScenarioFaults, scope: Scope) {
+    this.held = new HeldTime(live.cluster.clock);
     this.#scope = scope;
     this.#run = run;
     this.#live = live;
@@ -34,8 +41,9 @@ export class Waits {
   /** Resolves to whether the condition held in time. */
   async until(holds: () => boolean, limitMs: number, signal: AbortSignal): Promise<boolean> {
     const { clock } = this.#live.cluster;
-    const end = clock.now() + limitMs * 1e6;
-    while (!holds() && !signal.aborted && clock.now() < end) await sleep(clock, TICK_MS, signal);
+    const end = this.held.freeNs + limitMs * 1e6;
+    while (!holds() && !signal.aborted && !this.isFutile() && this.held.freeNs < end)
+      await sleep(clock, TICK_MS, signal);
     return holds();
   }
 
@@ -82,6 +90,25 @@ export class Waits {
       return seen >= count;
     };
     return this.until(holds, limitMs, signal);
+  }
+
+  /** Waits for a write, and until these nodes answer new requests as healthy nodes do. */
+  async answers(nodes: readonly NodeId[], limitMs: number, signal: AbortSignal): Promise<void> {
+    const { recording, monitor, clients, nodes: baseline } = this.#live;
+    const silent = new Set(nodes.filter((node) => baseline && clients.threadsOn(node).length > 0));
+    const invoked = new Set<Op['process']>();
+    let next = recording.recorder.history.length;
+    const holds = (): boolean => {
+      for (const op of recording.recorder.history.slice(next)) {
+        const { type, process, node, error } = op;
+        next++;
+        if (type === 'invoke') invoked.add(process);
+        if (node === undefined || !invoked.has(process)) continue;
+        if (type === 'ok' || (error && baseline?.isHealthyError(node, op))) silent.delete(node);
+      }
+      return silent.size === 0 && nodes.every((node) => monitor.last.get(node) !== null);
+    };
+    await Promise.all([this.until(holds, limitMs, signal), this.writes(1, limitMs, signal)]);
   }
 
   /** Waits until the available nodes have probably discarded log entries that the others lack. */

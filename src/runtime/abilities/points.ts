@@ -165,6 +165,8 @@ export interface PointGate<Exit> {
   readonly call?: ((call: HeldCall) => void) | undefined;
   /** Needs `file-faults`. Called before each operation that changes a volume. */
   readonly file?: ((operation: FileOperation) => FileDecision) | undefined;
+  /** Delays an operation that `file` has passed, but not the node's other ones. A simulation ignores it. */
+  readonly holdFile?: (operation: FileOperation) => Promise<void> | undefined;
   /** `file` need not be called for other services than these. Default: all. */
   readonly fileServices?: readonly NodeId[];
   /** `file` need not be called for the operations that `isRoutine` accepts. */

@@ -162,6 +162,7 @@ export class ServerDisks {
     const member = this.#member(operation.node);
     const decision = member.isStopped ? 'stop' : (this.#spec.gate?.file?.(operation) ?? 'pass');
     member.isStopped = decision === 'stop';
+    if (decision === 'pass') await this.#spec.gate?.holdFile?.(operation);
     await this.#client.call('decide', ticket, decision);
   }
 
