@@ -37,7 +37,7 @@ const step = objectSchema(
   },
 );
 
-const race = objectSchema(
+export const raceSchema: JsonObject = objectSchema(
   {},
   {
     operation: nameSchema,
@@ -60,7 +60,7 @@ export const scenarioSchema: JsonObject = objectSchema(
         steps: { type: 'array', items: step },
       },
     ),
-    race,
+    race: raceSchema,
     failoverMs: { type: 'integer', minimum: 1 },
     turn: { type: 'integer', minimum: 0 },
     ignoreRoles: { type: 'boolean' },

@@ -8,6 +8,7 @@ import {
   type TriggerFault,
 } from '../../src/faults/vocabulary/scenario.ts';
 import { scenarioNamed } from './catalog.ts';
+import { raceText } from './race-words.ts';
 
 export const FAULT_TITLES: Readonly<Record<TriggerFault, string>> = {
   power: 'power loss',
@@ -58,7 +59,10 @@ export function subjectText({ role, hasNoRoles }: EventPoint): string {
 }
 
 /** "`installing snapshot`", or the clause of a scenario. */
-export function eventText({ event, scenario, hasNoRoles }: EventPoint): string {
+export function eventText({ race, ...point }: EventPoint): string {
+  const { event, scenario, hasNoRoles } = point;
+  const raced = race && raceText(race);
+  if (raced) return `${raced}, when ${eventText(point)}`;
   if (event === undefined) {
     const clause = scenarioNamed(scenario)?.clause ?? scenario;
     return hasNoRoles
@@ -75,6 +79,7 @@ export function eventFaultText(point: EventPoint, effect: PointEffect, isPromote
   const [event, subject] = [eventText(point), subjectText(point)];
   const trigger = triggerOf(effect);
   const context = `(scenario ${point.scenario})`;
+  if (point.race) return `${event} ${context}`;
   const ending = `${isPromoted ? ', and then becomes leader' : ''} ${context}`;
   if (trigger === undefined) return event + ending;
   const fault = `${PREDICATES[trigger.inject]} just after ${event}`;

@@ -106,7 +106,7 @@ const matrix: JsonObject = {
     sweep: duration('replaces each run with a sweep that has this time limit'),
     levels: {
       description:
-        'with sweep: the levels to complete, of which each but scenarios includes core; default: those that fit the time limit',
+        'with sweep: the levels to complete, of which each but scenarios and races includes core; default: those that fit the time limit',
       oneOf: [
         { enum: sweepLevels },
         { type: 'array', items: { enum: sweepLevels }, minItems: 1, uniqueItems: true },

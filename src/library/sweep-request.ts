@@ -34,7 +34,7 @@ export interface SweepRequest
   /** The kinds of points. Default: those that apply. */
   readonly points?: readonly ('calls' | 'files' | 'events')[] | undefined;
   /**
-   * The levels that must be complete. Each except `scenarios` includes `core`.
+   * The levels that must be complete. Each except `scenarios` and `races` includes `core`.
    * Default: those that fit the time limit.
    */
   readonly levels?:
@@ -47,6 +47,7 @@ export interface SweepRequest
         | 'files'
         | 'calls'
         | 'more-events'
+        | 'races'
       )[]
     | undefined;
   /** Limits the whole sweep. Runs in progress are then checked. Default: 10 minutes. */

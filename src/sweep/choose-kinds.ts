@@ -12,7 +12,7 @@ import type { Chosen } from '../spec/choose-parts.ts';
 import { nodeNames } from '../system/node-names.ts';
 import { isReplicated, type PlannedEvents, planEvents } from './events/plan-events.ts';
 import { namesOnlyScenarios } from './events/scenario-points.ts';
-import { isScenarioLevel } from './required-levels.ts';
+import { includesCore } from './required-levels.ts';
 import type { SweepResults, SweepWarning } from './types.ts';
 
 const STEP_KINDS: readonly StepKind[] = ['calls', 'files'];
@@ -83,9 +83,9 @@ export function chooseKinds(request: KindRequest): SweptKinds {
     (kinds.includes('files') ? namedLevels : selection.levels)?.includes('files');
   if (lacks[0] && (isRequested || (kinds.length === 0 && !events)))
     throw new CapabilityError(lacks[0]);
-  if (isScenarioLevel(selection) && points !== undefined && kinds.length > 0) {
+  if (!includesCore(selection) && points !== undefined && kinds.length > 0) {
     throw new UsageError({
-      message: `--level scenarios does not sweep ${kinds.join(' or ')}`,
+      message: `--level ${selection.levels} does not sweep ${kinds.join(' or ')}`,
       hint: 'use --points events, or --level core',
     });
   }
@@ -108,7 +108,11 @@ export function chooseKinds(request: KindRequest): SweptKinds {
   return {
     kinds,
     events,
-    unavailable: [...(wantedEvents?.warnings ?? []), ...unswept],
+    unavailable: [
+      ...(wantedEvents?.warnings ?? []),
+      ...(events?.races?.warnings ?? []),
+      ...unswept,
+    ],
     notes: [...notes, ...(skipsFiles ? [NO_FILES] : []), ...(events?.notes ?? [])],
   };
 }
@@ -168,22 +172,25 @@ function eventsOf({
   spec,
   capabilities,
   stored,
-  selection: { points },
+  selection: { points, levels },
 }: KindRequest): PlannedEvents | undefined {
   const isWanted = wantsEvents(chosen, spec, points);
   if (!(stored === null ? isWanted : stored.resume?.hasEvents)) return undefined;
-  return planEvents(chosen, spec, capabilities);
+  return planEvents(chosen, spec, capabilities, levels?.includes('races'));
 }
 
 function requireScenarios(
   { chosen, spec, stored, selection, namedLevels = [] }: KindRequest,
   events: PlannedEvents | undefined,
 ): void {
-  if (!namedLevels.includes('scenarios') || areAllLevels(namedLevels)) return;
+  const level = namedLevels.find(
+    (each) => each === 'races' || (each === 'scenarios' && !areAllLevels(namedLevels)),
+  );
+  if (level === undefined) return;
   if (events !== undefined && events.scenarios.length > 0) return;
   const { system, workload } = chosen;
   const refusal = (why: string, hint: string): UsageError =>
-    new UsageError({ message: `--level scenarios: ${why}`, hint });
+    new UsageError({ message: `--level ${level}: ${why}`, hint });
   if (usesFootprints(system, workload))
     throw refusal('a sweep without checks has no scenarios', 'use --level core');
   if (stored !== null) throw refusal('the resumed sweep has no scenarios', 'start a new sweep');
@@ -210,7 +217,10 @@ function refuseEmptyLevels(levels: readonly SweepLevel[], kinds: readonly string
   for (const level of levels) {
     const own = level === 'more-events' ? 'events' : STEP_KINDS.find((kind) => kind === level);
     const needed = own === undefined ? STEP_KINDS : [own];
-    if (level === 'core' || level === 'scenarios' || needed.some((kind) => kinds.includes(kind)))
+    if (
+      ['core', 'scenarios', 'races'].includes(level) ||
+      needed.some((kind) => kinds.includes(kind))
+    )
       continue;
     throw new UsageError({
       message: `--level ${level}: this sweep covers only ${kinds.join(' and ')}`,

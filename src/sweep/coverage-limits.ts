@@ -1,6 +1,7 @@
 // The limits that qualify a sweep's verdict, worded for reports, campaigns and the library.
 
 import { count, formatNumber } from '../base/text.ts';
+import { isWholeScenario } from './events/scenario-points.ts';
 import { type FootprintLimit, footprintLimits } from './footprint-limits.ts';
 import type { LevelResult, SweepResults, SweepWarning } from './types.ts';
 
@@ -45,7 +46,9 @@ export function coverageLimits(results: SweepResults): readonly CoverageLimit[] 
 
 /** Each scenario that was not reached has its own warning. */
 function unreached({ counts, points }: SweepResults): readonly CoverageLimit[] {
-  const scenarios = points.filter(({ trials }) => trials.scenario === 'not-reached');
+  const scenarios = points.filter(
+    ({ point, trials }) => isWholeScenario(point) && Object.values(trials).includes('not-reached'),
+  );
   const faults = counts['not-reached'] - scenarios.length;
   const text = `${count(faults, 'fault')} could not be injected, because the point did not occur again`;
   return faults === 0 ? [] : [{ code: 'point-not-reached', text }];

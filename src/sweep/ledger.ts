@@ -11,8 +11,9 @@ import type {
   SeenPoint,
   SweepLevel,
 } from '../run/points/types.ts';
+import { isWholeScenario } from './events/scenario-points.ts';
 import { PointLabels } from './point-labels.ts';
-import { isScenarioLevel, requiredLevels } from './required-levels.ts';
+import { includesCore, isScenarioLevel, requiredLevels } from './required-levels.ts';
 import type { SweptPoint, TrialStatus } from './types.ts';
 
 /** One fault at one point. */
@@ -145,7 +146,15 @@ export class Ledger {
 
   /** Whether this sweep finds other points through this one. */
   isPrerequisite(seen: SeenPoint): boolean {
-    return seen.isPrerequisite === true && !isScenarioLevel(this.#selection);
+    return (
+      seen.isPrerequisite === true && (seen.point.phase === 'race' || includesCore(this.#selection))
+    );
+  }
+
+  /** Whether the sweep learns its other races from this one. */
+  isSurvey(id: string): boolean {
+    const seen = this.#points.get(id);
+    return seen?.point.phase === 'race' && seen.isPrerequisite === true;
   }
 
   #isSelected(seen: SeenPoint, effect: PointEffect): boolean {
@@ -182,10 +191,11 @@ export class Ledger {
     const settings = this.#settings;
     const representatives = new Set(this.#representatives.values());
     this.#trials = this.#faults.flatMap(({ key, seen, effect }) => {
-      const level = isScenarioLevel(this.#selection)
-        ? 'scenarios'
-        : (levelOf(seen, effect, settings, representatives.has(key)) ??
-          (this.#injected.has(key) || this.#isNamed(key) ? 'core' : null));
+      const level =
+        isScenarioLevel(this.#selection) && effect !== 'race'
+          ? 'scenarios'
+          : (levelOf(seen, effect, settings, representatives.has(key)) ??
+            (this.#injected.has(key) || this.#isNamed(key) ? 'core' : null));
       if (level === null) return [];
       const isEligible = !this.#hasFailedCause(seen) && this.#isSelected(seen, effect);
       const isWanted = isEligible && (settings.levels.includes(level) || this.#suspects.has(key));
@@ -306,8 +316,8 @@ export class Ledger {
 }
 
 /** A scenario that lacked its premise still had its faults and its checks. */
-export function wasInjected({ status, effect }: Trial): boolean {
-  if (status === 'not-reached') return effect === 'scenario';
+export function wasInjected({ status, seen }: Trial): boolean {
+  if (status === 'not-reached') return isWholeScenario(seen.point);
   return ['passed', 'violated', 'inconclusive'].includes(status);
 }
 

@@ -4,7 +4,12 @@ import { count } from '../base/text.ts';
 import { accidentalEffects } from '../faults/vocabulary/call-faults.ts';
 import { splitEvent } from '../faults/vocabulary/scenario.ts';
 import { BASIC_EFFECTS } from '../run/points/levels.ts';
-import { type PointSelection, type SweepLevel, sweepLevels } from '../run/points/types.ts';
+import {
+  ordinaryLevels,
+  type PointSelection,
+  type SweepLevel,
+  sweepLevels,
+} from '../run/points/types.ts';
 import { type Ledger, type Trial, wasInjected } from './ledger.ts';
 import { requiredLevels } from './required-levels.ts';
 import type { LevelResult } from './types.ts';
@@ -47,7 +52,7 @@ export class LevelPlan {
   extend(leftMs: number): boolean {
     const before = this.#ledger.settings.levels;
     let levels = before;
-    for (const level of this.#named === undefined ? sweepLevels : []) {
+    for (const level of this.#named === undefined ? ordinaryLevels : []) {
       if (levels.includes(level) || this.unsearched.includes(level)) continue;
       // The rarest events come first, so any part of them is worth the time that is left.
       const whole = [...levels, level].filter((each) => each !== 'more-events');

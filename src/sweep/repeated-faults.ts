@@ -34,6 +34,7 @@ export function needsRestartAfter(kind: StepFault, { point, effect }: PointFault
   // The first start may end before it has written the file that the violation needs.
   if (point.kind !== 'events')
     return effect.startsWith(`${kind}-`) && point.kind === 'files' && point.phase !== 'start';
+  if (point.phase === 'race') return false;
   if (point.phase === 'event') return triggerOf(effect)?.inject === kind;
   return (scenarioNamed(point.scenario)?.steps ?? []).some(
     (step) => 'inject' in step && step.inject === kind && ['others', 'all'].includes(step.on),

@@ -21,6 +21,7 @@ import { Gaps, reasonsOf } from './gaps.ts';
 import { Ledger, type Trial, wasInjected } from './ledger.ts';
 import { LevelPlan } from './level-plan.ts';
 import type { PlannedSweep } from './plan-sweep.ts';
+import { RaceLevel } from './races/race-level.ts';
 import { isResumable } from './resumable.ts';
 import { OVERTIME_MS } from './run-limit.ts';
 import { SWEEP_FILE } from './stored-sweep.ts';
@@ -52,6 +53,8 @@ export class SweepState {
   readonly notes: Set<string>;
   readonly regressions: Map<string, RegressionResult>;
   readonly warnings: Warnings;
+  /** Set if the sweep includes that level. */
+  readonly races: RaceLevel | undefined;
   readonly jobs: number;
   /** Aborted by the user, by `bail` and by an error. */
   readonly signal: AbortSignal;
@@ -95,6 +98,8 @@ export class SweepState {
       isApplication: sweep.isApplication,
       ...(sweep.events && { hasEvents: true }),
     });
+    const races = sweep.events?.races;
+    this.races = races && new RaceLevel(races, sweep, this.ledger, this.warnings);
     const costs = new Costs(jobs, sweep.runtime.name === 'sim');
     this.levels = new LevelPlan(
       this.ledger,
@@ -130,6 +135,7 @@ export class SweepState {
           this.checkers.observe(run, purpose);
           this.violations.observe(run);
           this.warnings.observe(run, purpose);
+          this.races?.observe(run);
           this.#noteCrashes(run);
           this.#footprints?.observe(run);
           if (run.results.explored !== undefined) this.#learn(run.results.explored);
@@ -388,6 +394,7 @@ export class SweepState {
       ...(this.regressions.size > 0 && { regressions: [...this.regressions.values()] }),
       ...(nemesis && { nemesis }),
       ...(footprints && { footprints }),
+      ...(this.races && { rareFunctions: this.races.coverage }),
       warnings: this.warnings.all,
       levels: this.levels.results,
       opaqueLinks: learned?.opaque ?? [],
@@ -402,6 +409,7 @@ export class SweepState {
         software: this.sweep.software,
         learned,
         ...(this.sweep.events && { hasEvents: true, cluster: this.cluster }),
+        races: this.races?.facts,
         usesSnapshot: runs.hasSnapshot,
         reasons: reasonsOf(this.gaps.lasting),
         gaps: this.gaps.lasting,
@@ -454,6 +462,7 @@ export class SweepState {
         ...this.ledger.unmatched.map((flag) => `no point matches ${flag}`),
         ...this.ledger.untestedFlags.map((flag) => `no fault that matches ${flag} was injected`),
         ...this.levels.gaps,
+        ...(this.races?.gaps ?? []),
       ];
     if (this.ledger.points.length === 0) return ['no point was seen, so nothing was tested'];
     const why = skipped > 0 ? 'no selected point was reached' : 'no point was reached again';

@@ -57,6 +57,8 @@ function problemsOf(params: PointFault): readonly FieldProblem[] {
     return [{ field: 'point/scenario', message: `is unknown: ${point.scenario}` }];
   if (!effectsByKind.events.includes(effect))
     return [{ field: 'effect', message: `does not apply to events: ${effect}` }];
+  if (point.phase === 'race' && point.race === undefined)
+    return [{ field: 'point/race', message: 'is required for a race' }];
   return (point.phase === 'event' ? ['event', 'role'] : [])
     .filter((name) => !(name in point))
     .map((name) => ({ field: `point/${name}`, message: 'is required for an event' }));

@@ -1,7 +1,7 @@
 // The JSON Schema of `sweep.json`, which is published as schemas/sweep.schema.json.
 
 import { effectSchema, pointSchema } from '../../nemeses/parts/point-schema.ts';
-import { eventSchema } from '../../nemeses/scenario/schema.ts';
+import { eventSchema, raceSchema } from '../../nemeses/scenario/schema.ts';
 import type { JsonObject } from '../base/json.ts';
 import { effectsByKind, pointKinds } from '../faults/vocabulary/point.ts';
 import { eventRoles, triggerFaults } from '../faults/vocabulary/scenario.ts';
@@ -156,12 +156,26 @@ const cluster = object(
   },
 );
 
+const survey = object(
+  { scenario: text },
+  { operation: text, rare: list(object({ name: text, sites: positive })), files: list(text) },
+);
+const races = object({ surveys: record(survey), succeeded: list(text), delayed: list(text) });
+
 const anyPoint = {
   if: object({ kind: { const: 'events' } }),
   // biome-ignore lint/suspicious/noThenProperty: `then` is a keyword of JSON Schema.
   then: object(
-    { id: text, phase: { enum: ['scenario', 'event'] }, scenario: text },
-    { event: eventSchema, role, fallback: text, occurrences: whole, turn: whole, hasNoRoles: flag },
+    { id: text, phase: { enum: ['scenario', 'event', 'race'] }, scenario: text },
+    {
+      event: eventSchema,
+      role,
+      race: raceSchema,
+      fallback: text,
+      occurrences: whole,
+      turn: whole,
+      hasNoRoles: flag,
+    },
   ),
   else: pointSchema,
 };
@@ -224,6 +238,7 @@ export const sweepSchema: JsonObject = {
       otherViolations: list(object({ signature: text, text }, occurrences)),
       warnings: list(object({ code: text, text }, { subject: text })),
       footprints,
+      rareFunctions: object({ learned: whole, delayed: whole }),
       regressions: list(
         object({
           name: text,
@@ -253,6 +268,7 @@ export const sweepSchema: JsonObject = {
             learned,
             hasEvents: flag,
             cluster,
+            races,
             usesSnapshot: flag,
             gaps: list(gap),
             undecided: record(list(text)),

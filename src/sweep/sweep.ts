@@ -73,6 +73,7 @@ async function tryFaults(state: SweepState): Promise<void> {
     group === groups[faultGroups.indexOf('waits')] &&
     groups.some((other) => other !== group && (other.isDriving || other.hasWork));
   let isExtended = false;
+  if (state.cluster) state.races?.begin(state.cluster.hasLeader);
   skipRepeatedFaults(state);
   // A sweep may have been killed just after its last scenario.
   learnFromScenarios(state);

@@ -198,6 +198,7 @@ export interface SweepWarning extends Omit<RunWarning, 'code'> {
     | 'scenario-skipped'
     | 'repeats-finding'
     | 'events-unseen'
+    | 'races-omitted'
     | 'regression-skipped'
     | 'points-not-swept'
     | 'start-abandoned';
@@ -209,6 +210,8 @@ export interface SweepResults {
   readonly runtime: RuntimeName;
   readonly seed: number;
   readonly selection: Pick<SweepSettings, 'points' | 'only' | 'shard' | 'levels'>;
+  /** With the level `races`: how many it has learned, and in how many it has held a thread. */
+  readonly rareFunctions?: { readonly learned: number; readonly delayed: number };
   /** Set if the user restricted the sweep to these nemeses. */
   readonly nemesis?: readonly string[];
   /** The levels that have or may have faults. Absent in sweeps before version 0.4. */
@@ -247,6 +250,7 @@ export interface SweepResults {
     readonly learned?: object | undefined;
     readonly hasEvents?: boolean;
     readonly cluster?: object | undefined;
+    readonly races?: object | undefined;
     readonly usesSnapshot?: boolean;
     readonly reasons: readonly string[];
     readonly gaps?: readonly SweepGap[];

@@ -359,7 +359,7 @@ export function distinctFirst({
 
 /** Scenarios are alike if they do the same to the nodes' state, and events if they share a scenario. */
 function familyOf(point: EventPoint): string {
-  if (point.phase === 'event') return point.scenario;
+  if (point.phase !== 'scenario') return point.scenario;
   const lasting = faultsOfScenario(point).filter(
     (name) => stepFaultRecords[name].stops ?? stepFaultRecords[name].needsOwnCluster,
   );

@@ -45,6 +45,7 @@ export const limitLabels: Readonly<Record<LimitCode, Label | null>> = {
   'scenario-skipped': { general: 'some faults at events', of: (name) => `scenario ${name}` },
   'scenario-not-reached': { general: 'some scenarios', of: (name) => `scenario ${name}` },
   'events-unseen': { general: 'some events', of: (name) => `faults at ${name}` },
+  'races-omitted': { general: 'some races', of: (name) => `races with ${name}` },
   'point-not-reached': { general: 'points that did not recur' },
   'nemesis-untested': { general: 'some nemeses', of: (name) => `${name} faults` },
   'nemesis-unavailable': { general: 'some nemeses', of: (name) => `${name} faults` },

@@ -2,7 +2,7 @@
 
 import { hintFor } from '../../base/suggest.ts';
 import { type PointKind, pointKinds } from '../../faults/vocabulary/point.ts';
-import { type SweepLevel, sweepLevels } from '../../run/points/types.ts';
+import { ordinaryLevels, type SweepLevel, sweepLevels } from '../../run/points/types.ts';
 import { campaignOptions } from '../campaign/options.ts';
 import { flagRow, type OptionValues, type Parsed, valueRow } from '../command.ts';
 import { anyText, names, wholeNumber } from '../option-values.ts';
@@ -15,9 +15,10 @@ const group = 'Sweep';
 /** Parses a list of some of these values, or `all`. */
 function someOf<Name extends string>(
   known: readonly Name[],
+  all: readonly Name[] = known,
 ): (text: string) => Parsed<readonly Name[]> {
   return (text) => {
-    const parsed = names(text === 'all' ? known.join() : text);
+    const parsed = names(text === 'all' ? all.join() : text);
     if (!parsed.ok) return parsed;
     const unknown = parsed.value.find((name) => !known.some((each) => each === name));
     if (unknown !== undefined) {
@@ -47,8 +48,8 @@ export const sweepOptions = {
   level: valueRow<readonly SweepLevel[] | undefined>({
     group,
     placeholder: 'names',
-    summary: `levels to complete: ${sweepLevels.join(', ')}, or all; each but scenarios includes core`,
-    parse: someOf(sweepLevels),
+    summary: `levels to complete: ${ordinaryLevels.join(', ')}, all (of those), or races; each but scenarios and races includes core`,
+    parse: someOf(sweepLevels, ordinaryLevels),
     combine: (before = [], next = []) => [...new Set([...before, ...next])],
     initial: undefined,
     shown: 'core, then those that fit the time limit',

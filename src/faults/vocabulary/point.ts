@@ -5,6 +5,7 @@ import type { NodeId } from '../../node/types.ts';
 import type { FileOperationName } from '../../runtime/abilities/points.ts';
 import type { ExtraAbility } from '../../runtime/types.ts';
 import { type CallEffect, callEffects } from './call-faults.ts';
+import type { RaceParams } from './race.ts';
 import {
   type EventRole,
   type ScenarioTrigger,
@@ -66,11 +67,11 @@ export interface FilePoint {
   readonly isEmpty?: true;
 }
 
-/** A scenario of a cluster, or an event that occurs in it on the nodes of one role. */
+/** A scenario of a cluster, an event that occurs in it on the nodes of one role, or a race in it. */
 export interface EventPoint {
   readonly kind: 'events';
   readonly id: string;
-  readonly phase: 'scenario' | 'event';
+  readonly phase: 'scenario' | 'event' | 'race';
   /** For an event: the scenario that reaches it soonest. */
   readonly scenario: string;
   /** The scenario for the next attempt, if that one does not reach it. */
@@ -78,6 +79,7 @@ export interface EventPoint {
   /** See `ScenarioTrigger.event`. */
   readonly event?: string;
   readonly role?: EventRole;
+  readonly race?: RaceParams;
   /** How often the event occurred in all scenarios. */
   readonly occurrences?: number;
   /** The `turn` of the scenario in which it occurred. */
@@ -91,8 +93,8 @@ export type StepPoint = CallPoint | FilePoint;
 export type StepKind = StepPoint['kind'];
 export type Point = StepPoint | EventPoint;
 
-/** A scenario as it is, or a fault on the node of an event or on the leader. */
-export type EventEffect = 'scenario' | `${TriggerFault}-${'node' | 'leader'}`;
+/** A scenario as it is, a race, or a fault on the node of an event or on the leader. */
+export type EventEffect = 'scenario' | 'race' | `${TriggerFault}-${'node' | 'leader'}`;
 
 export function triggerOf(effect: PointEffect): Pick<ScenarioTrigger, 'inject' | 'on'> | undefined {
   const inject = triggerFaults.find(
@@ -112,6 +114,7 @@ export const effectsByKind: Readonly<Record<PointKind, readonly PointEffect[]>> 
     'scenario',
     ...triggerFaults.map((name) => `${name}-node` as const),
     ...triggerFaults.map((name) => `${name}-leader` as const),
+    'race',
   ],
 };
 

@@ -1,21 +1,39 @@
-// The tables of a cluster's scenarios, and of its events against the faults at them.
+// The tables of a cluster's scenarios and races, and of its events against the faults at them.
 
 import { eventText, FAULT_TITLES, subjectText } from '../../../nemeses/scenario/words.ts';
 import { formatNumber } from '../../base/text.ts';
 import type { EventEffect } from '../../faults/vocabulary/point.ts';
 import { triggerFaults } from '../../faults/vocabulary/scenario.ts';
 import type { SweepResults } from '../../sweep/types.ts';
+import { codeSpans } from '../html/code-spans.ts';
 import { type Markup, markup, nothing } from '../html/markup.ts';
 import { tableSection, tallyPills, violationLink } from './summary-sections.ts';
-import { eventPoints, type SweptEvent, statusTexts, violationNumbers } from './tallies.ts';
+import {
+  eventPoints,
+  type SweptEvent,
+  scenarioPoints,
+  statusTexts,
+  violationNumbers,
+} from './tallies.ts';
 import { styleOf } from './words.ts';
 
 const TARGETS = ['node', 'leader'] as const;
 
 export function scenariosSection(results: SweepResults): Markup {
-  const rows = eventPoints(results, 'scenario').map(({ point, trials: { scenario: status } }) => [
+  return statusTable('Scenarios', scenarioPoints(results), results);
+}
+
+export function racesSection(results: SweepResults): Markup {
+  const races = eventPoints(results, 'race').toSorted((a, b) =>
+    a.point.scenario.localeCompare(b.point.scenario, 'en'),
+  );
+  return statusTable('Races', races, results);
+}
+
+function statusTable(title: string, points: readonly SweptEvent[], results: SweepResults): Markup {
+  const rows = points.map(({ point, trials: { race, scenario: status = race } }) => [
     point.scenario,
-    eventText(point),
+    codeSpans(eventText(point)),
     status !== undefined &&
       markup`<span class="pill ${styleOf(status)}">${statusTexts[status]}</span>`,
     violationNumbers(results, (fault) => fault.point.id === point.id).map((number, index) => [
@@ -23,7 +41,7 @@ export function scenariosSection(results: SweepResults): Markup {
       violationLink(number),
     ]),
   ]);
-  return tableSection('Scenarios', ['Scenario', 'Description', 'Status', 'Findings'], rows);
+  return tableSection(title, ['Scenario', 'Description', 'Status', 'Findings'], rows);
 }
 
 export function eventsSection(results: SweepResults): Markup {

@@ -16,7 +16,7 @@ import { type Content, type Markup, markup, nothing } from '../html/markup.ts';
 import { documentText, type PageAssets } from '../html/page.ts';
 import { standingSigns } from '../html/titles.ts';
 import { commandLine, shellQuote } from '../repeat-command.ts';
-import { eventsSection, scenariosSection } from './events-sections.ts';
+import { eventsSection, racesSection, scenariosSection } from './events-sections.ts';
 import {
   diagnosisTexts,
   type Field,
@@ -35,6 +35,7 @@ import { actionsSection, levelsSection } from './summary-sections.ts';
 import { coverageText } from './tallies.ts';
 import {
   confirmationText,
+  delayedText,
   factTexts,
   missingLevelFlags,
   type ReportedSweep,
@@ -73,7 +74,7 @@ ${scenariosSection(results)}
 ${actionsSection(results)}
 ${levelsSection(results)}
 ${listSection('Notes', otherNotes(results))}
-${eventsSection(results)}
+${eventsSection(results)}${racesSection(results)}
 ${pointsSection(results, labels)}
 ${runsSection(sweep)}
 </main>
@@ -93,6 +94,7 @@ function summarySection(sweep: LinkedSweep): Markup {
       markup`<a href="#violation-${index + 1}">${index + 1}. ${codeSpans(text)}</a>`,
   );
   const limits = coverageLimits(results).map(({ text }) => codeSpans(text));
+  const delayed = delayedText(results);
   const levelFlags = missingLevelFlags(results);
   const resume = (flags: readonly string[]): Markup =>
     markup`Add <code>${['--resume', shellQuote(directory), ...flags].join(' ')}</code> to the command that started this sweep.`;
@@ -102,6 +104,7 @@ function summarySection(sweep: LinkedSweep): Markup {
     verdicts.length > 0 && entry('Checkers', [verdicts]),
     contents.length > 1 && entry('Violations', contents),
     entry('Scope', findingSummaries(sweep)),
+    delayed !== null && entry('Races', [delayed]),
     entry('Incomplete', gapTexts(sweep).map(codeSpans)),
     entry('Limits', limits),
     isResumable(results) && entry('Resume', [resume([])]),

@@ -59,6 +59,11 @@ export function eventPoints(
   return points.filter((swept): swept is SweptEvent => swept.point.phase === phase);
 }
 
+/** Empty for the level `races` alone, which skips all of them. */
+export function scenarioPoints(results: SweepResults): readonly SweptEvent[] {
+  return results.selection.levels?.join() === 'races' ? [] : eventPoints(results, 'scenario');
+}
+
 /** The confirmed violations that a matching fault caused, counted from 1. */
 export function violationNumbers(
   { violations }: SweepResults,

@@ -31,6 +31,7 @@ import {
   effectsWith,
   eventPoints,
   type ShownStatus,
+  scenarioPoints,
   sizeText,
   statuses,
   statusTexts,
@@ -40,6 +41,7 @@ import {
 } from './tallies.ts';
 import {
   confirmationText,
+  delayedText,
   factTexts,
   levelResultText,
   type ReportedSweep,
@@ -88,6 +90,7 @@ export function terminalSweep(sweep: PrintedSweep, isVerbose = false): Line[] {
     ),
     titled('Scenarios', scenarioLines(results, isVerbose)),
     titled('Events', eventLines(results)),
+    titled('Races', raceLines(results)),
     titled('Actions', actionLines(results)),
     titled('Levels', levelLines(results)),
     ...(isVerbose ? statuses : gaps).map((status) =>
@@ -215,7 +218,7 @@ function actionLines(results: SweepResults): Line[] {
 
 /** One line for each status. */
 function scenarioLines(results: SweepResults, isVerbose: boolean): Line[] {
-  const scenarios = eventPoints(results, 'scenario');
+  const scenarios = scenarioPoints(results);
   return talliesOf(scenarios).map((tally) => {
     const head = span(styleOf(tally.status), tallyText(tally));
     if (tally.status === 'passed' && !isVerbose) return [head];
@@ -234,6 +237,26 @@ function eventLines(results: SweepResults): Line[] {
   if (events.length === 0) return [];
   const violations = violationNumbers(results, ({ point }) => point.phase === 'event');
   return [[sizeText(events, 'event'), ...tallySpans(events), violationsText(violations)]];
+}
+
+function raceLines(results: SweepResults): Line[] {
+  const races = eventPoints(results, 'race');
+  const names = [...new Set(races.map(({ point }) => point.scenario))];
+  const lines = names.map((name): Line => {
+    const own = races.filter(({ point }) => point.scenario === name);
+    const violations = violationNumbers(
+      results,
+      ({ point }) => point.kind === 'events' && point.scenario === name,
+    );
+    return [
+      padded(name, names),
+      count(own.length, 'race'),
+      ...tallySpans(own),
+      violationsText(violations),
+    ];
+  });
+  const delayed = delayedText(results);
+  return delayed === null ? lines : [...lines, [delayed]];
 }
 
 function tallySpans(points: readonly SweptPoint[]): Line {

@@ -1,7 +1,7 @@
 // The wording that the terminal and HTML reports of a sweep share.
 
 import { formatElapsed } from '../../base/duration.ts';
-import { count } from '../../base/text.ts';
+import { count, formatNumber } from '../../base/text.ts';
 import type { AppliedGate } from '../../campaign/types.ts';
 import type { ScenarioParams } from '../../faults/vocabulary/scenario.ts';
 import { unfinishedLevels } from '../../sweep/coverage-limits.ts';
@@ -39,6 +39,7 @@ export const levelContents: Readonly<Record<SweepLevel, string>> = {
   files: 'the file operations of an application or a cluster',
   calls: 'the calls between the nodes of a cluster',
   'more-events': 'the remaining faults at the events of a cluster',
+  races: 'maintenance operations and delayed functions during the transitions of a cluster',
 };
 
 export const SUSPECTS_TITLE = 'Suspects, neither confirmed nor cleared';
@@ -91,6 +92,12 @@ export function confirmationText(violation: SweepViolation): string {
   return isConfirmed
     ? `confirmed with ${alone} on a fresh cluster`
     : 'observed, but not confirmed with a single fault';
+}
+
+export function delayedText({ rareFunctions }: SweepResults): string | null {
+  if (!rareFunctions?.learned) return null;
+  const { delayed, learned } = rareFunctions;
+  return `delayed ${formatNumber(delayed)} of ${count(learned, 'rare function')}`;
 }
 
 export function levelResultText({ result }: LevelResult): string {

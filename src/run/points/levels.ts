@@ -18,7 +18,7 @@ export function levelOfPoint(
   { point, cause, isEarly, occasion }: SeenPoint,
   { isApplication, hasEvents }: Pick<Scope, 'isApplication' | 'hasEvents'>,
 ): SweepLevel {
-  if (point.kind === 'events') return 'core';
+  if (point.kind === 'events') return point.phase === 'race' ? 'races' : 'core';
   if (isEarly || point.phase === 'start' || cause?.point.phase === 'start') return 'startup';
   if (point.kind === 'files' && (isApplication || hasEvents)) return 'files';
   if (cause !== undefined || point.phase === 'restart') return 'second-faults';
@@ -42,7 +42,7 @@ export function levelOf(
   isRepresentative: boolean,
 ): SweepLevel | null {
   const level = levelOfPoint(seen, scope);
-  if (level === 'core' && isRepresentative) return level;
+  if (level === 'races' || (level === 'core' && isRepresentative)) return level;
   if (seen.point.kind === 'events') return 'more-events';
   if (seen.point.kind === 'calls' && !BASIC_EFFECTS.includes(effect)) return null;
   return level === 'core' ? 'equivalent' : level;

@@ -34,8 +34,11 @@ export function isSelected(
       each.includes(text.replace(DIFFERENCE, '').replaceAll('`', '')),
     );
   if (only.length > 0 && !only.some(isNamed)) return false;
-  if (shard === undefined || isUnsharded) return true;
-  return Number.parseInt(point.id, 16) % shard.count === shard.index - 1;
+  return isUnsharded === true || isInShard(point.id, shard);
+}
+
+export function isInShard(id: string, shard: PointSelection['shard']): boolean {
+  return shard === undefined || Number.parseInt(id, 16) % shard.count === shard.index - 1;
 }
 
 /** Combines two sightings of a point, and keeps the simpler way to reach it. */

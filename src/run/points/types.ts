@@ -28,7 +28,7 @@ export const faultGroups = [
 export type FaultGroup = (typeof faultGroups)[number];
 
 /** In the order in which a sweep adds them. `core` includes `scenarios`, and then reports them as its own. */
-export const sweepLevels = [
+export const ordinaryLevels = [
   'scenarios',
   'core',
   'equivalent',
@@ -38,6 +38,8 @@ export const sweepLevels = [
   'calls',
   'more-events',
 ] as const;
+/** `races` runs only if it is named, because it traces the servers and may need a compiler. */
+export const sweepLevels = [...ordinaryLevels, 'races'] as const;
 export type SweepLevel = (typeof sweepLevels)[number];
 
 /** A point that a run has seen. */

@@ -4,6 +4,7 @@ import type { EventPoint } from '../../faults/vocabulary/point.ts';
 import type { ScenarioRecord } from '../../faults/vocabulary/scenario.ts';
 import type { Topology } from '../../system/topology.ts';
 import type { ScenarioSightings } from './learn-events.ts';
+import { isWholeScenario } from './scenario-points.ts';
 
 export interface ClusterFacts {
   readonly hasLeader: boolean;
@@ -37,7 +38,7 @@ export function whyUnreached(
   { point, turn }: Turn,
   record: ScenarioRecord | undefined,
 ): string | undefined {
-  const reason = record?.unmet?.reason;
+  const reason = isWholeScenario(point) ? record?.unmet?.reason : undefined;
   if (point.phase !== 'scenario' || turn === 0) return reason;
   const earlier = cluster?.unreached?.[point.scenario];
   return cluster?.hasLeader ? earlier && reason : (earlier ?? reason);

@@ -14,6 +14,7 @@ import { EVENT_POLICY } from '../../verdict/assess/policy.ts';
 import type { Decision, ScenarioRun } from '../../verdict/assess/types.ts';
 import { assess } from '../../verdict/assess.ts';
 import type { Finding } from '../../verdict/outcome.ts';
+import { PARTS } from '../races/narrow-race.ts';
 import { needsRestartAfter, preventsRestart } from '../repeated-faults.ts';
 import { isScenarioLevel } from '../required-levels.ts';
 import type { SweepState } from '../state.ts';
@@ -29,6 +30,8 @@ import { TriggerSearch } from './trigger-search.ts';
 
 /** In `core`, a scenario runs on up to this many clusters, or without roles once for each node. */
 const TURNS = 2;
+/** Greater than any number of turns or misses. */
+const RACE_RANK = 1_000;
 
 export class EventOutcomes {
   readonly repetitions: Repetitions;
@@ -50,6 +53,12 @@ export class EventOutcomes {
     return this.#state.sweep.chosen.request.nemesis !== undefined;
   }
 
+  /** The jobs that the searches in progress need, besides their own. */
+  get reservedJobs(): number {
+    const searches = [...this.#triggers.active.values()];
+    return searches.filter(({ task }) => task.point.race).length * (PARTS - 1);
+  }
+
   #missesOf(fault: EventFault): number {
     return this.#state.decisions.earlier(keyOf(fault)).retries('missed');
   }
@@ -68,6 +77,8 @@ export class EventOutcomes {
     return (
       (this.#alone.has(keyOf(task)) && !isExplained) ||
       needsOwnCluster(task.point) ||
+      // All other races wait for the surveys.
+      this.#state.ledger.isSurvey(task.point.id) ||
       this.#isHardToRepeat(task) ||
       this.#willFail(task)
     );
@@ -83,7 +94,7 @@ export class EventOutcomes {
   /** Whether the runs in progress may make this task needless. */
   isPremature(task: EventTask): boolean {
     const kinds = [...this.#triggers.active].flatMap(([id, first]) =>
-      preventsRestart(id, first.run.results) ? kindsOf(first.task) : [],
+      !first.task.point.race && preventsRestart(id, first.run.results) ? kindsOf(first.task) : [],
     );
     return (
       this.repetitions.isPremature(task) ||
@@ -101,9 +112,10 @@ export class EventOutcomes {
     );
   }
 
-  /** The likely causes of violations come first, and repetitions last. */
+  /** The likely causes of violations come first, and repetitions last. Races come after `core`. */
   rankOf(task: EventTask): number {
     if (this.#state.decisions.likelyCauses.has(keyOf(task))) return -1;
+    if (task.point.phase === 'race') return RACE_RANK + this.#missesOf(task);
     return task.point.phase === 'scenario' ? task.turn : this.#missesOf(task);
   }
 

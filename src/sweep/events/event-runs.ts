@@ -12,12 +12,12 @@ import {
 import { runDefaults } from '../../run/defaults.ts';
 import type { RunSpec } from '../../run/types.ts';
 import type { PlannedFault } from '../../runtime/faults.ts';
-import { isScenarioLevel } from '../required-levels.ts';
+import { includesCore } from '../required-levels.ts';
 import type { SweepState } from '../state.ts';
 import type { FinishedRun, RunOptions } from '../sweep-runs.ts';
 import type { SweepRun } from '../types.ts';
 import { RUN_LENGTH, totalLength } from './batches.ts';
-import { type PlannedEvents, withPossiblePromotions } from './plan-events.ts';
+import { type PlannedEvents, plannedScenario, withPossiblePromotions } from './plan-events.ts';
 import { scenarioPoint } from './scenario-points.ts';
 
 /** Each wait has its own limit, so this one only has to be generous. */
@@ -29,6 +29,12 @@ export interface EventFault extends PointFault {
 
 export interface EventTask extends EventFault {
   readonly turn: number;
+}
+
+/** A run with one scenario. */
+export interface Attempt {
+  readonly task: EventTask;
+  readonly run: FinishedRun;
 }
 
 /** The run's `scenarios` are in the order of `tasks`, but may end early. Null if the sweep has ended. */
@@ -59,7 +65,7 @@ export function runScenarios(
       tasks
         .slice(0, scenarios.length)
         .map(({ point, effect }, index) =>
-          scenarios[index]?.there === undefined
+          point.phase !== 'race' && scenarios[index]?.there === undefined
             ? { point: scenarioPoint(point.scenario, !point.hasNoRoles), effect: 'scenario' }
             : { point, effect },
         ),
@@ -92,20 +98,20 @@ export function needsFileSystem(task: EventTask, state: SweepState): boolean {
   return watchesFiles(params) || faultsIn(params).includes('power');
 }
 
-function paramsOf(task: EventTask, { sweep, cluster }: SweepState): ScenarioParams {
+function paramsOf(task: EventTask, { sweep, cluster, ledger }: SweepState): ScenarioParams {
   const events = sweep.events as PlannedEvents;
   const failoverMs = cluster?.failoverMs;
-  const { scenario: name } = task.point;
+  const { scenario: name, race } = task.point;
   const trigger = triggerFor(task, events);
-  const steps =
-    (events.scenarios.find((each) => each.name === name) ?? scenarioNamed(name))?.steps ?? [];
+  const steps = (plannedScenario(events, name) ?? scenarioNamed(name))?.steps ?? [];
   // File operations are events to learn, and signs of a snapshot. A node that is about to be killed
   // must not perform another one.
-  const needsFiles =
-    steps.some((step) => 'await' in step && step.await === 'snapshot') ||
-    (trigger === null
-      ? !isScenarioLevel(sweep.selection)
-      : stepFaultRecords[trigger.inject].stops === true);
+  const needsFiles = race
+    ? ledger.isSurvey(task.point.id)
+    : steps.some((step) => 'await' in step && step.await === 'snapshot') ||
+      (trigger === null
+        ? includesCore(sweep.selection)
+        : stepFaultRecords[trigger.inject].stops === true);
   return {
     name,
     turn: task.turn,
@@ -115,6 +121,7 @@ function paramsOf(task: EventTask, { sweep, cluster }: SweepState): ScenarioPara
     ...(events.watchesFiles && needsFiles && { watchFiles: true }),
     steps,
     ...(trigger && { trigger }),
+    ...(race && { race }),
   };
 }
 

@@ -10,6 +10,7 @@ import { Batch, nextBatch, takeOver } from './batches.ts';
 import { EventOutcomes } from './event-outcomes.ts';
 import { type EventFault, type EventTask, needsFileSystem, runScenarios } from './event-runs.ts';
 import { learnFromScenarios } from './learning.ts';
+import { plannedScenario } from './plan-events.ts';
 import { lengthOf, needsOwnCluster } from './scenario-points.ts';
 
 /** Starting containers takes longer than this, and starting small processes does not. */
@@ -63,7 +64,7 @@ export class EventSweep {
       else begin([task], rehearsal);
     }
     do {
-      while (running.size < state.runs.jobs && !state.isLate && !state.signal.aborted) {
+      while (running.size < this.#jobs && !state.isLate && !state.signal.aborted) {
         this.#skipUnplanned();
         const tasks = this.#nextTasks([...running.values()]);
         if (tasks.length === 0) break;
@@ -78,8 +79,8 @@ export class EventSweep {
 
   /** After `--accept-changes`, a stored scenario may have no steps, and would pass without a fault. */
   #skipUnplanned(): void {
-    const names = this.#state.sweep.events?.scenarios.map(({ name }) => name);
-    const unplanned = this.#waiting.filter(({ point }) => !names?.includes(point.scenario));
+    const { events } = this.#state.sweep;
+    const unplanned = this.#waiting.filter(({ point }) => !plannedScenario(events, point.scenario));
     for (const task of unplanned)
       this.#outcomes.skip(task, 'the scenario no longer applies to this system');
     if (unplanned.length > 0) this.#skipUnplanned();
@@ -92,6 +93,12 @@ export class EventSweep {
     skipRepeatedFaults(this.#state);
   }
 
+  /** The runs that narrow a race must not wait behind long batches. */
+  get #jobs(): number {
+    const { jobs } = this.#state.runs;
+    return Math.max(1, jobs - this.#outcomes.reservedJobs);
+  }
+
   get #savesStarts(): boolean {
     const { sweep, cluster, violations } = this.#state;
     const isSlow = sweep.runtime.name !== 'sim' && (cluster?.startMs ?? 0) >= SLOW_START_MS;
@@ -100,6 +107,7 @@ export class EventSweep {
 
   /** Lower values go first. */
   #priorityOf({ point }: EventTask): number {
+    if (point.phase === 'race') return 0;
     if (isScenarioLevel(this.#state.sweep.selection)) return lengthOf(point);
     if (!this.#savesStarts) return 0;
     // The short runs come last, so that all jobs end at about the same time.
@@ -136,7 +144,9 @@ export class EventSweep {
     const isReal = sweep.runtime.name !== 'sim';
     const hasFileSystem = needsFileSystem(first, state);
     const mayJoin = (task: EventTask): boolean =>
-      !outcomes.runsAlone(task) && (!isReal || needsFileSystem(task, state) === hasFileSystem);
+      !outcomes.runsAlone(task) &&
+      (task.effect === 'race') === (first.effect === 'race') &&
+      (!isReal || needsFileSystem(task, state) === hasFileSystem);
     return nextBatch(waiting, mayJoin, {
       jobs: runs.jobs,
       running: batches.flatMap(({ unfinished }) => unfinished),

@@ -1,7 +1,8 @@
-// Adds the events to a sweep once its scenarios are done, and notes what the scenarios did not reach.
+// Adds the events and races that a sweep has learned, and notes what its scenarios did not reach.
 
 import { type Sighting, splitEvent } from '../../faults/vocabulary/scenario.ts';
 import { sweepGap } from '../../verdict/assess/gaps.ts';
+import { includesCore } from '../required-levels.ts';
 import type { SweepState } from '../state.ts';
 import { learnEvents } from './learn-events.ts';
 import { namesOnlyScenarios } from './scenario-points.ts';
@@ -10,9 +11,10 @@ const NO_LOG =
   'the nodes logged nothing during the scenarios; a more verbose log on stdout or stderr gives more events';
 
 export function learnFromScenarios(state: SweepState): void {
-  const { cluster, ledger, sweep } = state;
+  const { cluster, ledger, sweep, races } = state;
+  if (cluster && races?.learn(cluster.hasLeader)) state.announceLevels();
   if (cluster?.sightings === undefined || cluster.isLearned || sweep.events === undefined) return;
-  if (namesOnlyScenarios(sweep.selection.only)) return;
+  if (!includesCore(sweep.selection) || namesOnlyScenarios(sweep.selection.only)) return;
   const scenarios = ledger.trials.filter(({ effect }) => effect === 'scenario');
   // A broken cluster can keep a run waiting for minutes, and the verdict is already known.
   const isAwaited = (key: string): boolean =>

@@ -20,12 +20,20 @@ import { suppliedLoad } from '../../spec/load-settings.ts';
 import { systemOptionsFrom, systemOptionsText } from '../../spec/system-options.ts';
 import { hasCustomNemeses } from '../../system/application-nemeses.ts';
 import { nodeNames } from '../../system/node-names.ts';
+import {
+  nemesesOfRaces,
+  type PlannedRaces,
+  planRaces,
+  transitionsWith,
+} from '../races/plan-races.ts';
 
 /** Lower than that of a run, because several clusters share the processors. */
 const RATE = 40;
 
 export interface PlannedEvents {
   readonly scenarios: readonly Scenario[];
+  /** Set if the sweep includes the level `races`. */
+  readonly races?: PlannedRaces | undefined;
   readonly faults: readonly StepFault[];
   readonly watchesFiles: boolean;
   readonly rate: RunSpec['rate'];
@@ -48,6 +56,7 @@ export function planEvents(
   chosen: Chosen,
   spec: RunSpec,
   capabilities: Capabilities,
+  hasRaces = false,
 ): PlannedEvents {
   const notes = new Set<string>();
   const warnings: RunWarning[] = [];
@@ -71,22 +80,28 @@ export function planEvents(
   const kind = system.recovery?.topology === 'leaderless' ? 'none' : 'hidden';
   // Only servers are known to keep a longer log in memory than on disk.
   const mayRestart = faults.includes('kill') && hasServers(system);
-  const possible = scenarios
-    .filter((scenario) => suits(scenario, kind))
-    .map((scenario) =>
-      mayRestart ? scenario : { ...scenario, steps: scenario.steps.map(withoutRestart) },
-    )
-    .map((scenario) => ({ ...scenario, steps: withPossiblePromotions(scenario.steps, faults) }))
-    .filter(({ nodesMin = 2 }) => spec.nodes >= nodesMin)
-    .filter((scenario) => faultsIn(scenario).every((name) => faults.includes(name)));
+  const adapt = (catalog: readonly Scenario[]): readonly Scenario[] =>
+    catalog
+      .filter((scenario) => suits(scenario, kind))
+      .map((scenario) =>
+        mayRestart ? scenario : { ...scenario, steps: scenario.steps.map(withoutRestart) },
+      )
+      .map((scenario) => ({ ...scenario, steps: withPossiblePromotions(scenario.steps, faults) }))
+      .filter(({ nodesMin = 2 }) => spec.nodes >= nodesMin)
+      .filter((scenario) => faultsIn(scenario).every((name) => faults.includes(name)));
+  const possible = adapt(scenarios);
+  const races = hasRaces
+    ? planRaces(chosen, adapt(transitionsWith(faults)), capabilities)
+    : undefined;
   const certain = possible.filter((scenario) => kind === 'none' || suits(scenario, 'known'));
-  refuseUnused(chosen, certain, [...notes]);
+  refuseUnused(chosen, certain, [...notes], races);
   const isDefaultRate = suppliedLoad(chosen).rate === undefined && hasServers(chosen.system);
   const defaults = scenarioDefaults(chosen, spec);
   if (Object.keys(defaults).length > 0)
     notes.add(`the scenarios run with --option ${systemOptionsText(defaults)}`);
   return {
     scenarios: possible,
+    races,
     options: { ...defaults, ...spec.options },
     faults,
     watchesFiles: missingFor('file-faults', capabilities) === null,
@@ -94,6 +109,14 @@ export function planEvents(
     notes: [...notes],
     warnings,
   };
+}
+
+export function plannedScenario(
+  events: PlannedEvents | undefined,
+  name: string,
+): Scenario | undefined {
+  const all = [...(events?.scenarios ?? []), ...(events?.races?.transitions ?? [])];
+  return all.find((each) => each.name === name);
 }
 
 /** For the options that the user has not set. */
@@ -140,8 +163,10 @@ function refuseUnused(
   { request }: Chosen,
   possible: readonly Scenario[],
   notes: readonly string[],
+  races: PlannedRaces | undefined,
 ): void {
   const used = possible.flatMap(faultsIn).map((name) => stepFaultRecords[name].nemesis.name);
+  if (races) used.push(...nemesesOfRaces(races));
   const unused = request.nemesis?.find((name) => !used.includes(name));
   if (request.nemesis === undefined || (unused === undefined && possible.length > 0)) return;
   throw new UsageError({

@@ -2,9 +2,10 @@
 
 import { scenarioNamed, scenarios } from '../../../nemeses/scenario/catalog.ts';
 import { faultsIn, stepFaultRecords } from '../../../nemeses/scenario/step-faults.ts';
-import type { EventPoint } from '../../faults/vocabulary/point.ts';
+import type { EventPoint, Point } from '../../faults/vocabulary/point.ts';
 import type { StepFault } from '../../faults/vocabulary/scenario.ts';
 import { pointId } from '../../run/points/selection.ts';
+import { hasHolds } from '../races/race-points.ts';
 
 const LENGTHS = { event: 6, long: 3, recovery: 2 };
 
@@ -19,13 +20,18 @@ export function scenarioPoint(scenario: string, hasLeader: boolean): EventPoint 
   };
 }
 
+/** Such a point has the premises of its scenario. Any other is reached when its event or hold occurs. */
+export function isWholeScenario(point: Point): boolean {
+  return point.phase === 'scenario' || (point.phase === 'race' && !hasHolds(point.race));
+}
+
 export function faultsOfScenario({ scenario }: Pick<EventPoint, 'scenario'>): readonly StepFault[] {
   return faultsIn(scenarioNamed(scenario) ?? { steps: [] });
 }
 
 /** Roughly, the number of waits in a trial of this point. */
 export function lengthOf({ phase, scenario }: EventPoint): number {
-  if (phase === 'event') return LENGTHS.event;
+  if (phase !== 'scenario') return LENGTHS.event;
   return (scenarioNamed(scenario)?.steps ?? []).reduce(
     (sum, step) =>
       sum +

@@ -6,10 +6,12 @@ import { type EventPoint, type PointFault, triggerOf } from '../../faults/vocabu
 import { triggerFaults } from '../../faults/vocabulary/scenario.ts';
 import { faultsOfScenario } from './scenario-points.ts';
 
-type Trigger = Pick<EventPoint, 'scenario' | 'event'>;
+type Trigger = Pick<EventPoint, 'scenario' | 'event' | 'race'>;
 
-/** Negative if `one` is simpler: it needs no event, or else fewer faults, or else fewer steps. */
+/** Negative if `one` is simpler: it needs no race, no event, or else fewer faults, or else fewer steps. */
 export function compareTriggers(one: Trigger, other: Trigger): number {
+  if (one.race ?? other.race)
+    return Number(one.race !== undefined) - Number(other.race !== undefined);
   if ((one.event ?? other.event) !== undefined)
     return Number(one.event !== undefined) - Number(other.event !== undefined);
   const stepsOf = ({ scenario }: Trigger): number => scenarioNamed(scenario)?.steps.length ?? 0;

@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { registryFor } from '../../../src/registry/open.ts';
-import { sweepLevels } from '../../../src/run/points/types.ts';
+import { ordinaryLevels } from '../../../src/run/points/types.ts';
 import { chooseParts } from '../../../src/spec/choose-parts.ts';
 import { planSweep } from '../../../src/sweep/plan-sweep.ts';
 import { unsweptParts } from '../../../src/sweep/unswept.ts';
@@ -58,7 +58,7 @@ it.each([
 });
 
 it('accepts --level all for a system without scenarios', async () => {
-  const { kinds } = await plan({ system: 'etcd', nodes: 1 }, { levels: sweepLevels });
+  const { kinds } = await plan({ system: 'etcd', nodes: 1 }, { levels: ordinaryLevels });
   expect(kinds).toEqual(['calls', 'files']);
 });
 
@@ -71,4 +71,33 @@ it.each([
   expect(limits.filter((each) => each.subject === subject)).toMatchObject([
     { text: expect.stringContaining('not here') },
   ]);
+});
+
+it.each([[undefined], [ordinaryLevels]])('plans no races for the levels %j', async (levels) => {
+  expect((await plan({ system: 'etcd' }, { levels })).events.races).toBeUndefined();
+});
+
+it('plans only the operations of races where tracing is impossible, and says so', async () => {
+  const sweep = await plan({ system: 'etcd' }, { levels: ['races'] }, ['trace-functions']);
+  expect(sweep.events.races).toMatchObject({
+    operations: ['compact', 'defragment'],
+    delays: false,
+  });
+  expect(unsweptParts(sweep)).toMatchObject([
+    { code: 'races-omitted', subject: 'delayed functions' },
+  ]);
+});
+
+it('kills no node in a race if --nemesis excludes that', async () => {
+  const nemesis = ['partition', 'delay-functions'];
+  const { races } = (await plan({ system: 'etcd', nemesis }, { levels: ['races'] })).events;
+  expect([races.delays, races.transitions.length]).toEqual([true, 3]);
+  expect(JSON.stringify(races.transitions)).not.toMatch(/"kill"|"restart"/);
+});
+
+it.each([
+  [{ system: 'raft-kv' }, 'has no operations, and no function can be delayed'],
+  [{ system: 'etcd', nodes: 1 }, '--level races: etcd has no scenarios'],
+])('refuses races for %j', async (request, text) => {
+  await expect(plan(request, { levels: ['races'] }, ['trace-functions'])).rejects.toThrow(text);
 });

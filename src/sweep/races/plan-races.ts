@@ -1,0 +1,77 @@
+// Decides which transitions, operations and holds the level `races` uses for a system.
+
+import { delayFunctions } from '../../../nemeses/delay-functions/delay-functions.ts';
+import type { Scenario } from '../../../nemeses/scenario/entry.ts';
+import { faultsIn } from '../../../nemeses/scenario/step-faults.ts';
+import { transitions } from '../../../nemeses/scenario/transitions.ts';
+import { CapabilityError } from '../../base/errors.ts';
+import { missingFor } from '../../faults/capabilities.ts';
+import type { StepFault } from '../../faults/vocabulary/scenario.ts';
+import type { Capabilities } from '../../runtime/types.ts';
+import type { Chosen } from '../../spec/choose-parts.ts';
+import { raceOperations } from '../../system/race-operations.ts';
+import type { SweepWarning } from '../types.ts';
+
+export interface PlannedRaces {
+  readonly transitions: readonly Scenario[];
+  readonly operations: readonly string[];
+  /** Whether it tries to delay functions. Only a running server shows whether that is possible. */
+  readonly delays: boolean;
+  readonly warnings: readonly SweepWarning[];
+}
+
+const DECLARE = 'declare operations such as a compaction or a snapshot as `maintenance` commands';
+
+/** The final restart only reveals damage, so a system that must not be killed does without it. */
+export function transitionsWith(faults: readonly StepFault[]): readonly Scenario[] {
+  return transitions.map(({ steps, ...transition }) => {
+    const end = steps.findIndex((step) => 'await' in step && step.await === 'recovery');
+    const possible = steps.filter(
+      (step, index) =>
+        index < end || faultsIn({ steps: [step] }).every((name) => faults.includes(name)),
+    );
+    return { ...transition, steps: possible };
+  });
+}
+
+export function planRaces(
+  { system, workload, request }: Chosen,
+  possible: readonly Scenario[],
+  capabilities: Capabilities,
+): PlannedRaces {
+  const operations = raceOperations(system, workload.name, request.nemesis);
+  const isExcluded = request.nemesis?.includes(delayFunctions.name) === false;
+  const lack = isExcluded
+    ? { reason: `--nemesis does not list ${delayFunctions.name}`, remedy: 'add it to --nemesis' }
+    : missingFor('trace-functions', capabilities);
+  if (lack && operations.length === 0) {
+    throw new CapabilityError({
+      message: `--level races: ${system.name} has no operations, and no function can be delayed: ${lack.reason}`,
+      hint: `${lack.remedy}; or ${DECLARE}`,
+    });
+  }
+  const warnings = lack ? [untracedWarning(`${lack.reason}; ${lack.remedy}`)] : [];
+  const noFiles = missingFor('file-faults', capabilities);
+  if (operations.length === 0)
+    warnings.push(omission('operations', `the config has none; ${DECLARE}`));
+  else if (noFiles)
+    warnings.push(omission('holds at files', `${noFiles.reason}; ${noFiles.remedy}`));
+  return { transitions: possible, operations, delays: lack === null, warnings };
+}
+
+/** The names that `--nemesis` may list for this level. */
+export function nemesesOfRaces({ operations, delays }: PlannedRaces): readonly string[] {
+  return [...operations, ...(delays ? [delayFunctions.name] : [])];
+}
+
+export function untracedWarning(reason: string): SweepWarning {
+  return omission('delayed functions', reason);
+}
+
+function omission(subject: string, reason: string): SweepWarning {
+  return {
+    code: 'races-omitted',
+    subject,
+    text: `races with ${subject} were not tested: ${reason}`,
+  };
+}
