@@ -187,9 +187,9 @@ async function styles() {
   return withNotices(code, paths);
 }
 
-/** The C files of simulated databases, which are compiled on the user's machine. */
-function preloadSources() {
-  const folder = join(root, 'src/runtime/sim/stepped/preload');
+/** The C files of a folder, which are compiled on the user's machine. */
+function cSources(path) {
+  const folder = join(root, path);
   return readdirSync(folder)
     .filter((name) => /\.[ch]$/.test(name))
     .map((name) => ({ name, contents: readFileSync(join(folder, name)) }));
@@ -295,7 +295,8 @@ else {
   replace(join(root, 'dist'), [
     ...programs.flatMap(filesOf),
     ...pages.flatMap(pageFilesOf),
-    ...preloadSources(),
+    ...cSources('src/runtime/sim/stepped/preload'),
+    ...cSources('src/runtime/sandbox/functions/tracer'),
     { name: 'report-app.css', contents: await styles() },
     { name: 'licenses.txt', contents: licenses([...programs, ...pages].flatMap(inputsOf)) },
     { name: 'build.json', contents: `${JSON.stringify({ commit: commitOf(root) })}\n` },

@@ -37,7 +37,7 @@ const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
     'report/stored/write-report.ts',
     'runtime/attach/kubernetes/pod-agent.ts',
     'runtime/docker/node-image.ts',
-    'runtime/sim/stepped/preload/library.ts',
+    'runtime/host/compile-c.ts',
   ],
   'reads /proc, /sys, /etc, or the markers of a live run': [
     'base/owner.ts',

@@ -8,9 +8,9 @@ const INODE_COLUMN = 9;
 
 /**
  * Those with a socket on a port on which one of them listens. If none listens, as in a queue worker,
- * those with any network socket. All `pids` share one network.
+ * those with any network socket, unless `mustListen`. All `pids` share one network.
  */
-export function servingProcesses(pids: readonly number[]): readonly number[] {
+export function servingProcesses(pids: readonly number[], mustListen = false): readonly number[] {
   const lines = TABLES.flatMap((table) =>
     unlessGone(() => readFileSync(`/proc/${pids[0]}/net/${table}`, 'latin1').split('\n')),
   );
@@ -24,7 +24,9 @@ export function servingProcesses(pids: readonly number[]): readonly number[] {
   );
   const listening = sockets.filter(({ state }) => state === SOCKET_STATES.listening);
   const ports = new Set(listening.map(({ localPort }) => localPort));
-  const serving = sockets.filter(({ localPort }) => ports.size === 0 || ports.has(localPort));
+  const serving = sockets.filter(
+    ({ localPort }) => (ports.size === 0 && !mustListen) || ports.has(localPort),
+  );
   return [...new Set(serving.map(({ pid }) => pid))];
 }
 

@@ -7,9 +7,9 @@ import { chmodSync, chownSync, closeSync, mkdirSync, openSync, writeSync } from 
 import { rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { assert, CapabilityError } from '../../../base/errors.ts';
+import { isExecutable } from '../../host/find-binary.ts';
 import { findAccount } from '../../process/account.ts';
 import { type Marks, makeFolder } from '../../process/leftovers.ts';
-import { isExecutable } from './find-binary.ts';
 import { installLibrary, type Preload } from './preload/library.ts';
 import { ServerChild } from './server-child.ts';
 

@@ -5,7 +5,7 @@ import { realpathSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { promisify } from 'node:util';
 import { CapabilityError } from '../../../../base/errors.ts';
-import { findBinary, isExecutable } from '../find-binary.ts';
+import { findBinary, isExecutable } from '../../../host/find-binary.ts';
 
 export interface Installation {
   readonly directory: string;

@@ -1,17 +1,9 @@
-// Compiles the preloaded library on first use, and caches it in the user's cache directory.
+// Builds the library that is preloaded into simulated databases.
 
-import { execFile } from 'node:child_process';
-import { createHash } from 'node:crypto';
-import { copyFile, mkdir, readFile, rename } from 'node:fs/promises';
-import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { promisify } from 'node:util';
-import { cacheDirectory } from '../../../../base/cache-directory.ts';
-import { CapabilityError, messageOf } from '../../../../base/errors.ts';
-import { findBinary } from '../find-binary.ts';
+import { argumentsOf, type CBuild, installBuild } from '../../../host/compile-c.ts';
 import { SOCKET_OPTION } from '../socket-options.ts';
 
-/** Without -Werror, because a user's compiler may have new warnings. A test adds it. */
 const FLAGS = [
   '-shared',
   '-fPIC',
@@ -40,61 +32,28 @@ export function macrosOf(prefix: string, members: Macros): Macros {
 }
 
 export function compilerArguments(library: string, preload?: Preload): readonly string[] {
-  return [...flagsOf(preload), '-o', library, ...sourcesOf(preload), '-ldl'];
+  return argumentsOf(buildOf(preload), library);
 }
 
 /** Puts the library into a directory with a unique name, and returns its path. */
-export async function installLibrary(directory: string, preload?: Preload): Promise<string> {
-  const library = join(directory, 'shim.so');
-  const hash = createHash('sha256').update([process.arch, ...flagsOf(preload)].join('\n'));
-  for (const path of [pathOf('shim.h'), ...sourcesOf(preload)]) hash.update(await readFile(path));
-  const cached = join(cacheDirectory(), `shim-${hash.digest('hex').slice(0, 16)}.so`);
-  try {
-    await copyFile(cached, library);
-  } catch {
-    await compile(compilerArguments(library, preload));
-    await store(library, cached, `${cached}.${basename(directory)}`);
-  }
-  return library;
+export function installLibrary(directory: string, preload?: Preload): Promise<string> {
+  return installBuild(buildOf(preload), directory);
 }
 
-function flagsOf(preload: Preload | undefined): readonly string[] {
+function buildOf(preload: Preload | undefined): CBuild {
   const macros = Object.entries({ ...macrosOf('OPTION', SOCKET_OPTION), ...preload?.macros });
-  return [...FLAGS, ...macros.map(([name, value]) => `-D${name}=${JSON.stringify(value)}`)];
-}
-
-function sourcesOf(preload: Preload | undefined): readonly string[] {
-  return ['shim.c', ...(preload === undefined ? [] : [preload.file])].map(pathOf);
+  return {
+    name: 'shim.so',
+    flags: [...FLAGS, ...macros.map(([name, value]) => `-D${name}=${JSON.stringify(value)}`)],
+    sources: ['shim.h', 'shim.c', ...(preload === undefined ? [] : [preload.file])].map(pathOf),
+    libraries: ['-ldl'],
+    feature: 'a simulated database',
+    description: 'the clock library for simulated databases',
+    hint: 'install a C compiler (Debian: apt-get install gcc libc6-dev), or use --runtime process or docker',
+  };
 }
 
 /** The build copies the C files into `dist`, so they are beside this module there too. */
 function pathOf(name: string): string {
   return fileURLToPath(new URL(name, import.meta.url));
-}
-
-async function compile(args: readonly string[]): Promise<void> {
-  const hint =
-    'install a C compiler (Debian: apt-get install gcc libc6-dev), or use --runtime process or docker';
-  const compiler = findBinary('cc') ?? findBinary('gcc') ?? findBinary('clang');
-  if (compiler === null) {
-    const message = 'a simulated database needs a C compiler, but cc is not in PATH';
-    throw new CapabilityError({ message, hint });
-  }
-  try {
-    await promisify(execFile)(compiler, args);
-  } catch (cause) {
-    const reason = /error.*/.exec(messageOf(cause))?.[0] ?? messageOf(cause);
-    const message = `cannot compile the clock library for simulated databases: ${reason}`;
-    throw new CapabilityError({ message, hint, cause });
-  }
-}
-
-async function store(library: string, cached: string, partial: string): Promise<void> {
-  try {
-    await mkdir(dirname(cached), { recursive: true });
-    await copyFile(library, partial);
-    await rename(partial, cached);
-  } catch {
-    // Without a writable cache, each run compiles the library again.
-  }
 }
