@@ -26,18 +26,21 @@ export async function withSuites(names: readonly string[]): Promise<Registry> {
   const loaded = await Promise.all(
     names.map(async (suite) => ({ suite, ...(await loadSuite(suite)) })),
   );
+  const workloads = new Map(bundled.workloads);
+  for (const workload of loaded.flatMap(({ config }) => config.workloads ?? []))
+    workloads.set(workload.name, workload);
   const suites = new Map(
     loaded.flatMap(({ suite, url, config }) => {
       const path = fileURLToPath(url);
       const file = { path, text: readConfigText(path) };
       // The tests check these definitions, which keeps the checks out of every start.
       const systems = config.systems.map((each) =>
-        withOrigin(systemIn(file, each, bundled.workloads, null), each, { suite }),
+        withOrigin(systemIn(file, each, workloads, null), each, { suite }),
       );
       return systems.map((system) => [system.name, system]);
     }),
   );
-  return { ...bundled, systems: new Map([...bundled.systems, ...suites]), suites };
+  return { ...bundled, systems: new Map([...bundled.systems, ...suites]), workloads, suites };
 }
 
 /**

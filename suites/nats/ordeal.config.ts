@@ -10,42 +10,33 @@ import {
   defineNemesis,
   defineSystem,
   info,
-  type Links,
   type MaintenanceDefinition,
   ok,
 } from 'ordeal';
 import { readBatch } from './batch.ts';
+import { connect, hasNoResponders } from './connect.ts';
 import { findings } from './findings.ts';
+import { ErrorCode } from './streams/api.ts';
+import { streamsClient } from './streams/client.ts';
+import { streamMaintenance } from './streams/maintenance.ts';
+import { streams } from './streams/workload.ts';
 
 /** How long an acknowledgement is waited for, and then the next try, where there is one. */
 const PATIENCE_MS = 200;
 
 const STREAM = 'sets';
-const NO_MESSAGE_FOUND = 10_037;
 
 /** What is used of a server's account of itself. */
 interface Account {
   readonly meta_cluster?: { readonly leader?: string };
   readonly account_details?: readonly {
     readonly stream_detail?: readonly {
+      readonly name: string;
       readonly cluster?: { readonly leader?: string };
       readonly state: { readonly messages: number; readonly last_seq: number };
     }[];
   }[];
 }
-
-async function connect({ address }: Pick<Links, 'address'>): Promise<NatsConnection> {
-  const nats = await import('nats');
-  const { host, port } = address('client');
-  const connection = await nats.connect({
-    ...{ servers: `${host}:${port}`, timeout: 1_000 },
-    ...{ reconnect: false, ignoreClusterUpdates: true },
-  });
-  return connection;
-}
-
-/** No server takes messages of this subject at the moment: nobody has it. */
-const isUnheard = (error: unknown) => (error as NatsError).code === '503';
 
 /**
  * Reads all messages of a subject with a temporary consumer. Rejects if the consumer's replica is
@@ -87,7 +78,7 @@ async function readFromLeader(
       request.seq = message.seq + 1;
     }
   } catch (error) {
-    if ((error as NatsError).api_error?.err_code === NO_MESSAGE_FOUND) return elements;
+    if ((error as NatsError).api_error?.err_code === ErrorCode.noMessage) return elements;
     throw error;
   }
 }
@@ -151,13 +142,14 @@ const nats = defineSystem({
     ],
     ports: { client: 4222, monitor: 8222, peers: 6222 },
   }),
-  async status({ url, home, nodes }, signal) {
+  async status({ url, home, nodes, options }, signal) {
     const ask = async (path: string) =>
       (await fetch(`${url('monitor')}/${path}`, { signal })).json();
     const { version } = (await ask('varz')) as { readonly version: string };
     const account = (await ask('jsz?accounts=true&streams=true')) as Account;
-    const [stream] = account.account_details?.[0]?.stream_detail ?? [];
-    const { leader } = (stream ?? { cluster: account.meta_cluster }).cluster ?? {};
+    const stream = account.account_details?.[0]?.stream_detail?.find(({ name }) => name === STREAM);
+    const isMetadata = stream === undefined || options['leader'] === 'metadata';
+    const { leader } = (isMetadata ? account.meta_cluster : stream.cluster) ?? {};
     const { messages = 0, last_seq: last = 0 } = stream?.state ?? {};
     const role = leader === home || nodes.length === 1 ? 'leader' : 'follower';
     return { role, details: { version, messages, last } };
@@ -214,14 +206,20 @@ const nats = defineSystem({
       default: 'any',
       choices: ['any', 'leader'],
     },
+    {
+      name: 'leader',
+      summary: 'the Raft group whose leader the faults target',
+      default: 'stream',
+      choices: ['stream', 'metadata'],
+    },
   ],
   // Messages have checksums, and JetStream is documented to heal itself.
   // The findings concern the messages of a stream that has long been on disk.
   disks: { damaged: 'minority', files: ['*.blk'], syncFirstStart: true },
   nemeses: [transferLeader],
-  maintenance: [purge],
+  maintenance: [purge, ...streamMaintenance],
   findings,
-  workloads: ['set'],
+  workloads: ['set', 'streams'],
   client(links) {
     const { options } = links;
     let last: NatsConnection | null = null;
@@ -238,7 +236,7 @@ const nats = defineSystem({
             await stream.publish(`${STREAM}.${set}`, String(element), { msgID, timeout });
           };
           if (options.publish === 'once') {
-            return attempt(() => publish(timeoutMs), { definite: isUnheard });
+            return attempt(() => publish(timeoutMs), { definite: hasNoResponders });
           }
           while (!signal.aborted) {
             const isDone = await publish(PATIENCE_MS).then(
@@ -260,9 +258,10 @@ const nats = defineSystem({
           return elements;
         },
       },
+      streams: streamsClient(links, connected),
       close: () => void last?.close(),
     };
   },
 });
 
-export default defineConfig({ systems: [nats] });
+export default defineConfig({ systems: [nats], workloads: [streams] });

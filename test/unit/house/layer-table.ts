@@ -74,7 +74,7 @@ export const layers: readonly Layer[] = [
     types: [],
     packages: [
       ...['ordeal', 'amqplib', 'bullmq', 'ioredis', 'mongodb', 'mysql2', 'nats', 'pg', 'pg-boss'],
-      'redis-semaphore',
+      ...['ordeal/checkers', 'ordeal/generator', 'redis-semaphore'],
     ],
     builtins: [
       'node:http',

@@ -1,0 +1,112 @@
+// Generates the life of each stream: it is created, deleted and created again, while clients publish
+// and read. It is then kept or deleted for good, because further deletions would erase the evidence.
+
+import { type Drawn, evolve, type Generator, type Op, type Random } from 'ordeal/generator';
+import { type Message, NOT_FOUND } from './types.ts';
+
+export const ACTIVE_STREAMS = 3;
+/** Short enough for a node to miss both a deletion and a creation during one fault. */
+const LIFETIME_MS = { minimum: 1_000, spread: 4_000 };
+/** Each kept stream is a Raft group, so lifetimes grow by their initial length per so many streams. */
+const STREAMS_PER_SLOWDOWN = 20;
+/** Without a pause, failed creations and deletions would displace all other operations. */
+const RETRY_NS = 300e6;
+
+interface Stream {
+  readonly name: string;
+  /** That of the latest create request. */
+  readonly incarnation: number;
+  readonly isOpen: boolean;
+  readonly lastSequence: number;
+  readonly creations: number;
+  readonly next: 'create' | 'delete';
+  /** Infinite while a create or delete request is in progress. */
+  readonly dueNs: number;
+  readonly lifetimeNs: number;
+}
+
+interface State {
+  readonly streams: readonly Stream[];
+  readonly named: number;
+  /** The next unique incarnation or element. */
+  readonly fresh: number;
+}
+
+/** Adds the name of each stream that it uses to `names`. */
+export function streamOperations(random: Random, names: Set<string>): Generator {
+  const streams = Array.from({ length: ACTIVE_STREAMS }, (_, index) => newStream(index + 1));
+  return evolve<State>({
+    random,
+    start: { streams, named: ACTIVE_STREAMS, fresh: 1 },
+    draw(draws, state, { time }) {
+      const due = state.streams.find(({ dueNs }) => dueNs <= time);
+      return due === undefined ? use(draws, state) : change(draws, state, due);
+    },
+    after(state, event) {
+      const stream = state.streams.find(({ name }) => name === event.key);
+      if (stream === undefined || event.type === 'invoke' || event.f === 'read') return state;
+      return updated(state, stream, changesAfter(stream, event));
+    },
+    onInvoke: ({ key }) => names.add(key as string),
+  });
+}
+
+function newStream(number: number): Stream {
+  return {
+    name: `s${number}`,
+    incarnation: 0,
+    isOpen: false,
+    lastSequence: 0,
+    creations: 0,
+    next: 'create',
+    dueNs: 0,
+    lifetimeNs: 0,
+  };
+}
+
+function use(random: Random, state: State): Drawn<State> {
+  const open = state.streams.filter(({ isOpen }) => isOpen);
+  const stream = random.pick(open.length > 0 ? open : state.streams);
+  const { name: key, incarnation, lastSequence } = stream;
+  if (stream.isOpen && random.chance(1, 3))
+    return { op: { f: 'read', key, value: 1 + random.int(lastSequence + 1) }, state };
+  return {
+    op: { f: 'publish', key, value: { incarnation, element: state.fresh } },
+    state: { ...state, fresh: state.fresh + 1 },
+  };
+}
+
+function change(random: Random, state: State, due: Stream): Drawn<State> {
+  const isRetired = due.creations >= 2 && (!due.isOpen || random.chance(3, 4));
+  if (!isRetired && due.next === 'delete')
+    return { op: { f: 'delete', key: due.name }, state: updated(state, due, { dueNs: Infinity }) };
+  const named = state.named + (isRetired ? 1 : 0);
+  const lifetimeMs = LIFETIME_MS.minimum + random.int(LIFETIME_MS.spread);
+  const stream = {
+    ...(isRetired ? newStream(named) : due),
+    incarnation: state.fresh,
+    lastSequence: 0,
+    dueNs: Infinity,
+    lifetimeNs: lifetimeMs * 1e6 * Math.ceil(named / STREAMS_PER_SLOWDOWN),
+  };
+  return {
+    op: { f: 'create', key: stream.name, value: stream.incarnation },
+    state: { ...updated(state, due, stream), named, fresh: state.fresh + 1 },
+  };
+}
+
+function changesAfter(stream: Stream, { f, type, value, error, time }: Op): Partial<Stream> {
+  if (f === 'publish') return type === 'ok' ? { lastSequence: (value as Message).sequence } : {};
+  if (f === 'delete' && (type === 'ok' || error?.code === NOT_FOUND))
+    return { isOpen: false, next: 'create', dueNs: time };
+  if (type === 'fail') return { dueNs: time + RETRY_NS };
+  // The stream may exist, and must be deleted before the next creation.
+  if (type === 'info') return { next: 'delete', dueNs: time + RETRY_NS };
+  const creations = stream.creations + 1;
+  return { isOpen: true, creations, next: 'delete', dueNs: time + stream.lifetimeNs };
+}
+
+function updated(state: State, stream: Stream, changes: Partial<Stream>): State {
+  const streams = state.streams.map((each) => (each === stream ? { ...each, ...changes } : each));
+  return { ...state, streams };
+}

@@ -1,0 +1,53 @@
+// The `streams` workload: clients delete and recreate streams, and publish to them meanwhile.
+
+import { defineWorkload, type Workload } from 'ordeal';
+import { statsChecker } from 'ordeal/checkers';
+import { finalOperations } from 'ordeal/generator';
+import { GUARANTEE, streamsChecker } from './checker.ts';
+import { streamOperations } from './generator.ts';
+import { AGREEMENT_MS } from './replicas.ts';
+
+/** An audit waits for the replicas, and then reads every message. */
+const AUDIT_MS = 2 * AGREEMENT_MS;
+
+export const streams: Workload = defineWorkload({
+  name: 'streams',
+  summary: 'NATS streams that are deleted and recreated under the same name',
+  promise: GUARANTEE,
+  operations: {
+    create: { summary: 'creates a stream', key: true, takes: 'a unique incarnation', gives: null },
+    delete: { summary: 'deletes a stream', key: true, takes: null, gives: null },
+    publish: {
+      summary: 'publishes a message to one incarnation',
+      key: true,
+      takes: '{incarnation, element}',
+      gives: 'the same, with its `sequence`',
+      repeats: 'value',
+    },
+    read: {
+      summary: 'reads a message, possibly from a stale replica',
+      key: true,
+      takes: 'a sequence number',
+      gives: 'the message, or null',
+      idempotent: true,
+    },
+    audit: {
+      summary: 'waits for the replicas to agree, and reads all streams',
+      key: false,
+      takes: 'the names of the streams',
+      gives: 'their replicas and messages',
+      idempotent: true,
+      timeoutMs: AUDIT_MS,
+    },
+  },
+  create({ random }) {
+    const names = new Set<string>();
+    return {
+      generator: streamOperations(random, names),
+      final: () => finalOperations([{ f: 'audit', value: [...names] }]),
+      finalTimeoutMs: AUDIT_MS,
+      checkers: [streamsChecker, statsChecker],
+      required: ['publish', 'read'],
+    };
+  },
+});
