@@ -61,7 +61,7 @@ function specialName(cursor: Cursor, scope: string): string {
 
 /** Also skips a template argument. */
 function skipType(cursor: Cursor): void {
-  cursor.take(/(?:[rVKPC]|[RO](?!E)|D[po]|A\d*_|Dv\d+_)+/y);
+  cursor.take(/(?:[rVKPC]|[RO](?!E)|D[po]|Ty|A\d*_|Dv\d+_)+/y);
   if (cursor.take(/[a-z]|D[acinsu]|[RO]/y)) return;
   if (cursor.take(/[FJI]|X(?:ad|sp)?|L_Z/y)) cursor.list(skipType);
   else if (cursor.take('M')) {

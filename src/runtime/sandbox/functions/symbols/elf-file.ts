@@ -2,7 +2,7 @@
 
 import { fstatSync, readSync } from 'node:fs';
 import { MACHINES, machineOf, PT_LOAD, table } from '../../clock/elf.ts';
-import { type Architecture, UnsupportedProgram } from './types.ts';
+import { type AddressRange, type Architecture, UnsupportedProgram } from './types.ts';
 
 interface Extent {
   readonly type: number;
@@ -21,6 +21,11 @@ interface Segment extends Extent {
   readonly isExecutable: boolean;
 }
 
+interface Page {
+  readonly bytes: Buffer;
+  readonly view: DataView;
+}
+
 export interface Relocation {
   /** An index into `.dynsym`, or 0. */
   readonly symbol: number;
@@ -37,7 +42,7 @@ const MAX_NAME_BYTES = 2_048;
 /** Bounds time and memory. MongoDB, at 300 MB, has 380,000 symbols. */
 const MAX_SYMBOLS = 2_000_000;
 
-export function contains(extent: Pick<Extent, 'address' | 'size'>, address: number): boolean {
+export function contains(extent: AddressRange, address: number): boolean {
   return address >= extent.address && address < extent.address + extent.size;
 }
 
@@ -49,7 +54,7 @@ export class ElfFile {
   readonly #descriptor: number;
   readonly #size: number;
   readonly #loaded: readonly Segment[];
-  readonly #pages = new Map<number, Buffer>();
+  readonly #pages = new Map<number, Page>();
 
   constructor(path: string, descriptor: number) {
     this.#path = path;
@@ -103,27 +108,29 @@ export class ElfFile {
   /** A view of a few bytes in the cache. */
   peek(offset: number, size: number): Buffer {
     const start = offset % PAGE_BYTES;
-    return this.#page(offset, size).subarray(start, start + size);
+    return this.#page(offset, size).bytes.subarray(start, start + size);
   }
 
   u8(offset: number): number {
-    return this.#page(offset, 1).readUInt8(offset % PAGE_BYTES);
+    return this.#page(offset, 1).view.getUint8(offset % PAGE_BYTES);
   }
 
   u16(offset: number): number {
-    return this.#page(offset, 2).readUInt16LE(offset % PAGE_BYTES);
+    return this.#page(offset, 2).view.getUint16(offset % PAGE_BYTES, true);
   }
 
   u32(offset: number): number {
-    return this.#page(offset, 4).readUInt32LE(offset % PAGE_BYTES);
+    return this.#page(offset, 4).view.getUint32(offset % PAGE_BYTES, true);
   }
 
   u64(offset: number): number {
-    return this.u32(offset) + this.u32(offset + 4) * 2 ** 32;
+    const high = this.u32(offset + 4);
+    // Without the multiplication, V8 keeps offsets as integers, which is much faster.
+    return high === 0 ? this.u32(offset) : this.u32(offset) + high * 2 ** 32;
   }
 
   string(offset: number): string {
-    const page = this.#page(offset, 1);
+    const page = this.#page(offset, 1).bytes;
     const start = offset % PAGE_BYTES;
     const end = page.indexOf(0, start);
     return page.toString('utf8', start, Math.min(end < 0 ? Infinity : end, start + MAX_NAME_BYTES));
@@ -182,14 +189,15 @@ export class ElfFile {
     });
   }
 
-  #page(offset: number, size: number): Buffer {
+  #page(offset: number, size: number): Page {
     this.#check(offset, size);
     const index = Math.floor(offset / PAGE_BYTES);
     let page = this.#pages.get(index);
     if (page === undefined) {
-      if (this.#pages.size === MAX_PAGES) this.dropCache();
+      if (this.#pages.size === MAX_PAGES) this.#pages.delete(this.#pages.keys().next().value ?? 0);
       const start = index * PAGE_BYTES;
-      page = this.read(start, Math.min(PAGE_BYTES + MAX_NAME_BYTES, this.#size - start));
+      const bytes = this.read(start, Math.min(PAGE_BYTES + MAX_NAME_BYTES, this.#size - start));
+      page = { bytes, view: new DataView(bytes.buffer, bytes.byteOffset, bytes.length) };
       this.#pages.set(index, page);
     }
     return page;

@@ -3,9 +3,9 @@
 
 import { withoutBrackets } from './brackets.ts';
 import type { ElfFile, Section } from './elf-file.ts';
-import { goCallMatters, isOwnGoFile, isOwnGoName } from './selection.ts';
+import { goCallMatters, isOwnGoName, isOwnGoSource, ownCallMatters } from './selection.ts';
 import { instructionsOf, spread } from './sites.ts';
-import type { Decoder, FunctionSymbol, FunctionTable } from './types.ts';
+import type { AddressRange, Decoder, FunctionSymbol, FunctionTable } from './types.ts';
 
 interface Layout {
   /** Whether entries have 32-bit offsets from the start of the code, or 64-bit addresses. */
@@ -19,6 +19,11 @@ interface Header extends Layout {
   readonly offset: number;
 }
 
+interface Entry extends AddressRange {
+  /** The file offset of the `_func` record, after its entry field. */
+  readonly record: number;
+}
+
 /** By magic number, for Go 1.16, 1.18 and 1.20 onwards. */
 const LAYOUTS: ReadonlyMap<number, Layout> = new Map([
   [0xfffffffa, { isRelative: false, kindField: 32 }],
@@ -27,8 +32,8 @@ const LAYOUTS: ReadonlyMap<number, Layout> = new Map([
 ]);
 const [PCFILE_FIELD, UNIT_FIELD, MODULE_TEXT_FIELD] = [16, 28, 176];
 const SEARCH_BYTES = 1 << 20;
-/** Enough for several hundred calls. */
-const SAMPLED_FUNCTIONS = 64;
+/** Enough for about a hundred calls. */
+const SAMPLED_FUNCTIONS = 32;
 
 export function isGoProgram(file: ElfFile): boolean {
   return file.sections.some(({ name }) => name === '.go.buildinfo' || name.endsWith('.gopclntab'));
@@ -47,14 +52,23 @@ export function readGoTable(file: ElfFile, decoder: Decoder): FunctionTable {
   const count = file.u64(header.offset + 8);
   file.checkSymbolCount(count);
 
-  const isHandwritten = (record: number): boolean => {
+  const nameOf = (record: number): string =>
+    withoutBrackets(file.string(names + file.u32(record)), '[', ']');
+  // Deciding once for each source file avoids reading most names.
+  const ownFiles = new Map<number, boolean>();
+  const isOwnSource = (record: number): boolean => {
     const fileTable = file.u32(record + PCFILE_FIELD);
     if (fileTable === 0 || file.u8(record + header.kindField) !== 0) return false;
     const index = file.u32(record + UNIT_FIELD) + firstValueOf(file, values + fileTable);
-    return isOwnGoFile(file.string(paths + file.u32(units + 4 * index)));
+    let isOwn = ownFiles.get(index);
+    if (isOwn === undefined) {
+      isOwn = isOwnGoSource(file.string(paths + file.u32(units + 4 * index)), nameOf(record));
+      ownFiles.set(index, isOwn);
+    }
+    return isOwn;
   };
 
-  const all = new Map<number, FunctionSymbol>();
+  const all = new Map<number, Entry>();
   const own: FunctionSymbol[] = [];
   for (let at = entries; at < entries + 2 * width * count; at += 2 * width) {
     const start = field(at);
@@ -63,10 +77,11 @@ export function readGoTable(file: ElfFile, decoder: Decoder): FunctionTable {
     if (size < 0 || field(record - width) !== start)
       file.malformed('the Go function table is inconsistent');
     if (size === 0) continue;
-    const name = withoutBrackets(file.string(names + file.u32(record)), '[', ']');
-    const symbol = { name, address: text + start, size };
-    all.set(symbol.address, symbol);
-    if (isOwnGoName(name) && isHandwritten(record)) own.push(symbol);
+    const address = text + start;
+    all.set(address, { address, size, record });
+    if (!isOwnSource(record)) continue;
+    const name = nameOf(record);
+    if (isOwnGoName(name)) own.push({ name, address, size });
   }
   if (!matchesCode(file, decoder, all))
     file.malformed('the Go function table does not match the code');
@@ -74,9 +89,11 @@ export function readGoTable(file: ElfFile, decoder: Decoder): FunctionTable {
   return {
     own,
     matters(address: number): boolean {
+      const entry = all.get(address);
+      if (entry === undefined) return false;
       // By name, so that the wrapper of a generic function counts as the function.
-      const name = all.get(address)?.name;
-      return name !== undefined && (ownNames.has(name) || goCallMatters(name));
+      const name = nameOf(entry.record);
+      return ownNames.has(name) ? ownCallMatters(name) : goCallMatters(name);
     },
     mattersThrough: (): boolean => true,
   };
@@ -128,11 +145,7 @@ function firstValueOf(file: ElfFile, offset: number): number {
  * A wrong start of the code shifts all addresses, and leaves the table consistent. Then few functions
  * decode and call only entries. Otherwise all do, except some assembly and the users of Duff's device.
  */
-function matchesCode(
-  file: ElfFile,
-  decoder: Decoder,
-  all: ReadonlyMap<number, FunctionSymbol>,
-): boolean {
+function matchesCode(file: ElfFile, decoder: Decoder, all: ReadonlyMap<number, Entry>): boolean {
   let balance = 0;
   for (const symbol of spread([...all.values()], SAMPLED_FUNCTIONS)) {
     const instructions = instructionsOf(file, decoder, symbol);

@@ -33,7 +33,7 @@ export interface Program {
   close(): void;
 }
 
-/** Bounds the time to set a breakpoint in every function. etcd has about 4,000. */
+/** Bounds the time to set a breakpoint in every function. etcd has about 3,000. */
 const MAX_FUNCTIONS = 50_000;
 /** Enough for any first instruction. */
 const ENTRY_CODE_BYTES = 16;

@@ -5,6 +5,17 @@ export function anyOf(patterns: TemplateStringsArray): string {
   return `(?:${patterns.raw.join('').trim().split(/\s+/).join('|')})`;
 }
 
+/** A bare "log" is absent, because it often means a replicated or write-ahead log. */
+const HELPERS = new RegExp(
+  anyOf`[aA]ssert [pP]anic(?:f|\b) [lL]ogger(?:::|\)\.) ::logv2:: serverLog printf
+    \blog_?(?:[dD]ebug|[iI]nfo|[wW]arn|[eE]rror) (?:\b|_)[xz]?(?:m|c|re)alloc ^[xz]free ^_?sds`,
+);
+
+/** False for the program's own helpers for assertions, logging, allocation and strings. */
+export function ownCallMatters(name: string): boolean {
+  return !HELPERS.test(name);
+}
+
 /** Listed, because a user's module may also have a path without a domain. */
 const GO_STANDARD = anyOf`archive bufio bytes cmp compress container context crypto database debug
   embed encoding errors expvar flag fmt go hash html image index internal io iter log maps math mime
@@ -12,11 +23,11 @@ const GO_STANDARD = anyOf`archive bufio bytes cmp compress container context cry
   time type unicode unique vendor weak`;
 /** Path elements of libraries for logging, metrics, serialisation, RPC and flags. */
 const GO_LIBRARIES = anyOf`(?:google\.)?golang\.org go\.uber\.org
-  logrus zerolog go-hclog capnslog glog klog go-logr go-humanize go-systemd
+  logutil logrus zerolog go-hclog capnslog glog klog go-logr go-humanize go-systemd
   prometheus/(?:client_\w+|common|procfs) go-metrics beorn7 go\.open(?:telemetry|census)\.io
-  protobuf json-iterator modern-go go-json ugorji go-msgpack msgp yaml toml mapstructure go-cty hcl
+  protobuf json-iterator modern-go go-json ugorji (?:go-)?msgpack msgp yaml toml mapstructure go-cty hcl
   klauspost snappy lz4 xxhash grpc-ecosystem cmux spf13 urfave`;
-const GO_FOREIGN = new RegExp(`^${GO_STANDARD}(?:/|[.:][^/]*$)|(?:^|/)${GO_LIBRARIES}[./%]`);
+const GO_FOREIGN = new RegExp(`^_cgo|^${GO_STANDARD}(?:/|[.:][^/]*$)|(?:^|/)${GO_LIBRARIES}[./%]`);
 const GO_INITIALISER = /(?:^|\/)[^./]+\.(?:map\.)?init(?:\.\d+)?$/;
 const GO_FORMATTER = /\.(?:String|GoString|Error)$/;
 const GO_GENERATED_FILE = /(?:\.pb(?:\.\w+)?|_cgo_gotypes)\.go$/;
@@ -32,8 +43,9 @@ export function isOwnGoName(name: string): boolean {
   return !GO_FOREIGN.test(name) && !GO_INITIALISER.test(name) && !GO_FORMATTER.test(name);
 }
 
-export function isOwnGoFile(path: string): boolean {
-  return path.endsWith('.go') && !GO_GENERATED_FILE.test(path);
+/** `member` is the name of a function in the file, and identifies the package. */
+export function isOwnGoSource(path: string, member: string): boolean {
+  return path.endsWith('.go') && !GO_GENERATED_FILE.test(path) && !GO_FOREIGN.test(member);
 }
 
 /** Whether this library function synchronises, starts a thread or does I/O. */
@@ -45,17 +57,21 @@ const NAMESPACES = anyOf`std __gnu_\w+ __cxxabiv1 boost asio absl tcmalloc
   core alloc __rustc compiler_builtins panic_unwind hashbrown gimli addr2line object miniz_oxide
   rustc_demangle adler2? memchr tokio(?:_\w+)? mio futures(?:_\w+)? parking_lot\w* crossbeam\w* bytes
   fmt spdlog log slog env_logger tracing(?:_\w+)? anyhow prometheus opentelemetry
-  google nlohmann rapidjson YAML serde\w* prost protobuf icu_\d+ regex\w* snappy
+  google nlohmann rapidjson YAML \w*serde\w* prost protobuf icu_\d+ regex\w* snappy
   grpc\w* tonic hyper h2 rustls gflags clap\w*`;
-const C_PREFIXES = anyOf`_GLOBAL_ _Unwind_ _IO_ _dl_ _Z[TG] operator\b
-  __(?:libc|cx[ax]|gxx|gcc|clang|static_init|tcf|tls|stack_chk|aarch64|x86|rust|errno|ctype|assert)
-  (?:_rjem|je|tc|mi|ZSTD|HUF|FSE|LZ4|SSL|EVP|OPENSSL|CRYPTO|ossl|grpc|gpr|upb|hdr)_ XXH`;
-const C_NAMES = anyOf`_start _init _fini __dynamic_cast __\w+_chk __[a-z]+[dst][fi][23]
+const C_LIBRARIES = anyOf`_rjem je ZSTD HUF FSE LZ4 SSL EVP OPENSSL CRYPTO ossl grpc gpr upb hdr`;
+const C_LIBRARY = new RegExp(`^${C_LIBRARIES}_`);
+const C_PREFIXES = anyOf`_GLOBAL_ _Unwind_ _IO_ _dl_ _Z[TG] XXH tc_(?:\w*alloc|free|new|delete) operator\b
+  _?mi_(?:\w*alloc|free|heap|page|segment|arena|os_)
+  __(?:libc|cx[ax]|gxx|gcc|clang|static_init|tcf|tls|stack_chk|aarch64|x86|rust|errno|ctype|assert)`;
+const C_NAMES = anyOf`call_(?:weak_fn|fini) _start _init _fini __dynamic_cast __\w+_chk __[a-z]+[dst][fi][23]
   [xz]?(?:malloc|calloc|realloc|free|strdup) mem(?:cpy|move|set|cmp|chr)
   strn?(?:len|cpy|cat|cmp|casecmp|r?chr|str|error|tou?ll?) v?(?:f|s|sn|as)?printf puts abort exit`;
 /** Names that could not be demangled still begin with their namespace. */
 const MANGLED = String.raw`_Z+N?[VKRO]*(?:S[tabsiod]|\d+${NAMESPACES}\d)`;
-const NATIVE_FOREIGN = new RegExp(`^(?:$|${NAMESPACES}::|${C_PREFIXES}|${C_NAMES}$|${MANGLED})`);
+const NATIVE_FOREIGN = new RegExp(
+  `^(?:$|${NAMESPACES}::|${C_LIBRARIES}_|${C_PREFIXES}|${C_NAMES}$|${MANGLED})`,
+);
 const C_CALLS = anyOf`pthread_(?:create|join|once|kill|cancel|\w+(?:lock|wait|signal|broadcast))
   (?:sem|mtx|cnd|thrd|aio|io_uring|epoll|eventfd)_\w+ aarch64_(?:cas|swp|ld)\w+
   [pf]?(?:read|write)v? f?open f?close f(?:data)?sync msync sync_file_range fflush f?truncate
@@ -69,6 +85,11 @@ const SCOPED_CALLS = anyOf`\w*[mM]utex\w* \w*_lock lock_guard (?:Raw)?RwLock con
 const NATIVE_CALLS = new RegExp(
   `^_*(?:libc_)?${C_CALLS}(?:at)?(?:64)?(?:_chk|_?2)?$|::${SCOPED_CALLS}(?:::|$)`,
 );
+
+/** Whether the name has the prefix of a general-purpose C library, such as jemalloc. */
+export function isCLibraryName(name: string): boolean {
+  return C_LIBRARY.test(name);
+}
 
 export function isOwnNativeName(name: string): boolean {
   return !NATIVE_FOREIGN.test(name) && !name.endsWith('::fmt');

@@ -1,7 +1,7 @@
 // Finds the instructions of a function at which a breakpoint is safe, and a delay can expose a race.
 
 import { contains, type ElfFile } from './elf-file.ts';
-import type { Decoder, FunctionSymbol, FunctionTable, Instruction } from './types.ts';
+import type { AddressRange, Decoder, FunctionTable, Instruction } from './types.ts';
 
 /** At 30 to 50 ms for each hold, this delays one function by about a second at most. */
 const MAX_SITES = 32;
@@ -15,7 +15,7 @@ const MAX_DECODED_BYTES = 1 << 20;
 export function instructionsOf(
   file: ElfFile,
   decoder: Decoder,
-  symbol: FunctionSymbol,
+  symbol: AddressRange,
 ): ReadonlyMap<number, Instruction> | null {
   const { address, size } = symbol;
   const start = file.offsetOfCode(address, size);
@@ -37,7 +37,7 @@ export function instructionsOf(
 
 export function selectSites(
   instructions: ReadonlyMap<number, Instruction> | null,
-  symbol: FunctionSymbol,
+  symbol: AddressRange,
   table: FunctionTable,
 ): readonly number[] {
   const sites = [0];
@@ -51,7 +51,7 @@ export function selectSites(
   return spread(sites, MAX_SITES);
 }
 
-function isSite(instruction: Instruction, symbol: FunctionSymbol, table: FunctionTable): boolean {
+function isSite(instruction: Instruction, symbol: AddressRange, table: FunctionTable): boolean {
   const { kind, target, operand } = instruction;
   if (kind !== 'call' && kind !== 'jump') return kind === 'atomic' || kind === 'load-exclusive';
   if (operand !== undefined) return table.mattersThrough(operand);

@@ -2,14 +2,16 @@
 
 import { demangle } from './demangle.ts';
 import { contains, type ElfFile, ENTRY_BYTES, type Relocation, type Section } from './elf-file.ts';
-import { isOwnNativeName, nativeCallMatters } from './selection.ts';
+import { isCLibraryName, isOwnNativeName, nativeCallMatters, ownCallMatters } from './selection.ts';
 import type { Decoder, FunctionSymbol, FunctionTable } from './types.ts';
 
 interface NativeSymbol extends FunctionSymbol {
   readonly isOwn: boolean;
+  /** Whether it is a static function of a C file. */
+  readonly isStatic: boolean;
 }
 
-const [STT_FUNC, STT_GNU_IFUNC] = [2, 10];
+const [STB_LOCAL, STT_FUNC, STT_FILE, STT_GNU_IFUNC] = [0, 2, 4, 10];
 const STUB_BYTES = 16;
 
 export function readSymbolTable(file: ElfFile, decoder: Decoder): FunctionTable {
@@ -29,7 +31,7 @@ export function readSymbolTable(file: ElfFile, decoder: Decoder): FunctionTable 
     const symbol = all.get(address);
     // The static functions of a stripped library have no symbols.
     if (symbol === undefined) return file.section('.symtab') === undefined;
-    return ownSet.has(symbol) || nativeCallMatters(symbol.name);
+    return ownSet.has(symbol) ? ownCallMatters(symbol.name) : nativeCallMatters(symbol.name);
   }
 
   function mattersThrough(pointer: number): boolean {
@@ -42,7 +44,7 @@ export function readSymbolTable(file: ElfFile, decoder: Decoder): FunctionTable 
     if (relocation.symbol === 0 || dynamic === undefined) return functionMatters(relocation.addend);
     const name = demangle(nameAt(file, dynamic, dynamic.offset + relocation.symbol * ENTRY_BYTES));
     if (nativeCallMatters(name)) return true;
-    return isOwnNativeName(name) && !isFromGlibc(file, relocation.symbol);
+    return isOwnNativeName(name) && ownCallMatters(name) && !isFromGlibc(file, relocation.symbol);
   }
 
   function matters(address: number): boolean {
@@ -60,8 +62,10 @@ function readFunctions(file: ElfFile, table?: Section): ReadonlyMap<number, Nati
   const all = new Map<number, NativeSymbol>();
   if (table === undefined) return all;
   file.checkSymbolCount(table.size / ENTRY_BYTES);
+  let isInCFile = false;
   for (let at = table.offset; at + ENTRY_BYTES <= table.offset + table.size; at += ENTRY_BYTES) {
     const type = file.u8(at + 4) & 0xf;
+    if (type === STT_FILE) isInCFile = nameAt(file, table, at).endsWith('.c');
     if (type !== STT_FUNC && type !== STT_GNU_IFUNC) continue;
     const [address, size] = [file.u64(at + 8), file.u64(at + 16)];
     if (size === 0 || file.u16(at + 6) === 0) continue;
@@ -71,7 +75,8 @@ function readFunctions(file: ElfFile, table?: Section): ReadonlyMap<number, Nati
     const isOwn = type === STT_FUNC && isOwnNativeName(name) && (alias?.isOwn ?? true);
     // The choice among aliases must not depend on the linker's order.
     const chosen = alias !== undefined && alias.name < name ? alias.name : name;
-    all.set(address, { name: chosen, address, size, isOwn });
+    const isStatic = isInCFile && file.u8(at + 4) >> 4 === STB_LOCAL;
+    all.set(address, { name: chosen, address, size, isOwn, isStatic });
   }
   return all;
 }
@@ -84,12 +89,27 @@ function nameAt(file: ElfFile, table: Section, entry: number): string {
 function ownFunctions(sorted: readonly NativeSymbol[]): readonly FunctionSymbol[] {
   // A static libc is linked last, and begins near this function.
   const libc = sorted.find(({ name }) => name === '__libc_start_main')?.address ?? Infinity;
+  const helpers = libraryHelpers(sorted);
   let covered = 0;
   return sorted.filter(({ name, address, size, isOwn }, index) => {
     const overlaps = address < covered || address + size > (sorted[index + 1]?.address ?? Infinity);
     covered = Math.max(covered, address + size);
-    return isOwn && !overlaps && (address < libc || name.includes('::'));
+    return isOwn && !overlaps && !helpers.has(address) && (address < libc || name.includes('::'));
   });
+}
+
+/** The static functions of a C library lack its prefix, but lie between functions that have it. */
+function libraryHelpers(sorted: readonly NativeSymbol[]): ReadonlySet<number> {
+  const helpers = new Set<number>();
+  let candidates: number[] | null = null;
+  for (const { name, address, isStatic } of sorted) {
+    if (isCLibraryName(name)) {
+      for (const candidate of candidates ?? []) helpers.add(candidate);
+      candidates = [];
+    } else if (isStatic) candidates?.push(address);
+    else candidates = null;
+  }
+  return helpers;
 }
 
 /** Looks up the version that an imported symbol requires: `Elf64_Verneed` and `Elf64_Vernaux`. */

@@ -10,11 +10,14 @@ export class UnsupportedProgram extends Error {
   }
 }
 
-export interface FunctionSymbol {
-  readonly name: string;
+export interface AddressRange {
   /** The virtual address at link time. */
   readonly address: number;
   readonly size: number;
+}
+
+export interface FunctionSymbol extends AddressRange {
+  readonly name: string;
 }
 
 export interface FunctionTable {
