@@ -10,7 +10,7 @@ import { chooseRuntime } from '../../runtime/choose-runtime.ts';
 import { triedCapabilities } from '../../runtime/disk/capabilities.ts';
 import { checkDocker } from '../../runtime/docker/doctor.ts';
 import type { DoctorCheck } from '../../runtime/host/doctor-check.ts';
-import { checkServerStorage, checkServers } from '../../runtime/process/doctor.ts';
+import { checkServerStorage, checkServers, checkTracer } from '../../runtime/process/doctor.ts';
 import type { CommandContext } from '../command.ts';
 import { continueInside } from '../continue-inside.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
@@ -38,6 +38,7 @@ export async function run(
     await checkProcessRuntime(),
     await checkServers(),
     await checkServerStorage(),
+    await checkTracer(),
     ...(await checkDocker({ progress: (text) => output.progress([span('dim', text)]) })),
   ];
   const exitCode = checks.some((check) => check.state === 'failed')

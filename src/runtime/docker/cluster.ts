@@ -143,6 +143,7 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
     if (deployment !== null) {
       checkSettings(deployment);
       checkAddressChanges(this.#spec, deployment);
+      await this.prepareTracing(this.#spec, (id) => this.#server(id).sidecars);
     }
     const parts = this.#copyParts();
     if (snapshot !== undefined) this.#restored = restoreVolumes(parts, snapshot);
@@ -327,6 +328,7 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
       copy,
       addresses,
       volumes: this.#volumes,
+      tracing: this.tracing?.of(place.id),
       launches: this.launchTable,
       ...about,
       spec: this.#spec,
@@ -352,9 +354,15 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
     return server;
   }
 
-  async #relocate(id: NodeId): Promise<void> {
+  #server(id: NodeId): ServerNode {
     const node = this.member(id);
-    assert(node instanceof ServerNode && this.nodeLinks !== null, `${id} is a server`);
+    assert(node instanceof ServerNode, `${id} is a server`);
+    return node;
+  }
+
+  async #relocate(id: NodeId): Promise<void> {
+    const node = this.#server(id);
+    assert(this.nodeLinks !== null, 'the cluster has a network');
     const from = node.host;
     const to = nextAddress(from, this.members.size);
     this.#observer.addAddress(id, to);

@@ -9,6 +9,7 @@ import { hostnameOf } from '../deployment/hostname.ts';
 import { ASSERTION_DIRECTORY } from '../observation/assertion-output.ts';
 import type { Facilities } from '../sandbox/facilities.ts';
 import { tunnelAddress } from '../sandbox/subnet.ts';
+import { TRACING_HEAP_MEBIBYTES } from '../sandbox/tracing/protocol.ts';
 import type { Tunnel } from '../sandbox/tunnel/tunnel.ts';
 import { FAKETIME_PATH } from './host-files.ts';
 import { type Labels, NODE_LABEL, PART_LABEL } from './labels.ts';
@@ -26,11 +27,17 @@ import {
 /** Where every node listens inside its network, for its peers and for clients. */
 export const NODE_PORT = 7000;
 
+/** The only writable directory of a sidecar. */
+export const TRACER_DIRECTORY = '/tracer';
+
 const MEBIBYTE = 1024 * 1024;
 const SANDBOX_MEMORY_BYTES = 256 * MEBIBYTE;
 export const NODE_MEMORY_BYTES = 512 * MEBIBYTE;
+/** Symbol tables are read into buffers, which are outside the heap. */
+const TRACING_MEMORY_BYTES = 2 * TRACING_HEAP_MEBIBYTES * MEBIBYTE;
 const PIDS_MAX = 256;
 const AGENT = ['node', '--max-old-space-size=64', AGENT_PATH] as const;
+const TRACING_AGENT = ['node', `--max-old-space-size=${TRACING_HEAP_MEBIBYTES}`, AGENT_PATH];
 /**
  * Half of what others have: clients and faults must be on time also where nodes use all there is.
  */
@@ -131,19 +138,23 @@ export function tunnelSpec(
 }
 
 /** May write to the memory of the processes in one container, whoever they run as. */
-export function clockKeeperSpec(
+export function sidecarSpec(
   place: NodePlace,
   name: string,
   container: string,
+  traces: boolean,
 ): Docker.ContainerCreateOptions {
   return {
     name,
     Image: place.image.id,
-    Cmd: [...AGENT, '--beside'],
+    Cmd: [...(traces ? TRACING_AGENT : AGENT), '--beside'],
     Labels: { ...place.labels, [NODE_LABEL]: place.id, [PART_LABEL]: 'clock' },
     OpenStdin: true,
+    // Closes stdin when the harness dies, so that the agent removes its breakpoints.
+    StdinOnce: traces,
     HostConfig: {
-      ...common(SANDBOX_MEMORY_BYTES),
+      ...common(traces ? TRACING_MEMORY_BYTES : SANDBOX_MEMORY_BYTES),
+      ...(traces && { Tmpfs: { [TRACER_DIRECTORY]: 'exec,mode=700' } }),
       NetworkMode: 'none',
       PidMode: `container:${container}`,
       CapAdd: ['SYS_PTRACE', 'DAC_OVERRIDE'],

@@ -23,6 +23,7 @@ import {
   UNTRANSLATED_COPIES,
 } from '../sandbox/mechanisms.ts';
 import { NODE_COUNT_MAX } from '../sandbox/subnet.ts';
+import { THIS_HOST, tracingCapability } from '../sandbox/tracing/capability.ts';
 import type { Capabilities, Capability, Cluster, ClusterSpec, Runtime } from '../types.ts';
 import { DockerCluster } from './cluster.ts';
 import { tryEngineMount } from './disk-container.ts';
@@ -72,14 +73,19 @@ async function findCapabilities(
   const members = deployment.all();
   // The other images are prepared side by side, when their nodes start.
   for (const first of members.slice(0, 1)) await withPlace(server, () => servers.prepare(first));
-  const clock =
-    (await emulatedClock(engine, deployment)) ?? serverClock(server, engine.architecture);
+  const emulated = await emulatedClock(engine, deployment);
+  const clock = emulated ?? serverClock(server, engine.architecture);
   const fixed = members.flatMap(({ fixedAddresses = [] }) => fixedAddresses);
   const isFixed = [...(server.subnets ?? []), ...fixed].length > 0;
   const usesTee = meansFor('duplicate-messages', image.facilities) === 'tee';
   return {
     ...serverCapabilities(clock, describeCapabilities(image.facilities, pause, false)),
     ...(isFixed && usesTee && { 'duplicate-messages': UNTRANSLATED_COPIES }),
+    'trace-functions': tracingCapability({
+      host: THIS_HOST,
+      architecture: engine.architecture,
+      hasEmulatedNode: emulated !== null,
+    }),
     'change-address':
       addressObstacle(deployment) ?? fromFacility(image.facilities.found.addresses, IPROUTE_REMEDY),
   };

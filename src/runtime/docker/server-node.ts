@@ -25,19 +25,17 @@ import type { ClusterSpec, NodeState } from '../types.ts';
 import type { ClusterNode } from './cluster-node.ts';
 import { withoutProjectFiles } from './container-data.ts';
 import { containerHealth } from './container-health.ts';
-import type { NodePlace } from './container-specs.ts';
 import type { ContainerVolumes } from './container-volumes.ts';
 import { createContainer } from './create-container.ts';
-import { call, type Engine } from './engine.ts';
+import { call } from './engine.ts';
 import { fixedHosts } from './fixed-addresses.ts';
 import type { ImageHealth } from './image-health.ts';
 import { networkSettingsOf } from './network-settings.ts';
 import { NodeContainer } from './node-container.ts';
 import type { ProjectCopy } from './project-copy.ts';
-import type { Resources } from './resources.ts';
 import { createSandbox, type Sandbox } from './sandbox.ts';
-import { ServerClock } from './server-clock.ts';
 import type { ServerImages } from './server-image.ts';
+import { ServerSidecars, type SidecarParts } from './server-sidecars.ts';
 import {
   assertionPath,
   customAssertionPath,
@@ -50,10 +48,7 @@ import { translateAddresses } from './translate-addresses.ts';
 import { VolumeOwners } from './volume-owners.ts';
 import { writtenFiles } from './written-files.ts';
 
-export interface ServerNodeParts {
-  readonly engine: Engine;
-  readonly resources: Resources;
-  readonly place: NodePlace;
+export interface ServerNodeParts extends SidecarParts {
   readonly deployment: Deployment;
   readonly images: ServerImages;
   readonly copy: ProjectCopy;
@@ -73,8 +68,8 @@ export class ServerNode implements ClusterNode, StartingService {
   readonly #parts: ServerNodeParts;
   readonly sandbox: Sandbox;
   readonly log: NodeLog;
-  /** Null where no fault will set it. */
-  readonly #clock: ServerClock | null;
+  /** Null unless the plan sets clocks or traces functions. */
+  readonly #sidecars: ServerSidecars | null;
   #containers: readonly NodeContainer[] = [];
   /** What the containers were made of, as text. */
   #made = '';
@@ -97,8 +92,8 @@ export class ServerNode implements ClusterNode, StartingService {
     this.log = parts.log;
     this.#ports = parts.deployment.planned(this.id).ports;
     const { nodes, needs = [] } = parts.spec;
-    const isSkewed = needs.some(disturbsClocks);
-    this.#clock = isSkewed && nodes.includes(this.id) ? new ServerClock(parts) : null;
+    const needsSidecars = needs.some(disturbsClocks) || parts.tracing !== undefined;
+    this.#sidecars = needsSidecars && nodes.includes(this.id) ? new ServerSidecars(parts) : null;
   }
 
   get id(): string {
@@ -175,8 +170,7 @@ export class ServerNode implements ClusterNode, StartingService {
     const process = this.#processes[this.#containers.indexOf(container)];
     assert(process !== undefined, 'a container has a process');
     await this.sandbox.agent.openAssertions(assertionPath(process), this.log.reportAssertion);
-    await container.start(this.#parts.resources);
-    await this.#clock?.follow(container);
+    await (this.#sidecars?.start(container) ?? container.start(this.#parts.resources));
   }
 
   get host(): string {
@@ -349,9 +343,9 @@ export class ServerNode implements ClusterNode, StartingService {
     return this.log.lastLines();
   }
 
-  get clock(): ServerClock {
-    assert(this.#clock !== null, 'the plan said that clocks would be set');
-    return this.#clock;
+  get sidecars(): ServerSidecars {
+    assert(this.#sidecars !== null, 'the plan sets clocks or traces functions');
+    return this.#sidecars;
   }
 
   /** Of its first process. */
@@ -368,7 +362,7 @@ export class ServerNode implements ClusterNode, StartingService {
   }
 
   close(): void {
-    this.#clock?.close();
+    this.#sidecars?.close();
     this.sandbox.agent.close();
   }
 }

@@ -99,6 +99,7 @@ export class CommandCluster extends SandboxedCluster<CommandNode> implements Clu
    */
   async start(): Promise<void> {
     const { runId } = this.#parts.spec;
+    await this.prepareTracing(this.#parts.spec, (id) => this.member(id).local.agent);
     if (needsFileSystem(this.#parts.spec)) await this.#startStorage();
     const network = await createServerNetwork(runId);
     this.#network = network;
@@ -178,6 +179,9 @@ export class CommandCluster extends SandboxedCluster<CommandNode> implements Clu
     });
     this.members.set(id, node);
     node.local.agent.onLost((reason) => this.#lost(id, reason));
+    const tracing = this.tracing?.of(id);
+    if (isNode && tracing)
+      await node.local.agent.openTracer({ path: tracing.tracer }, tracing.report);
   }
 
   #lost(node: NodeId, reason: string): void {

@@ -31,7 +31,7 @@ const OUTPUT_BYTES_MAX = 256 * 1024 * 1024;
 
 export interface CommandNodeParts {
   readonly id: NodeId;
-  readonly spec: LaunchSpec & Pick<ClusterSpec, 'runId' | 'commandPrefix'>;
+  readonly spec: LaunchSpec & Pick<ClusterSpec, 'runId' | 'commandPrefix' | 'needs'>;
   readonly launches: LaunchTable;
   /** The SHA-256 of a program. */
   readonly hashOf: (path: string) => Promise<string>;
@@ -228,7 +228,8 @@ export async function createCommandNode(parts: CommandNodeParts): Promise<Comman
   try {
     // Others than the owner must get to what is theirs in it.
     chmodSync(folder, 0o755);
-    const local = await startAgent(marks, `the sandbox of ${parts.id}`);
+    const traces = parts.spec.needs?.includes('trace-functions');
+    const local = await startAgent(marks, `the sandbox of ${parts.id}`, traces);
     return new CommandNode({ ...parts, marks, local });
   } catch (error) {
     rmSync(folder, { recursive: true, force: true });

@@ -1,12 +1,12 @@
 // What `ordeal doctor` says of servers that are to be nodes without an engine.
 
-import { messageOf } from '../../base/errors.ts';
+import { CapabilityError, messageOf } from '../../base/errors.ts';
 import { checkMount } from '../disk/capabilities.ts';
 import type { DoctorCheck } from '../host/doctor-check.ts';
 import { probeFacilities } from '../sandbox/facilities.ts';
 import { runTool } from '../sandbox/run-tool.ts';
 import { tryLocalMount } from './local-disk.ts';
-import { findPrivilege } from './privilege.ts';
+import { findPrivilege, localTracingCapability } from './privilege.ts';
 
 export async function checkServerStorage(): Promise<DoctorCheck> {
   const name = 'storage faults for processes';
@@ -15,6 +15,24 @@ export async function checkServerStorage(): Promise<DoctorCheck> {
     return { name, state: 'limited', text: privilege.reason, remedy: privilege.remedy };
   }
   return await checkMount(name, tryLocalMount(privilege.kind === 'here' ? [] : privilege.prefix));
+}
+
+/** Compiles the tracer, unless it is cached. */
+export async function checkTracer(): Promise<DoctorCheck> {
+  const name = 'delayed functions';
+  const capability = localTracingCapability();
+  if (!capability.available) {
+    return { name, state: 'limited', text: capability.reason, remedy: capability.remedy };
+  }
+  const { buildTracer } = await import('../sandbox/functions/build-tracer.ts');
+  try {
+    await buildTracer();
+    return { name, state: 'ok', text: capability.mechanism };
+  } catch (error) {
+    const hint = error instanceof CapabilityError ? error.hint : undefined;
+    const remedy = hint ?? 'check that the cache directory is writable';
+    return { name, state: 'limited', text: messageOf(error), remedy };
+  }
 }
 
 /** Never rejects. */

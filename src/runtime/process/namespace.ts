@@ -11,6 +11,7 @@ import type { AgentEars, AgentLine } from '../sandbox/channel.ts';
 import { Household } from '../sandbox/household.ts';
 import { networkOf } from '../sandbox/neighbours.ts';
 import { runTool } from '../sandbox/run-tool.ts';
+import { TRACING_HEAP_MEBIBYTES } from '../sandbox/tracing/protocol.ts';
 import { type Marks, markOf } from './leftovers.ts';
 
 /** Ends what is around it first, which takes its time on a busy disk. */
@@ -63,11 +64,12 @@ export interface LocalAgent {
 }
 
 /** The folder that the marks name goes when the agent does; `where` is for messages. */
-export async function startAgent(marks: Marks, where: string): Promise<LocalAgent> {
+export async function startAgent(marks: Marks, where: string, traces = false): Promise<LocalAgent> {
   const { ORDEAL_FOLDER: folder } = marks;
   const outside = networkOf('self') ?? '';
   const words = ['--keep', folder, '--outside', outside];
-  const program = [process.execPath, '--max-old-space-size=64', builtFile('agent.mjs'), ...words];
+  const heap = `--max-old-space-size=${traces ? TRACING_HEAP_MEBIBYTES : 64}`;
+  const program = [process.execPath, heap, builtFile('agent.mjs'), ...words];
   const child = startDetached([...NEW_NETWORK, ...program], {
     ...marks,
     // The usual place is root's; there is no second iptables in here that it could guard against.

@@ -4,6 +4,8 @@
 import { readFileSync } from 'node:fs';
 import type { NodeKind } from '../implementation.ts';
 import { runTool } from '../sandbox/run-tool.ts';
+import { THIS_HOST, tracingCapability } from '../sandbox/tracing/capability.ts';
+import type { Capability } from '../types.ts';
 
 export type Privilege =
   | { readonly kind: 'here' }
@@ -90,6 +92,11 @@ export function explainRefusal(
   }
   const remedy = `run Ordeal as root, or run this once: sudo sysctl -w ${lock.open}`;
   return { reason: lock.reason, remedy };
+}
+
+export function localTracingCapability(): Capability {
+  const ptraceScope = readOrEmpty('/proc/sys/kernel/yama/ptrace_scope').trim();
+  return tracingCapability({ host: THIS_HOST, architecture: process.arch, ptraceScope });
 }
 
 function readOrEmpty(path: string): string {

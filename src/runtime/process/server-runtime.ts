@@ -14,7 +14,7 @@ import { checkCommands } from './commands.ts';
 import { localLimitsCapability } from './limited-cluster.ts';
 import { localDiskCapability } from './local-disk.ts';
 import { openNetwork } from './namespace.ts';
-import { findPrivilege, type Privilege } from './privilege.ts';
+import { findPrivilege, localTracingCapability, type Privilege } from './privilege.ts';
 
 /** Found once: the plan is checked against them before the cluster is started with them. */
 let facilities: Promise<Facilities> | null = null;
@@ -29,6 +29,7 @@ export async function capabilitiesOfServers(servers: RequestedServers): Promise<
     stop: { available: true, mechanism: 'stop signal' },
     pause: { available: true, mechanism: 'SIGSTOP to all processes' },
     'limit-resources': localLimitsCapability(),
+    'trace-functions': localTracingCapability(),
     ...storageCapabilities(localDiskCapability()),
     ...linkCapabilities(await findFacilities()),
   });

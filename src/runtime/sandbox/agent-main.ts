@@ -4,8 +4,8 @@
 //
 // Where the node's processes are its neighbours (`--keep FOLDER --outside NETWORK`), it answers for
 // them: it signals them all, and ends them and removes their folder when the harness is gone,
-// however that came to its end. With `--beside` it shares its pids with a node's container, and is
-// there to set the clocks in it. With `--tunnel` it only carries the connections of clients.
+// however that came to its end. With `--beside` it shares its pids with a node's container, where it
+// sets clocks and traces functions. With `--tunnel` it only carries the connections of clients.
 
 import { createSocket } from 'node:dgram';
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
@@ -16,6 +16,7 @@ import { assert } from '../../base/errors.ts';
 import { processorShare } from '../../base/processor-share.ts';
 import type { ClockSetting } from '../abilities/clocks.ts';
 import type { ExchangeFault } from '../abilities/exchanges.ts';
+import type { TraceRule } from '../abilities/functions.ts';
 import type { Address } from '../abilities/servers.ts';
 import { type CallCommand, type CallEvent, CallReporter } from '../calls/remote-calls.ts';
 import { AssertionFiles } from '../observation/assertion-files.ts';
@@ -24,11 +25,13 @@ import { ClockKeeper } from './clock/clock-keeper.ts';
 import { Household } from './household.ts';
 import { followListeners, type InboundAddresses } from './inbound-addresses.ts';
 import { watchListeningPorts } from './listening-ports.ts';
-import { allProcesses, type GroupSignal, networkOf } from './neighbours.ts';
+import { allProcesses, type GroupSignal, networkOf, statOf } from './neighbours.ts';
 import { PortProbe } from './port-probe.ts';
 import { ProbeListener, sendNumbered, sendProbe, type TransitRequest } from './prober.ts';
 import { Relay, type RelayRoute, type RelayState } from './relay.ts';
 import { runTool } from './run-tool.ts';
+import type { AgentTracer } from './tracing/agent-tracer.ts';
+import type { TraceReport, TracerFile } from './tracing/protocol.ts';
 import { serveTunnel } from './tunnel/serve.ts';
 
 /** What the harness may ask. `id` comes back in the answer. */
@@ -84,6 +87,10 @@ export type AgentRequest =
   | { readonly id: number; readonly op: 'follow-listeners'; readonly inbound: InboundAddresses }
   | { readonly id: number; readonly op: 'set-clock'; readonly setting: ClockSetting }
   | { readonly id: number; readonly op: 'last-clock-read' }
+  /** Hits and changes of status are reported as `TraceNotice`s. */
+  | { readonly id: number; readonly op: 'open-tracer'; readonly file: TracerFile }
+  | { readonly id: number; readonly op: 'set-trace'; readonly rule: TraceRule | null }
+  | { readonly id: number; readonly op: 'trace-status' }
   /** Lines are reported as `AssertionNotice`s. See `AssertionFiles`. */
   | { readonly id: number; readonly op: 'open-assertions'; readonly path: string }
   | { readonly id: number; readonly op: 'close-assertions' }
@@ -111,6 +118,11 @@ export interface AssertionNotice {
 /** Sent without a request. */
 export interface CallsNotice {
   readonly calls: readonly CallEvent[];
+}
+
+/** Sent without a request. */
+export interface TraceNotice {
+  readonly trace: TraceReport;
 }
 
 /** Sent by the harness, and not answered. */
@@ -142,11 +154,8 @@ const {
   },
 }).values;
 const household = folder === undefined ? null : openHousehold(folder);
-const clocks = new ClockKeeper(() =>
-  beside === true
-    ? allProcesses().filter((pid) => pid !== process.pid)
-    : (household?.neighbours() ?? []).map(({ pid }) => pid),
-);
+const clocks = new ClockKeeper(nodeProcesses);
+let tracer: AgentTracer | null = null;
 
 if (tunnel === true) serveTunnel(process.stdin, process.stdout);
 else serveRequests();
@@ -168,14 +177,32 @@ function serveRequests(): void {
       (error: Error) => answer(false, error.message),
     );
   });
-  if (household === null) return;
+  if (household === null && beside !== true) return;
   // Whoever is gone hears nothing any more.
   for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined);
   requests.on('close', () => {
-    household.dissolve().then(
+    release().then(
       () => process.exit(0),
       (error: Error) => process.stderr.write(`${error.message}\n`, () => process.exit(1)),
     );
+  });
+}
+
+async function release(): Promise<void> {
+  await household?.dissolve();
+  await tracer?.close();
+}
+
+/** Without the agent and its tracer. */
+function nodeProcesses(): readonly number[] {
+  if (beside !== true) return (household?.neighbours() ?? []).map(({ pid }) => pid);
+  return allProcesses().filter((pid) => ![pid, Number(statOf(pid)[1])].includes(process.pid));
+}
+
+async function openTracer(file: TracerFile): Promise<AgentTracer> {
+  const { AgentTracer } = await import('./tracing/agent-tracer.ts');
+  return new AgentTracer(file, nodeProcesses, (trace) => {
+    process.stdout.write(`${JSON.stringify({ trace } satisfies TraceNotice)}\n`);
   });
 }
 
@@ -249,6 +276,16 @@ async function perform(request: AgentRequest): Promise<string> {
       return clocks.set(request.setting) ?? '';
     case 'last-clock-read':
       return JSON.stringify(clocks.lastRead());
+    case 'open-tracer':
+      tracer = await openTracer(request.file);
+      return '';
+    case 'set-trace':
+      assert(tracer !== null, 'the tracer is installed');
+      await tracer.set(request.rule);
+      return '';
+    case 'trace-status':
+      assert(tracer !== null, 'the tracer is installed');
+      return JSON.stringify(tracer.status());
     case 'open-assertions':
       assertions.open(request.path);
       return '';
@@ -259,7 +296,7 @@ async function perform(request: AgentRequest): Promise<string> {
       await household?.signal(request.signal);
       return '';
     case 'neighbours':
-      return JSON.stringify(household?.neighbours() ?? []);
+      return JSON.stringify((await household?.settledNeighbours()) ?? []);
   }
 }
 

@@ -3,6 +3,7 @@
 import { describeCommand } from '../../base/debug.ts';
 import type { ClockSetting } from '../abilities/clocks.ts';
 import type { CallCounts, ExchangeCounts, ExchangeFault } from '../abilities/exchanges.ts';
+import type { TraceRule, TraceStatus } from '../abilities/functions.ts';
 import type { Transit } from '../abilities/links.ts';
 import type { Address } from '../abilities/servers.ts';
 import { type RelayedCall, RemoteCalls } from '../calls/remote-calls.ts';
@@ -13,17 +14,19 @@ import type {
   CallCommands,
   CallsNotice,
   PortsNotice,
+  TraceNotice,
 } from './agent-main.ts';
 import { type AgentLine, Channel } from './channel.ts';
 import type { InboundAddresses } from './inbound-addresses.ts';
 import type { GroupSignal, Neighbour } from './neighbours.ts';
 import type { DatagramCounts, TransitRequest } from './prober.ts';
 import type { RelayRoute, RelayState } from './relay.ts';
+import type { TracedNode, TraceReport, TracerFile } from './tracing/protocol.ts';
 
 type WithoutId<T> = T extends unknown ? Omit<T, 'id'> : never;
 
 /** One sandbox's agent. */
-export interface Agent {
+export interface Agent extends TracedNode {
   /** Resolves when the agent is up. Rejects like `ask`. */
   ready(): Promise<void>;
   /**
@@ -65,6 +68,8 @@ export interface Agent {
   /** See `ClockPatch`. Both cover the node's processes that the agent sees. */
   setClock(setting: ClockSetting): Promise<string | null>;
   lastClockRead(): Promise<number | null>;
+  /** Call it once, before `setTrace`. */
+  openTracer(file: TracerFile, report: (report: TraceReport) => void): Promise<void>;
   /** See `AssertionFiles`. All files report to the latest `report`. */
   openAssertions(path: string, report: ReportAssertion): Promise<void>;
   /** Resolves when all lines have been reported. */
@@ -82,16 +87,21 @@ export function talkTo(line: AgentLine, where: string): Agent {
   return new DistantAgent(line, where);
 }
 
-class DistantAgent extends Channel<PortsNotice | AssertionNotice | CallsNotice> implements Agent {
+class DistantAgent
+  extends Channel<PortsNotice | AssertionNotice | CallsNotice | TraceNotice>
+  implements Agent
+{
   readonly #portWatchers = new Set<(ports: readonly number[]) => void>();
   #listening: readonly number[] | null = null;
   #reportAssertion: ReportAssertion | null = null;
+  #reportTrace: ((report: TraceReport) => void) | null = null;
   #calls: RemoteCalls | null = null;
 
   constructor(line: AgentLine, where: string) {
     super(line, where);
     this.onNotice((notice) => {
       if ('assertion' in notice) this.#reportAssertion?.(notice.assertion);
+      else if ('trace' in notice) this.#reportTrace?.(notice.trace);
       else if ('calls' in notice) for (const event of notice.calls) this.#calls?.receive(event);
       else {
         this.#listening = notice.listening;
@@ -193,6 +203,21 @@ class DistantAgent extends Channel<PortsNotice | AssertionNotice | CallsNotice> 
   async lastClockRead(): Promise<number | null> {
     const output = await this.#ask({ op: 'last-clock-read' }, 'verifying the clock');
     return JSON.parse(output) as number | null;
+  }
+
+  async openTracer(file: TracerFile, report: (report: TraceReport) => void): Promise<void> {
+    this.#reportTrace = report;
+    await this.#ask({ op: 'open-tracer', file }, 'installing the tracer');
+  }
+
+  async setTrace(rule: TraceRule | null): Promise<void> {
+    await this.#ask({ op: 'set-trace', rule }, 'setting breakpoints');
+  }
+
+  async traceStatus(): Promise<TraceStatus> {
+    return JSON.parse(
+      await this.#ask({ op: 'trace-status' }, 'checking the tracer'),
+    ) as TraceStatus;
   }
 
   async openAssertions(path: string, report: ReportAssertion): Promise<void> {

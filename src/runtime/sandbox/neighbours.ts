@@ -32,14 +32,23 @@ export function allProcesses(): readonly number[] {
   return readdirSync('/proc').map(Number).filter(Number.isInteger);
 }
 
-/** All processes in a network but `keeper` and the tools that it runs. */
-export function neighboursIn(network: string, keeper: number | null): readonly Neighbour[] {
+/**
+ * All processes in a network but `keeper` and the tools that it runs. `paused` are those that were
+ * sent SIGSTOP: /proc shows a traced thread in state `t` both in a pause and at a breakpoint.
+ */
+export function neighboursIn(
+  network: string,
+  keeper: number | null,
+  paused: ReadonlySet<number> = new Set(),
+): readonly Neighbour[] {
   return allProcesses().flatMap((pid) => {
     if (pid === keeper || networkOf(pid) !== network) return [];
     const [state, parent, ...rest] = statOf(pid);
     const isGone = state === undefined || state === 'Z' || state === 'X';
     if (isGone || Number(parent) === keeper) return [];
-    return [{ pid, start: rest[17] ?? '', isStopped: isPaused(pid, state) }];
+    const isStopped =
+      state === 't' ? paused.has(pid) && !threadStates(pid).some(isAwake) : isPaused(pid, state);
+    return [{ pid, start: rest[17] ?? '', isStopped }];
   });
 }
 
@@ -58,9 +67,17 @@ export function statOf(pid: number): readonly string[] {
 export function isPaused(pid: number, state: string | undefined = statOf(pid)[0]): boolean {
   if (state !== 'D') return isStoppedState(state);
   if (!waitsForPausedChild(pid)) return false;
-  const states = threadsOf(pid).map((thread) => statOf(thread)[0]);
-  if (states.some((each) => each === 'R' || each === 'S')) return false;
+  const states = threadStates(pid);
+  if (states.some(isAwake)) return false;
   return states.some(isStoppedState) || hasPendingStop(pid);
+}
+
+function threadStates(pid: number): readonly (string | undefined)[] {
+  return threadsOf(pid).map((thread) => statOf(thread)[0]);
+}
+
+function isAwake(state: string | undefined): boolean {
+  return state === 'R' || state === 'S';
 }
 
 function isStoppedState(state: string | undefined): boolean {
@@ -111,7 +128,7 @@ function hasPendingStop(pid: number): boolean {
 export function redirectStop(pid: number): void {
   if (!waitsForPausedChild(pid)) return;
   const threads = threadsOf(pid).map((id) => ({ id, state: statOf(id)[0] }));
-  const awake = threads.find(({ state }) => state === 'R' || state === 'S');
+  const awake = threads.find(({ state }) => isAwake(state));
   if (awake === undefined || threads.some(({ state }) => isStoppedState(state))) return;
   send(pid, 'SIGCONT');
   send(awake.id, 'SIGSTOP');
@@ -128,25 +145,32 @@ const PENDING: Readonly<Record<GroupSignal, (one: Neighbour) => boolean>> = {
 
 /**
  * Sends a signal to all of them, and to those that they fork meanwhile, until the kernel says that
- * it has acted. Rejects where it does not.
+ * it has acted. Rejects where it does not. It updates `paused`; see `neighboursIn`.
  */
 export async function signalAll(
   network: string,
   keeper: number | null,
   signal: GroupSignal,
+  paused: Set<number> = new Set(),
 ): Promise<void> {
+  if (signal !== 'SIGSTOP') paused.clear();
   const end = clock.now() + DEADLINE_MS * 1e6;
   // SIGCONT also cancels a SIGSTOP that has not acted yet.
   if (signal === 'SIGCONT') for (const { pid } of neighboursIn(network, keeper)) send(pid, signal);
   for (;;) {
-    const pending = neighboursIn(network, keeper).filter(PENDING[signal]);
+    const pending = neighboursIn(network, keeper, paused).filter(PENDING[signal]);
     if (pending.length === 0) return;
     if (clock.now() > end) {
       const pids = pending.map(({ pid }) => pid).join(', ');
       throw new Error(`${signal} had no effect on the processes ${pids}`);
     }
     for (const { pid } of pending) send(pid, signal);
-    if (signal === 'SIGSTOP') for (const { pid } of pending) redirectStop(pid);
+    if (signal === 'SIGSTOP') {
+      for (const { pid } of pending) {
+        paused.add(pid);
+        redirectStop(pid);
+      }
+    }
     await sleep(clock, PAUSE_MS);
   }
 }

@@ -6,6 +6,7 @@ import { assert } from '../../base/errors.ts';
 import { clip, sanitize } from '../../base/text.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { Disks } from '../abilities/disks.ts';
+import type { Functions } from '../abilities/functions.ts';
 import type { Launches } from '../abilities/launches.ts';
 import type { Links } from '../abilities/links.ts';
 import type { Processes } from '../abilities/processes.ts';
@@ -19,6 +20,8 @@ import type { ClusterSpec, NodeExit, NodeState } from '../types.ts';
 import { createSandboxedLinks } from './abilities/links.ts';
 import { createSandboxedProcesses, type SandboxedNode } from './abilities/processes.ts';
 import type { NodeLinks } from './node-links.ts';
+import type { TracedNode } from './tracing/protocol.ts';
+import type { ServerFunctions } from './tracing/server-functions.ts';
 
 /** See `Cluster` for what its methods promise. */
 export abstract class SandboxedCluster<Member extends SandboxedNode> {
@@ -31,6 +34,9 @@ export abstract class SandboxedCluster<Member extends SandboxedNode> {
   readonly links: Links = createSandboxedLinks(() => this.#between());
   readonly launches: Launches;
   disks?: Disks;
+  functions?: Functions;
+  /** Null unless the plan traces functions. */
+  protected tracing: ServerFunctions | null = null;
   protected readonly control: ServiceControl;
   protected readonly launchTable: LaunchTable;
   protected readonly events = new NodeEvents();
@@ -74,6 +80,18 @@ export abstract class SandboxedCluster<Member extends SandboxedNode> {
   /** Ends and removes everything; resolves to what could not be removed. Asked once. */
   protected abstract remove(): Promise<readonly string[]>;
 
+  /** Compiles the tracer if the plan needs it. Rejects with a `CapabilityError` if that fails. */
+  protected async prepareTracing(
+    spec: ClusterSpec,
+    nodeOf: (id: NodeId) => TracedNode,
+  ): Promise<void> {
+    if (!spec.needs?.includes('trace-functions')) return;
+    const { buildTracer } = await import('./functions/build-tracer.ts');
+    const { ServerFunctions } = await import('./tracing/server-functions.ts');
+    this.tracing = new ServerFunctions(await buildTracer(), nodeOf, spec.onWarning);
+    this.functions = this.tracing.ability;
+  }
+
   protected member(id: NodeId): Member {
     const member = this.members.get(id);
     assert(member !== undefined, `${id} is a node of this cluster`);
@@ -88,7 +106,10 @@ export abstract class SandboxedCluster<Member extends SandboxedNode> {
       (what) => this.events.happened(id, 'logs', what),
       (output) => this.#onAssertion?.(id, this.clock.now(), output),
       this.#secrets,
-      (output) => this.#onOutput?.(id, this.clock.now(), output),
+      (output) => {
+        this.tracing?.noteOutput(id, output);
+        this.#onOutput?.(id, this.clock.now(), output);
+      },
     );
     this.#logs.set(id, log);
     return log;

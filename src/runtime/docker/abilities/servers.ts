@@ -43,7 +43,7 @@ export function createServerAbilities(
         return isListening;
       },
     },
-    clocks: createServerClocks((id) => serverOf(id).clock, time.clock, time.wallMs),
+    clocks: createServerClocks((id) => serverOf(id).sidecars, time.clock, time.wallMs),
     observation: {
       ...createLogObservation(events),
       metrics: (id) => serverOf(id).metrics(),

@@ -1,0 +1,138 @@
+// Sets the clock of a server in containers, and traces its functions. Each container has a sidecar,
+// whose agent sees only that container's processes and ends with them. Settings outlive both.
+
+import { readFile } from 'node:fs/promises';
+import type Docker from 'dockerode';
+import type { ClockSetting } from '../abilities/clocks.ts';
+import type { TraceRule, TraceStatus } from '../abilities/functions.ts';
+import type { ClockPatch } from '../clocks/server-clocks.ts';
+import type { Agent } from '../sandbox/agent.ts';
+import { mergeStatuses } from '../sandbox/tracing/merge-statuses.ts';
+import type { NodeTracing, TracedNode } from '../sandbox/tracing/protocol.ts';
+import { attachAgent } from './attach-agent.ts';
+import { type NodePlace, sidecarSpec, TRACER_DIRECTORY } from './container-specs.ts';
+import { call, type Engine } from './engine.ts';
+import type { NodeContainer } from './node-container.ts';
+import type { Resources } from './resources.ts';
+
+export interface SidecarParts {
+  readonly engine: Engine;
+  readonly resources: Resources;
+  readonly place: NodePlace;
+  /** Only if the plan traces functions. */
+  readonly tracing?: NodeTracing | undefined;
+}
+
+export class ServerSidecars implements ClockPatch, TracedNode {
+  readonly #parts: SidecarParts;
+  readonly #agents = new Map<NodeContainer, Promise<Agent>>();
+  readonly #attached: Agent[] = [];
+  /** Since the last rule other than null, also of the agents that have ended. */
+  readonly #statuses = new Map<Agent, TraceStatus>();
+  #setting: ClockSetting | null = null;
+  #rule: TraceRule | null = null;
+  #made = 0;
+
+  constructor(parts: SidecarParts) {
+    this.#parts = parts;
+  }
+
+  /** Starts a server's container and its sidecar. Resolves once the clock and the rule apply. */
+  async start(server: NodeContainer): Promise<void> {
+    const { engine, resources, place, tracing } = this.#parts;
+    const where = `the sidecar of ${place.id}`;
+    const what = `starting ${where}`;
+    const name = `${place.containerName}-clock-${++this.#made}`;
+    const spec = sidecarSpec(place, name, server.containerId, tracing !== undefined);
+    // The sidecar can start only after the server, so everything else is done before.
+    const container = await call(
+      what,
+      resources.make('container', name, () => engine.docker.createContainer(spec)),
+    );
+    const agent = await call(what, attachAgent(container, where));
+    this.#attached.push(agent);
+    await server.start(resources);
+    this.#agents.set(server, call(what, this.#startAgent(container, agent, server)));
+    // A rule that is set during the start is applied by `setTrace`.
+    await Promise.all([this.#applyClock(server), this.#rule && this.#applyRule(server)]);
+  }
+
+  async #startAgent(
+    sidecar: Docker.Container,
+    agent: Agent,
+    server: NodeContainer,
+  ): Promise<Agent> {
+    const { resources, tracing } = this.#parts;
+    await resources.track(() => sidecar.start());
+    await agent.ready();
+    if (tracing === undefined) return agent;
+    const base64 = await readFile(tracing.tracer, 'base64');
+    await agent.openTracer({ path: `${TRACER_DIRECTORY}/tracer`, base64 }, (report) => {
+      if (report.status !== undefined) this.#statuses.set(agent, report.status);
+      tracing.report(report);
+    });
+    const current = this.#agents.get(server);
+    agent.onLost(async (reason) => {
+      if (this.#rule === null || (await server.hasJustEnded())) return;
+      if (this.#agents.get(server) !== current) return;
+      const failure = `its sidecar was lost: ${reason}`;
+      tracing.report({ status: { functions: 0, unknown: [], failure } });
+    });
+    return agent;
+  }
+
+  async setClock(setting: ClockSetting): Promise<string | null> {
+    this.#setting = setting;
+    const refusals = await Promise.all(this.#servers.map((server) => this.#applyClock(server)));
+    return refusals.find((refusal) => refusal !== null) ?? null;
+  }
+
+  async lastClockRead(): Promise<number | null> {
+    const answers = await this.#askRunning((agent) => agent.lastClockRead());
+    const reads = answers.filter((read) => read !== null);
+    return reads.length === 0 ? null : Math.max(...reads);
+  }
+
+  async setTrace(rule: TraceRule | null): Promise<void> {
+    this.#rule = rule;
+    if (rule !== null) this.#statuses.clear();
+    await Promise.all(this.#servers.map((server) => this.#applyRule(server)));
+  }
+
+  async traceStatus(): Promise<TraceStatus> {
+    await this.#askRunning(async (agent) => this.#statuses.set(agent, await agent.traceStatus()));
+    return mergeStatuses([...this.#statuses.values()]);
+  }
+
+  close(): void {
+    for (const agent of this.#attached) agent.close();
+  }
+
+  get #servers(): readonly NodeContainer[] {
+    return [...this.#agents.keys()];
+  }
+
+  #applyClock(server: NodeContainer): Promise<string | null> {
+    return this.#ask(server, async (agent) => this.#setting && agent.setClock(this.#setting));
+  }
+
+  async #applyRule(server: NodeContainer): Promise<void> {
+    await this.#ask(server, (agent) => agent.setTrace(this.#rule));
+  }
+
+  #askRunning<T>(request: (agent: Agent) => Promise<T>): Promise<readonly (T | null)[]> {
+    const running = this.#servers.filter(({ isUp }) => isUp);
+    return Promise.all(running.map((server) => this.#ask(server, request)));
+  }
+
+  async #ask<T>(server: NodeContainer, request: (agent: Agent) => Promise<T>): Promise<T | null> {
+    try {
+      const agent = await this.#agents.get(server);
+      return server.isUp && agent !== undefined ? await request(agent) : null;
+    } catch (error) {
+      // An agent ends with its server, which is not a failure of the runtime.
+      if (!(await server.hasJustEnded())) throw error;
+      return null;
+    }
+  }
+}
