@@ -31,6 +31,7 @@ const callTaps = ['src/runtime/abilities/points.ts', 'src/runtime/calls/'];
 /** The parts that all runtimes share. */
 const runtimeParts = [
   'src/runtime/*',
+  'src/runtime/abilities/function-names.ts',
   'src/runtime/abilities/refusals.ts',
   'src/runtime/abilities/wrap-cluster.ts',
   'src/runtime/clocks/',
@@ -113,6 +114,7 @@ export const layers: readonly Layer[] = [
       ...base,
       'src/faults/vocabulary/',
       'src/runtime/abilities/exchanges.ts',
+      'src/runtime/abilities/function-names.ts',
       'src/runtime/abilities/points.ts',
     ],
     types: [...runtimeTypes, 'src/node/types.ts'],
