@@ -143,7 +143,7 @@ function firstValueOf(file: ElfFile, offset: number): number {
 
 /**
  * A wrong start of the code shifts all addresses, and leaves the table consistent. Then few functions
- * decode and call only entries. Otherwise all do, except some assembly and the users of Duff's device.
+ * decode and call mostly entries. In a correct table, only calls into Duff's device miss an entry.
  */
 function matchesCode(file: ElfFile, decoder: Decoder, all: ReadonlyMap<number, Entry>): boolean {
   let balance = 0;
@@ -152,8 +152,11 @@ function matchesCode(file: ElfFile, decoder: Decoder, all: ReadonlyMap<number, E
     const targets = [...(instructions?.values() ?? [])].flatMap(({ kind, target }) =>
       kind === 'call' && target !== undefined ? [target] : [],
     );
-    if (instructions === null) balance--;
-    else if (targets.length > 0) balance += targets.every((target) => all.has(target)) ? 1 : -1;
+    const votes = [...new Set(targets)].reduce(
+      (sum, target) => sum + (all.has(target) ? 1 : -1),
+      0,
+    );
+    balance += instructions === null ? -1 : Math.sign(votes);
   }
   return balance > 0;
 }

@@ -59,7 +59,8 @@ const NAMESPACES = anyOf`std __gnu_\w+ __cxxabiv1 boost asio absl tcmalloc
   fmt spdlog log slog env_logger tracing(?:_\w+)? anyhow prometheus opentelemetry
   google nlohmann rapidjson YAML \w*serde\w* prost protobuf icu_\d+ regex\w* snappy
   grpc\w* tonic hyper h2 rustls gflags clap\w*`;
-const C_LIBRARIES = anyOf`_rjem je ZSTD HUF FSE LZ4 SSL EVP OPENSSL CRYPTO ossl grpc gpr upb hdr`;
+const C_LIBRARIES = anyOf`_rjem je ZSTD HUF FSE LZ4 grpc gpr upb hdr
+  OPENSSL ossl SSL CRYPTO EVP ERR BIO BN EC RSA PEM OBJ ASN1 X509`;
 const C_LIBRARY = new RegExp(`^${C_LIBRARIES}_`);
 const C_PREFIXES = anyOf`_GLOBAL_ _Unwind_ _IO_ _dl_ _Z[TG] XXH tc_(?:\w*alloc|free|new|delete) operator\b
   _?mi_(?:\w*alloc|free|heap|page|segment|arena|os_)
