@@ -17,6 +17,7 @@ import type { RecordOutput } from '../../../../src/runtime/observation/process-o
 import type {
   Capabilities,
   Cluster,
+  ClusterSpec,
   NodeExit,
   RuntimeWarning,
 } from '../../../../src/runtime/types.ts';
@@ -44,6 +45,8 @@ export class FakeServers {
   fail: (error: Error) => void = () => undefined;
   /** Reported by the runtime. */
   warning: RuntimeWarning | null = null;
+  functions: Cluster['functions'];
+  gate: ClusterSpec['gate'];
   #exited: (exit: NodeExit) => void = () => undefined;
   #output: RecordOutput | undefined;
   #elements: number[] = [];
@@ -62,14 +65,18 @@ export class FakeServers {
       ...{ timeLimitMs: 8_000, rate: 10, concurrency: 3, keys: 1, ...parts },
     });
     const capabilities = Object.fromEntries(
-      [...NEEDS, ...DEFAULT_NEEDS].map((need) => [need, { available: true, mechanism: 'fake' }]),
+      [...NEEDS, ...DEFAULT_NEEDS, ...(this.functions ? ['trace-functions'] : [])].map((need) => [
+        need,
+        { available: true, mechanism: 'fake' },
+      ]),
     ) as unknown as Capabilities;
     const running = runTest(spec, {
       ...partsOf(spec, this.registry),
       runtime: {
         name: 'process',
         capabilities: async () => capabilities,
-        start: async ({ onWarning, onOutput }) => {
+        start: async ({ onWarning, onOutput, gate }) => {
+          this.gate = gate;
           this.#output = onOutput;
           if (this.warning !== null) onWarning?.(this.warning);
           return this.#cluster();
@@ -105,7 +112,7 @@ export class FakeServers {
     });
   }
 
-  #exit(node: string): void {
+  exit(node: string): void {
     if (this.#down.has(node)) return;
     this.#down.add(node);
     this.#output?.(node, this.clock.now(), { kind: 'line', text: this.exitLog(node) });
@@ -136,9 +143,10 @@ export class FakeServers {
           if (!this.#down.delete(node)) return;
           this.calls.push(`restart ${node}`);
           this.#output?.(node, this.clock.now(), { kind: 'start' });
-          if (this.exitsAtStart(node)) this.clock.setTimer(300, () => this.#exit(node));
+          if (this.exitsAtStart(node)) this.clock.setTimer(300, () => this.exit(node));
         },
       },
+      functions: this.functions,
       disks: this.#disks(),
     } as unknown as Cluster;
   }
@@ -151,7 +159,7 @@ export class FakeServers {
       setDisk: async (node, state: DiskState) => {
         if (state.writeFailPercent === undefined) return;
         this.files[node] = { writes: 12, failedWrites: 1 };
-        this.#exit(node);
+        this.exit(node);
       },
       damageDisk: async (node) => {
         this.#damaged.add(node);
