@@ -55,8 +55,9 @@ export class ServerFiles {
       if (!isExecutable && (isSystemLibrary(name) || name.endsWith(' (deleted)'))) continue;
       const file = this.#open(`/proc/${pid}/${isExecutable ? 'exe' : `root${name}`}`, fileId);
       if (typeof file !== 'string') files.add(file);
-      // Most servers load some stripped third-party library, which is not worth a limit.
-      else if (isExecutable) limit = file.replace(/^\/proc\/\S+/, () => name);
+      // One limit is enough, and that of the executable matters most.
+      else if (isExecutable || limit === undefined)
+        limit = file.replace(/^\/proc\/\S+/, () => name);
     }
     return { files: [...files], limit };
   }

@@ -30,18 +30,29 @@ const canTrace =
   ['cc', 'go'].every((tool) => isThere(tool, 'the tracer'));
 
 describe.runIf(canTrace)('FunctionKeeper', { timeout: 120_000 }, () => {
+  const cwd = fileURLToPath(new URL('support', import.meta.url));
   let folder: string;
   const built = (name: string): string => join(folder, name);
 
   beforeAll(() => {
     folder = temporaryFolder('tracer');
-    const cwd = fileURLToPath(new URL('support', import.meta.url));
     const env = { PATH: process.env['PATH'], HOME: folder, CGO_ENABLED: '0', GOPROXY: 'off' };
     const run = (tool: string, ...words: string[]) => execFileSync(tool, words, { cwd, env });
     run('cc', '-Werror', ...argumentsOf(tracerBuild(), built('tracer')));
     run('cc', '-shared', '-fPIC', 'library.c', '-o', built('libledger.so'));
     run('cc', '-pthread', 'server.c', built('libledger.so'), '-o', built('c'));
     run('cc', '-pthread', '-s', 'server.c', 'library.c', '-o', built('stripped'));
+    run('cc', '-shared', '-fvisibility=hidden', '-s', 'library.c', '-o', built('libbare.so'));
+    run(
+      'cc',
+      '-pthread',
+      'server.c',
+      'library.c',
+      '-Wl,--no-as-needed',
+      built('libbare.so'),
+      '-o',
+      built('mixed'),
+    );
     run('go', 'build', '-ldflags=-s', '-o', built('go'), 'server.go');
   }, 120_000);
 
@@ -118,8 +129,9 @@ describe.runIf(canTrace)('FunctionKeeper', { timeout: 120_000 }, () => {
       if (pauses) setImmediate(() => server.child.kill('SIGCONT'));
       await released;
     }
+    await keeper.set(OBSERVE);
+    await until(() => hits.length > 0);
     await server.send('stop');
-    expect(hits.length).toBeGreaterThan(0);
     expect(keeper.status().failure).toBeUndefined();
   });
 
@@ -190,6 +202,7 @@ describe.runIf(canTrace)('FunctionKeeper', { timeout: 120_000 }, () => {
 
   it.each([
     ['stripped', 'ping', '/stripped '],
+    ['mixed', 'ping', '/libbare.so '],
     ['c', 'ignore', LIMITS.sigtrap],
     ['c', 'patch', LIMITS.modified],
   ])('states a limit: %s, %s', async (program, command, limit) => {
@@ -212,6 +225,20 @@ describe.runIf(canTrace)('FunctionKeeper', { timeout: 120_000 }, () => {
       unknown: [],
       limit: expect.stringContaining(limit),
     });
+  });
+
+  it.each([
+    ['ptrace', 'EPERM', LIMITS.forbidden],
+    ['pwrite64', 'EIO', LIMITS.unwritable],
+  ])('states a limit if the host refuses %s', async (call, error, limit) => {
+    const macros = [`-DCALL=SYS_${call}`, `-DERROR=${error}`, `-DTRACER="${built('tracer')}"`];
+    execFileSync('cc', [...macros, 'restricted.c', '-o', built(call)], { cwd });
+    const { keeper, start } = tracedNode(built(call));
+    const server = await start(built('c'), 'listen');
+    await keeper.set(OBSERVE);
+    await server.send('deposit');
+    await keeper.set(null);
+    expect(keeper.status()).toEqual({ functions: 0, unknown: [], limit });
   });
 
   it('needs a compiler only until the tracer is cached', async () => {
