@@ -7,6 +7,7 @@ import { firstOfEachKind } from '../first-of-each-kind.ts';
 import { ChangeLog, eventsOf, watchesAllKeys } from './change-log.ts';
 import type { Coverage } from './checker.ts';
 import { answeredIn, type Exchange, stepsOf } from './exchanges.ts';
+import { describe, etcdWatchOrder } from './watch-order.ts';
 
 type Violation = readonly [kind: string, text: string];
 
@@ -23,7 +24,7 @@ export function etcdWatchChecker(watches: readonly EtcdWatch[], { missing }: Cov
       const hasCreates = events.some(({ isCreate }) => isCreate);
       const anomalies = watches.flatMap((watch): Anomaly[] => {
         const found = [
-          ...wrongOrder(watch),
+          ...etcdWatchOrder(watch.responses),
           wrongEvent(watch, log, isExplained),
           missedEvent(watch, log),
           wrongPrevious(watch, log, hasCreates),
@@ -47,30 +48,6 @@ export function etcdWatchChecker(watches: readonly EtcdWatch[], { missing }: Cov
       return { verdict: 'valid', statistics };
     },
   };
-}
-
-function* wrongOrder(watch: EtcdWatch): Generator<Violation> {
-  const seen = new Set<string>();
-  let [latest, notified] = [0, 0];
-  for (const { events, progress } of watch.responses) {
-    const earlier = latest;
-    for (const event of events) {
-      const { revision } = event;
-      const got = `delivered ${describe(event)}`;
-      if (seen.has(got)) yield ['watch-duplicate', `${got} twice`];
-      else if (revision < latest) yield ['watch-out-of-order', `${got} after revision ${latest}`];
-      else if (revision <= notified)
-        yield ['watch-progress', `${got} after progress to ${notified}`];
-      else if (revision === earlier)
-        yield ['watch-split-revision', `${got} in a separate response`];
-      seen.add(got);
-      latest = Math.max(latest, revision);
-    }
-    if (progress !== null && progress < latest) {
-      yield ['watch-progress', `reported progress to ${progress} after revision ${latest}`];
-    }
-    notified = Math.max(notified, progress ?? 0);
-  }
 }
 
 function wrongEvent(
@@ -157,9 +134,4 @@ function spanOf({ revision, responses }: EtcdWatch): [from: number, to: number] 
 
 function matches(watch: EtcdWatch, { key }: EtcdChange): boolean {
   return watch.isPrefix ? key.startsWith(watch.key) : key === watch.key;
-}
-
-function describe({ key, value, revision }: EtcdChange): string {
-  const change = value === null ? 'the delete of' : `the put of ${JSON.stringify(value)} to`;
-  return `${change} ${JSON.stringify(key)} at revision ${revision}`;
 }

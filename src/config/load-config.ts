@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { InputError, messageOf } from '../base/errors.ts';
 import type { ClientMaker } from '../clients/client-maker.ts';
 import { bundled, type Registry } from '../registry/registry.ts';
-import { loadSuite } from '../registry/suites.ts';
+import { loadSuite, suiteNames } from '../registry/suites.ts';
 import type { SystemOrigin } from '../system/origin.ts';
 import type { System } from '../system/system.ts';
 import { checkConfig, checkNode, workloadsIn } from './check-config.ts';
@@ -58,18 +58,24 @@ export async function loadConfig(path: string, known = bundled): Promise<Registr
     throw new InputError({ message: `${place}: ${reason.trim()}`, hint, cause: error });
   });
   const module = { ...file, overrides: [], compiled: compiledModules() };
-  return registryOf(exported['default'], file, known, module);
+  const config = exported['default'];
+  return registryOf(config, file, await withClientWorkloads(config, known), module);
 }
 
 /** `paths` is one file, or several Compose files to merge: `compose.yaml,compose.test.yaml`. */
-function loadYaml(paths: string, known: Registry): Registry {
+async function loadYaml(paths: string, known: Registry): Promise<Registry> {
   const [path = paths, ...overrides] = yamlPaths(paths);
   const text = readConfigText(path);
   const { folder, ...definitions } = readYamlConfig({ path, text }, overrides);
   const project = folder === undefined ? {} : { folder };
   const file = { path, text, ...project };
   const module = { ...file, overrides, compiled: new Map() };
-  const registry = registryOf(definitions, file, known, module);
+  const registry = registryOf(
+    definitions,
+    file,
+    await withClientWorkloads(definitions, known),
+    module,
+  );
   // Worker threads open the registry again from this path, so it names all files.
   const config = registry.config && {
     ...registry.config,
@@ -77,6 +83,19 @@ function loadYaml(paths: string, known: Registry): Registry {
     path: [path, ...overrides].join(','),
   };
   return { ...registry, config };
+}
+
+/** A system with a ready client may list a workload that only the client's suite defines. */
+async function withClientWorkloads(unchecked: unknown, known: Registry): Promise<Registry> {
+  const workloads = new Map(known.workloads);
+  for (const system of [Object(unchecked).systems].flat()) {
+    const { client, workloads: listed = [] } = Object(system);
+    const isKnown = [listed].flat().every((name) => workloads.has(name));
+    if (isKnown || !suiteNames.includes(client?.database)) continue;
+    const { config } = await loadSuite(client.database);
+    for (const workload of config.workloads ?? []) workloads.set(workload.name, workload);
+  }
+  return { ...known, workloads };
 }
 
 /**

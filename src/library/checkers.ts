@@ -26,6 +26,7 @@ export type { RegisterAssumptions } from '../../checkers/elle/register-orders.ts
 export { registerModelsChecker } from '../../checkers/elle/register-soundness.ts';
 export type { TransactionCheckOptions } from '../../checkers/elle/report.ts';
 export { type RegisterCheckOptions, rwRegisterChecker } from '../../checkers/elle/rw-register.ts';
+export { etcdWatchOrder } from '../../checkers/etcd/watch-order.ts';
 export { type FairnessOptions, fairnessChecker } from '../../checkers/fairness.ts';
 export { fencingChecker } from '../../checkers/fencing.ts';
 export { fifoChecker } from '../../checkers/fifo.ts';
@@ -51,6 +52,7 @@ export { totalQueueChecker } from '../../checkers/total-queue.ts';
 export { uniqueIdsChecker } from '../../checkers/unique-ids.ts';
 export { watchChecker } from '../../checkers/watch.ts';
 export type { Json, JsonObject } from '../base/json.ts';
+export type { EtcdChange, EtcdValue } from '../history/etcd-types.ts';
 export type {
   History,
   Op,

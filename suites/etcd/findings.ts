@@ -53,6 +53,16 @@ const powerLosses: FaultPlan = [3_000, 8_000].map((at, turn) => ({
   params: { unsynced: 'lost' },
 }));
 
+/** Until its next commit, a member's file lacks both the deletion and the compaction's end. */
+const killsInCompactions: FaultPlan = Array.from({ length: 12 }, (_, turn) => ({
+  id: `f${turn + 1}`,
+  kind: 'kill',
+  at: 1_000 + turn * 3_500,
+  until: 3_800 + turn * 3_500,
+  moment: 'logs finished scheduled compaction',
+  targets: { select: 'all' },
+}));
+
 export const findings: readonly Finding[] = [
   {
     name: 'stale-reads',
@@ -115,6 +125,54 @@ export const findings: readonly Finding[] = [
     ],
     source: 'https://github.com/etcd-io/etcd/issues/15271',
     versions: ['3.4'],
+  },
+  {
+    name: 'early-progress',
+    shows: 'a requested progress notification overtakes the events of a watch',
+    violation: 'bookmarks/watch-progress',
+    workload: 'revisions',
+    nemesis: [],
+    settings: { timeLimitMs: 5_000, options: { compaction: 'off' } },
+    source: 'https://github.com/etcd-io/etcd/issues/15220',
+    versions: ['3.4.23'],
+  },
+  {
+    name: 'compacted-delete',
+    shows: 'a watch from the revision of a compaction misses the deletion at that revision',
+    violation: 'watch/watch-missed-compacted-delete',
+    workload: 'revisions',
+    nemesis: [],
+    settings: { timeLimitMs: 5_000 },
+    source: 'https://github.com/etcd-io/etcd/issues/18089',
+    versions: ['3.4.23'],
+  },
+  {
+    name: 'compacted-txn',
+    shows:
+      'a transaction that reads a compacted revision fails on one member, and the others apply it',
+    violation: 'transactions/failed-write-applied',
+    workload: 'revisions',
+    nemesis: [],
+    settings: { timeLimitMs: 5_000, options: { 'txn-reads': 'any' } },
+    source: 'https://github.com/etcd-io/etcd/issues/18667',
+    versions: ['3.4', '3.5'],
+  },
+  {
+    name: 'compaction-crash',
+    shows: 'the revision decreases after a crash in a compaction at the revision of a deletion',
+    violation: 'revisions/revision-decreased',
+    workload: 'revisions',
+    nemesis: ['kill'],
+    // The deletion must remain the latest revision, and be the last change of a full batch.
+    settings: {
+      timeLimitMs: 45_000,
+      nodes: 1,
+      concurrency: 1,
+      options: { 'compaction-batch': 2 },
+    },
+    plan: killsInCompactions,
+    source: 'https://github.com/etcd-io/etcd/issues/17780',
+    versions: ['3.4.23'],
   },
   {
     name: 'linearizable-reads',

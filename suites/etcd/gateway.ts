@@ -29,7 +29,10 @@ export interface Reply {
   readonly version?: string;
   readonly kvs?: readonly [Pair, ...Pair[]];
   readonly succeeded?: boolean;
-  readonly responses?: readonly { readonly response_range?: { readonly kvs?: readonly [Pair] } }[];
+  readonly responses?: readonly {
+    readonly response_range?: { readonly kvs?: readonly [Pair, ...Pair[]] };
+    readonly response_delete_range?: { readonly deleted?: string };
+  }[];
   /** Of a lease. */
   readonly ID?: string;
   /** The key that holds a lock. */
@@ -46,10 +49,14 @@ export interface Member {
 
 /** One answer of several to the same request. */
 export interface Update {
+  readonly header?: Reply['header'];
+  readonly created?: boolean;
+  readonly canceled?: boolean;
+  readonly compact_revision?: string;
   readonly TTL?: string;
   /** Why etcd refused or ended a watch. */
   readonly cancel_reason?: string;
-  readonly events?: readonly { readonly kv: Pair }[];
+  readonly events?: readonly { readonly kv: Pair; readonly type?: 'PUT' | 'DELETE' }[];
 }
 
 /** Of an error; from https://grpc.io/docs/guides/status-codes/. */
@@ -72,8 +79,10 @@ export async function* stream(
   path: string,
   body: object,
   signal: AbortSignal,
+  repeated?: GatewayRequest['repeated'],
 ): AsyncGenerator<Update> {
-  const { response, token } = await sendWithLogin(links, { path: `/v3/${path}`, body, signal });
+  const request = { path: `/v3/${path}`, body, repeated, signal };
+  const { response, token } = await sendWithLogin(links, request);
   let text = '';
   for await (const chunk of response) {
     text += chunk;

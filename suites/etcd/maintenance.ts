@@ -6,7 +6,8 @@ import { post, put } from './gateway.ts';
 export const maintenance: readonly MaintenanceDefinition[] = [
   {
     name: 'compact',
-    // Not `watch`, whose clients read the whole history of a key.
+    // Not `watch`, whose clients read the whole history of a key, or `revisions`, whose checker
+    // has to know every compaction.
     workloads: ['register', 'list-append', 'lock', 'lease', 'fenced-register', 'set'],
     async run(node, signal) {
       // etcd refuses to compact the same revision twice, so this creates a new one.

@@ -9,6 +9,8 @@ import { appendTo } from './lists.ts';
 import { Locks } from './locks.ts';
 import { maintenance } from './maintenance.ts';
 import { membership, peerUrl } from './membership.ts';
+import { revisionsClient } from './revisions/client.ts';
+import { revisions } from './revisions/workload.ts';
 import { status } from './status.ts';
 import { watch } from './watches.ts';
 
@@ -24,6 +26,9 @@ const etcd = defineSystem({
       `--snapshot-count=${options['snapshot-count']}`,
       ...(options['fsync'] === 'off' ? ['--unsafe-no-fsync'] : []),
       `--strict-reconfig-check=${options['reconfig-check'] === 'on'}`,
+      ...(options['compaction-batch']
+        ? [`--experimental-compaction-batch-limit=${options['compaction-batch']}`]
+        : []),
       ...electionFlags(options, nodes.length),
       '--listen-client-urls=http://0.0.0.0:2379',
       `--advertise-client-urls=http://${host(id)}:2379`,
@@ -83,6 +88,23 @@ const etcd = defineSystem({
       choices: ['off', 'on'],
     },
     ...electionOptions,
+    {
+      name: 'compaction',
+      summary: 'whether the revisions workload compacts the history of all keys',
+      default: 'on',
+      choices: ['on', 'off'],
+    },
+    {
+      name: 'compaction-batch',
+      summary: 'changes per commit of a compaction; 0: etcd’s default',
+      default: 0,
+    },
+    {
+      name: 'txn-reads',
+      summary: 'any: transactions of the revisions workload also read compacted revisions',
+      default: 'retained',
+      choices: ['retained', 'any'],
+    },
   ],
   metrics: { port: 'client', only: ['etcd_server_', 'etcd_disk_wal_', 'etcd_network_peer_'] },
   // After etcd's own (contrib/mixin), which wait for minutes.
@@ -101,7 +123,16 @@ const etcd = defineSystem({
   // With fsync=off, a member would otherwise lose its identity, and could not serve at all.
   disks: { syncFirstStart: true },
   findings,
-  workloads: ['register', 'list-append', 'lock', 'lease', 'fenced-register', 'watch', 'set'],
+  workloads: [
+    'register',
+    'list-append',
+    'lock',
+    'lease',
+    'fenced-register',
+    'watch',
+    'set',
+    'revisions',
+  ],
   client(links) {
     const serializable = links.options['reads'] === 'serializable';
     const isTrusting = links.options['locks'] === 'trusted';
@@ -168,9 +199,10 @@ const etcd = defineSystem({
           return kvs.map((pair) => valueIn<number>(pair));
         },
       },
+      revisions: revisionsClient(links),
       close: () => locks.close(),
     };
   },
 });
 
-export default defineConfig({ systems: [etcd] });
+export default defineConfig({ systems: [etcd], workloads: [revisions] });

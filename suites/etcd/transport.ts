@@ -1,7 +1,8 @@
 // One HTTP or HTTPS request to a member.
 
-import http, { type IncomingMessage } from 'node:http';
+import http, { type ClientRequest, type IncomingMessage } from 'node:http';
 import https from 'node:https';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Links, SecretLinks } from 'ordeal';
 
 /** The links to one member. */
@@ -17,6 +18,8 @@ export interface GatewayRequest {
   readonly path: string;
   /** Absent for a GET request. */
   readonly body?: object;
+  /** A message that follows the body periodically, until the request ends. */
+  readonly repeated?: { readonly body: object; readonly everyMs: number } | undefined;
   readonly token?: string;
   readonly signal?: AbortSignal | undefined;
 }
@@ -27,7 +30,7 @@ export interface GatewayRequest {
  */
 export async function send(
   links: MemberLinks,
-  { path, body, token, signal }: GatewayRequest,
+  { path, body, repeated, token, signal }: GatewayRequest,
 ): Promise<IncomingMessage> {
   const url = `${links.url('client')}${path}`;
   signal?.throwIfAborted();
@@ -35,7 +38,11 @@ export async function send(
   const options = {
     ...tls,
     method: body === undefined ? 'GET' : 'POST',
-    headers: token ? { authorization: token } : {},
+    headers: {
+      ...(token && { authorization: token }),
+      // On a reusable connection, Go's server reads the whole request before it responds.
+      ...(repeated && { connection: 'close' }),
+    },
     agent: tls === undefined ? plainAgent : agentFor(tls.secureContext),
   };
   const response = await new Promise<IncomingMessage>((resolve, reject) => {
@@ -46,7 +53,12 @@ export async function send(
     };
     signal?.addEventListener('abort', abort);
     sent.on('close', () => signal?.removeEventListener('abort', abort));
-    sent.on('error', reject).end(JSON.stringify(body));
+    sent.on('error', reject);
+    if (repeated === undefined) sent.end(JSON.stringify(body));
+    else {
+      sent.write(JSON.stringify(body));
+      void repeat(sent, repeated.body, repeated.everyMs);
+    }
   });
   response.setEncoding('utf8');
   if (response.statusCode === 200) return response;
@@ -55,6 +67,13 @@ export async function send(
   // A streaming call nests its error.
   const { code, message, error } = JSON.parse(text);
   throw Object.assign(new Error(message ?? error?.message), { grpc: code });
+}
+
+async function repeat(request: ClientRequest, body: object, everyMs: number): Promise<void> {
+  while (!request.destroyed) {
+    request.write(JSON.stringify(body));
+    await sleep(everyMs);
+  }
 }
 
 export async function textOf(response: IncomingMessage): Promise<string> {

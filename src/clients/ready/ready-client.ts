@@ -48,8 +48,8 @@ export const readyClients: ReadonlyMap<string, ReadyClient> = new Map([
     {
       workloads: ['register', 'list-append', 'lock', 'lease', 'fenced-register', 'watch', 'set'],
       packages: [],
-      // Only the suite has the invariant that compares them.
-      options: { hashes: 'off' },
+      // Only the suite has the invariant that compares hashes. A compaction affects all of a user's keys.
+      options: { hashes: 'off', compaction: 'off' },
       roles: ['leader', 'follower'],
       failsOver: true,
     },

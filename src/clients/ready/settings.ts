@@ -11,6 +11,7 @@ export const clientSettings: Readonly<
     reads: ['linearizable', 'serializable'],
     locks: ['fenced', 'trusted'],
     watches: ['direct', 'cached'],
+    compaction: ['on', 'off'],
   },
   postgresql: {
     database: null,
@@ -55,6 +56,9 @@ export const readyClientSchema: JsonObject = {
     reads: choice('reads', 'how reads are served'),
     isolation: choice('isolation', 'the isolation level of transactions'),
     locks: choice('locks', 'whether writes under a lock are fenced'),
+    compaction: text(
+      'etcd: whether the revisions workload compacts the history of all keys; off (default), on',
+    ),
     watches: choice('watches', 'whether clients watch through a cache'),
     wait: {
       type: 'integer',

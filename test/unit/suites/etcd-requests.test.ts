@@ -1,0 +1,87 @@
+// The flags of the etcd suite, and the requests that the `revisions` workload sends to a user's cluster.
+
+import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
+import { createServer, type RequestListener } from 'node:http';
+import { join } from 'node:path';
+import { json } from 'node:stream/consumers';
+import { expect, it, onTestFinished } from 'vitest';
+import { readyClient } from '../../../src/clients/ready/ready-client.ts';
+import { loadConfig } from '../../../src/config/load-config.ts';
+import { electionFlags } from '../../../suites/etcd/elections.ts';
+import { base64 } from '../../../suites/etcd/gateway.ts';
+import { root } from '../../support/imports.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+const call = { signal: new AbortController().signal };
+
+async function clientOf(listener: RequestListener, options = {}) {
+  const server = createServer(listener);
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => void server.close().closeAllConnections());
+  const url = () => `http://127.0.0.1:${server.address().port}`;
+  const links = { home: 'a', nodes: ['a'], addresses: {}, options: {}, url };
+  return (await readyClient('etcd', options)(links)).revisions;
+}
+
+it.each([
+  [{}, ['/v3/kv/txn'], false],
+  [{ compaction: 'on' }, ['/v3/kv/txn', '/v3/kv/compaction'], true],
+])('with %j, the ready client sends %j', async (options, paths, readsPast) => {
+  const bodies = new Map();
+  const client = await clientOf(async (request, response) => {
+    bodies.set(request.url, await json(request));
+    response.end('{"header":{"revision":"9"}}');
+  }, options);
+  await client.write('d', { changes: { k: 1 }, at: 5 }, call);
+  await client.compact('d', { at: 5 }, call);
+  expect([...bodies.keys()]).toEqual(paths);
+  const { success, compare = [] } = bodies.get('/v3/kv/txn');
+  expect(success.some((step) => step.request_range?.revision === 5)).toBe(readsPast);
+  expect(compare.length > 0).toBe(readsPast);
+});
+
+const header = { revision: '7' };
+it.each([
+  [{ error: { message: 'transport is closing' } }, {}],
+  [{ result: { header, canceled: true, compact_revision: '6' } }, { compacted: 6 }],
+])('does not take %j for a progress notification', async (last, expected) => {
+  const events = [{ type: 'DELETE', kv: { key: base64('d/k'), mod_revision: '4' } }];
+  const results = [{ header, created: true }, { header, events }, { header }];
+  const lines = [...results.map((result) => ({ result })), last];
+  const client = await clientOf((_, response) =>
+    response.write(lines.map((line) => `${JSON.stringify(line)}\n`).join('')),
+  );
+  expect(await client.watch('d', { at: 4 }, call)).toEqual({
+    from: 4,
+    responses: [
+      { events: [{ key: 'k', value: null, revision: 4 }], progress: null },
+      { events: [], progress: 7 },
+    ],
+    ...expected,
+  });
+});
+
+it('offers the workload to a config that lists it', async () => {
+  const path = join(temporaryFolder('etcd'), 'ordeal.yaml');
+  const mine = {
+    compose: join(root, 'examples/compose/etcd/docker-compose.yml'),
+    client: { name: 'etcd', compaction: 'on' },
+    workloads: ['revisions'],
+  };
+  writeFileSync(path, JSON.stringify({ systems: { mine } }));
+  expect((await loadConfig(path)).workloads.has('revisions')).toBe(true);
+});
+
+it.each([
+  [{}, 3, ''],
+  [{}, 1, '--heartbeat-interval=20 --election-timeout=200'],
+  [{ 'election-timeout': 300 }, 1, '--heartbeat-interval=30 --election-timeout=300'],
+  [
+    { 'heartbeat-interval': 50, 'pre-vote': 'off' },
+    3,
+    '--heartbeat-interval=50 --election-timeout=500 --pre-vote=false',
+  ],
+])('%j on %d nodes gives the flags "%s"', (options, nodes, flags) => {
+  expect(electionFlags(options, nodes).join(' ')).toBe(flags);
+});
