@@ -31,7 +31,8 @@ describe.runIf(areInstalled)('secured servers', { timeout: 180_000 }, () => {
 
   async function run(name: string, settings = {}, nodes = NODES[name], flags = WITHOUT_FAULTS) {
     const database = name === 'postgresql' ? 'scratch' : undefined;
-    const config = servers.configure(nodes, { name, database, ...settings });
+    const { workloads, ...client } = settings;
+    const config = servers.configure(nodes, { name, database, ...client }, workloads);
     const out = temporaryFolder('secured-runs');
     vi.stubEnv('XDG_STATE_HOME', out);
     onTestFinished(() => void vi.unstubAllEnvs());
@@ -119,6 +120,22 @@ describe.runIf(areInstalled)('secured servers', { timeout: 180_000 }, () => {
     });
     expect(results.warnings.map(({ code }) => code)).toContain('tls-unverified');
     expect(text).toContain('server certificates are not checked');
+  });
+
+  nightlyTest('checks the revisions of etcd without compacting them', async () => {
+    const flags = '--nemesis none --time-limit 8s --op-timeout 10s --concurrency 2 --seed 1';
+    const { results, ...outcome } = await run(
+      'etcd',
+      { workloads: ['revisions'] },
+      NODES.etcd,
+      flags,
+    );
+    expect(results?.checkers, JSON.stringify(outcome)).toMatchObject({
+      revisions: { verdict: 'valid' },
+      'past-reads': { verdict: 'valid' },
+      watch: { verdict: 'valid' },
+    });
+    expect(results.checkers.stats.statistics.byF.compact?.ok ?? 0).toBe(0);
   });
 
   nightlyTest.each(['etcd', 'postgresql'])('%s is valid across a crash', async (name) => {

@@ -36,11 +36,12 @@ export class SecuredServers {
   }
 
   /** Writes an `ordeal.yaml` that attaches to `nodes`. */
-  configure(nodes: readonly string[], client: object): string {
+  configure(nodes: readonly string[], client: object, workloads?: readonly string[]): string {
     const addresses = nodes.map((node) => [node, `${HOST}:${this.ports[node]}`]);
     const staging = {
       attach: { nodes: Object.fromEntries(addresses), ports: [this.ports[nodes[0]]] },
       client: { user: 'app', password: PASSWORD, tls: CLIENT_TLS, ...client },
+      workloads,
       nemeses: [{ name: 'crash', inject: 'sh {node}.stop', heal: 'sh {node}.start' }],
     };
     this.write('ordeal.yaml', JSON.stringify({ systems: { staging } }, null, 2));
