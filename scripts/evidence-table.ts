@@ -1,6 +1,6 @@
 // The tables of docs/faults.md: where each fault is available, and its evidence.
 
-import { nemeses } from '../nemeses/index.ts';
+import { faultKinds, nemeses } from '../nemeses/index.ts';
 import { runtimesFor } from '../src/faults/possible.ts';
 import { MEASUREMENTS } from '../src/runtime/deployment/measurements.ts';
 import { groupedRows, table } from './page-tables.ts';
@@ -13,7 +13,8 @@ export function faultTables(): ReadonlyMap<string, string> {
       (kind) => runtimesFor(nemesis, kind).join(', ') || 'none',
     ),
   ]);
-  const rules = nemeses
+  const rules = faultKinds
+    .filter((kind) => nemeses.includes(kind) || kind.delayedFunctions !== undefined)
     .flatMap(({ evidenceRules }) => evidenceRules)
     .map((rule) => [rule.fault, rule.measured.join(', '), rule.threshold, rule.otherwise]);
   const measurements = Object.entries(MEASUREMENTS).map(([name, how]) =>

@@ -19,12 +19,13 @@ const PLAN = [
   { kind: 'kill', at: 7_000, until: 7_500, targets: on('n1', 'n2') },
   {
     ...{ kind: 'delay-functions', at: 8_000, until: 28_000, targets: on('n3') },
-    params: { functions: ['applySnapshot'], delayMs: 50 },
+    // applySnapshot calls it after replacing the database file, and before switching to the new one.
+    params: { functions: ['(*lessor).Recover'], delayMs: 500 },
   },
   {
     ...{ kind: 'own', at: 8_000, until: 28_000, targets: { select: 'there' } },
     params: { name: 'defragment', value: null },
-    moment: 'enters applySnapshot',
+    moment: 'enters (*lessor).Recover',
   },
   { kind: 'kill', at: 29_000, until: 29_500, targets: on('n3') },
 ].map((fault, index) => ({ id: `f${index + 1}`, ...fault }));

@@ -68,26 +68,29 @@ describeWithEngine('delayed functions', () => {
       expect([verdict, checkers['set-full'].verdict]).toEqual(['invalid', 'invalid']);
     });
 
-    it('leave no process held or traced if Ordeal is killed', async () => {
-      const run = start([delay(100, 90_000, 'start_worker', 60_000)]);
-      try {
-        const server = await heldServer();
-        const tracer = tracerOf(server);
-        run.kill('SIGKILL');
-        await vi.waitUntil(() => ['', 'Z'].includes(stateOf(tracer)), { timeout: 30_000 });
-        expect(tracerOf(server)).toBe(0);
-        // A container outlives Ordeal until `ordeal clean`.
-        expect(stateOf(server)).toMatch(runtime === 'docker' ? /^[RS]$/ : /^[^tT]?$/);
-      } finally {
-        run.kill('SIGKILL');
-        await run;
-        const left = await findLeftovers(engine());
-        await removeAll(
-          engine(),
-          left.filter((one) => one.run?.includes('racy-store')),
-        );
-      }
-    });
+    (runtime === 'docker' ? it : nightlyTest)(
+      'leave no process held or traced if Ordeal is killed',
+      async () => {
+        const run = start([delay(100, 90_000, 'start_worker', 60_000)]);
+        try {
+          const server = await heldServer();
+          const tracer = tracerOf(server);
+          run.kill('SIGKILL');
+          await vi.waitUntil(() => ['', 'Z'].includes(stateOf(tracer)), { timeout: 30_000 });
+          expect(tracerOf(server)).toBe(0);
+          // A container outlives Ordeal until `ordeal clean`.
+          expect(stateOf(server)).toMatch(runtime === 'docker' ? /^[RS]$/ : /^[^tT]?$/);
+        } finally {
+          run.kill('SIGKILL');
+          await run;
+          const left = await findLeftovers(engine());
+          await removeAll(
+            engine(),
+            left.filter((one) => one.run?.includes('racy-store')),
+          );
+        }
+      },
+    );
 
     nightlyTest(
       'outlive a restart, and overlap a pause, a clock jump and a power loss',
@@ -114,7 +117,7 @@ describeWithEngine('delayed functions', () => {
     });
 
     nightlyTest('do not report the crash that follows the death of the tracer', async () => {
-      const run = start([delay(100, 5_000, 'start_worker', 60_000)]);
+      const run = start([delay(100, 10_000, 'start_worker', 60_000)]);
       const tracer = tracerOf(await heldServer());
       expect(tracer).toBeGreaterThan(0);
       process.kill(tracer, 'SIGKILL');

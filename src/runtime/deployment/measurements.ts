@@ -4,6 +4,7 @@ import type { RuntimeName } from '../types.ts';
 
 const RELAY = 'counters of the relay, or of the clients’ forwarder';
 const FILE_SYSTEM = 'counters of Ordeal’s file system';
+const TRACER = 'the holds that the tracer reports';
 const SANDBOXED = 'for servers, as in docker';
 
 /** A single text holds for every runtime that can inject the fault. For pods, see docs/attach-kubernetes.md. */
@@ -46,7 +47,7 @@ export const MEASUREMENTS = {
     process: 'the control group’s `oom_kill` counter',
     sim: 'the node’s state',
   },
-  breakpoints: 'the holds that the tracer reports',
+  breakpoints: { docker: TRACER, process: TRACER, sim: 'not available' },
   address: 'the address of the node’s network interface',
   voters: 'the voters that the system reports before and after',
   version: 'each node’s version and fingerprint before and after its restart',

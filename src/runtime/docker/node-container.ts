@@ -108,6 +108,14 @@ export class NodeContainer {
     );
   }
 
+  /** Calls back if this incarnation ends by a SIGKILL that neither a request nor its memory explains. */
+  onUnexplainedKill(callback: () => void): void {
+    const life = this.#life;
+    void life?.ended.then((end) => {
+      if (life.asked === null && end?.looksKilled) callback();
+    });
+  }
+
   /** Starts a new life, unless there is one. */
   async start(resources: Resources): Promise<void> {
     if (this.#life !== null) return;

@@ -31,6 +31,8 @@ export class ServerSidecars implements ClockPatch, TracedNode {
   readonly #statuses = new Map<Agent, TraceStatus>();
   #setting: ClockSetting | null = null;
   #rule: TraceRule | null = null;
+  /** From a rule until its release is complete. */
+  #isTracing = false;
   #made = 0;
 
   constructor(parts: SidecarParts) {
@@ -71,14 +73,25 @@ export class ServerSidecars implements ClockPatch, TracedNode {
       if (report.status !== undefined) this.#statuses.set(agent, report.status);
       tracing.report(report);
     });
+    this.#watchForFailure(agent, server);
+    return agent;
+  }
+
+  /** Detects the failures that an agent cannot report itself. */
+  #watchForFailure(agent: Agent, server: NodeContainer): void {
+    const fail = (failure: string): void => {
+      if (this.#isTracing)
+        this.#parts.tracing?.report({ status: { functions: 0, unknown: [], failure } });
+    };
+    // If the tracer dies, the kernel kills the server, and with it the agent.
+    server.onUnexplainedKill(() =>
+      fail('the server got SIGKILL, which happens if the tracer dies'),
+    );
     const current = this.#agents.get(server);
     agent.onLost(async (reason) => {
-      if (this.#rule === null || (await server.hasJustEnded())) return;
-      if (this.#agents.get(server) !== current) return;
-      const failure = `its sidecar was lost: ${reason}`;
-      tracing.report({ status: { functions: 0, unknown: [], failure } });
+      if ((await server.hasJustEnded()) || this.#agents.get(server) !== current) return;
+      fail(`its sidecar was lost: ${reason}`);
     });
-    return agent;
   }
 
   async setClock(setting: ClockSetting): Promise<string | null> {
@@ -95,8 +108,10 @@ export class ServerSidecars implements ClockPatch, TracedNode {
 
   async setTrace(rule: TraceRule | null): Promise<void> {
     this.#rule = rule;
+    this.#isTracing ||= rule !== null;
     if (rule !== null) this.#statuses.clear();
     await Promise.all(this.#servers.map((server) => this.#applyRule(server)));
+    if (this.#rule === null) this.#isTracing = false;
   }
 
   async traceStatus(): Promise<TraceStatus> {
@@ -105,6 +120,7 @@ export class ServerSidecars implements ClockPatch, TracedNode {
   }
 
   close(): void {
+    this.#isTracing = false;
     for (const agent of this.#attached) agent.close();
   }
 

@@ -198,6 +198,7 @@ export class CommandCluster extends SandboxedCluster<CommandNode> implements Clu
     };
     // A start in progress would leave its process behind.
     await attempt(withDeadline(this.control.settled(), LAST_RESTART_MS, 'a restart'));
+    await this.tracing?.checkForFailures();
     await attempt(this.#clients?.close());
     await this.#storage?.disks.killAll();
     const { saveData } = this.#parts.spec;

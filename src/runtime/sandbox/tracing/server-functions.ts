@@ -52,6 +52,11 @@ export class ServerFunctions {
     if (this.#traced.has(node) && showsTrap(output)) this.#fail(node, 'a process died of SIGTRAP');
   }
 
+  /** Warns of failures that the agents have not reported yet. Never rejects. */
+  async checkForFailures(): Promise<void> {
+    await Promise.allSettled([...this.#traced].map(this.ability.traceStatus));
+  }
+
   #receive(node: NodeId, { hits = [], status }: TraceReport): void {
     for (const hit of hits) for (const { call } of this.#listeners) call(node, hit);
     if (status?.failure !== undefined) this.#fail(node, clip(sanitize(status.failure), 400));

@@ -1,6 +1,7 @@
 // Lists the functions of an executable or shared library, and the safe places for their breakpoints.
 
 import { closeSync, constants, openSync } from 'node:fs';
+import { isFunctionNamed } from '../../../abilities/function-names.ts';
 import { arm64 } from './arm64.ts';
 import { ElfFile } from './elf-file.ts';
 import { isGoProgram, readGoTable } from './go-table.ts';
@@ -106,7 +107,5 @@ function largest(all: readonly ProgramFunction[]): readonly ProgramFunction[] {
 function find(all: readonly ProgramFunction[], ending: string): readonly ProgramFunction[] {
   const exact = all.filter(({ name }) => name === ending);
   if (exact.length > 0) return exact;
-  return all.filter(
-    ({ name }) => name.endsWith(ending) && /[./:]/.test(name.at(-ending.length - 1) ?? ''),
-  );
+  return all.filter(({ name }) => isFunctionNamed(name, ending));
 }
