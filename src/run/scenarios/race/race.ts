@@ -2,6 +2,7 @@
 
 import { hasTransition } from '../../../../nemeses/scenario/race.ts';
 import { OVER, sleep } from '../../../base/clock.ts';
+import { hook } from '../../../base/hook.ts';
 import type { Random } from '../../../base/random.ts';
 import type { RaceParams, RaceRecord } from '../../../faults/vocabulary/race.ts';
 import {
@@ -118,8 +119,9 @@ export class Race {
     this.isOpen = true;
     this.#nodes = nodes;
     this.#exitsBefore = live.exits.unexpected.length;
-    waits.isFutile = () =>
-      this.isOpen ? live.exits.unexpected.length > this.#exitsBefore : this.obstacle !== null;
+    hook(waits, 'isFutile', () =>
+      this.isOpen ? live.exits.unexpected.length > this.#exitsBefore : this.obstacle !== null,
+    );
     live.recovery?.suspend(this.#id);
     await this.#tracing?.start((node, { name, heldMs }) => {
       if (this.#holding.signal.aborted) return;
