@@ -77,8 +77,6 @@ export class EventOutcomes {
     return (
       (this.#alone.has(keyOf(task)) && !isExplained) ||
       needsOwnCluster(task.point) ||
-      // All other races wait for the surveys.
-      this.#state.ledger.isSurvey(task.point.id) ||
       this.#isHardToRepeat(task) ||
       this.#willFail(task)
     );
@@ -115,7 +113,10 @@ export class EventOutcomes {
   /** The likely causes of violations come first, and repetitions last. Races come after `core`. */
   rankOf(task: EventTask): number {
     if (this.#state.decisions.likelyCauses.has(keyOf(task))) return -1;
-    if (task.point.phase === 'race') return RACE_RANK + this.#missesOf(task);
+    // The other races wait for the surveys. One that has shared a failed run is unlikely to be news.
+    if (this.#state.ledger.isSurvey(task.point.id)) return RACE_RANK - 1;
+    if (task.point.phase === 'race')
+      return RACE_RANK + this.#missesOf(task) + Number(this.#alone.has(keyOf(task)));
     return task.point.phase === 'scenario' ? task.turn : this.#missesOf(task);
   }
 

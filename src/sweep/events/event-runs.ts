@@ -107,7 +107,7 @@ function paramsOf(task: EventTask, { sweep, cluster, ledger }: SweepState): Scen
   // File operations are events to learn, and signs of a snapshot. A node that is about to be killed
   // must not perform another one.
   const needsFiles = race
-    ? ledger.isSurvey(task.point.id)
+    ? ledger.isSurvey(task.point.id) && !race.operation && events.races?.operations.length !== 0
     : steps.some((step) => 'await' in step && step.await === 'snapshot') ||
       (trigger === null
         ? includesCore(sweep.selection)

@@ -120,7 +120,7 @@ export class TriggerSearch {
       const run = (await this.#repeat(task, 1, id)).find((each) => shows(each, id));
       return run ? { task, run } : null;
     };
-    return narrowRace(first, this.#state.races?.functions ?? new Map(), attempt);
+    return narrowRace(first, attempt);
   }
 
   /** Repeats the attempt on fresh clusters. */

@@ -1,12 +1,17 @@
-// Divides rare functions into the groups that one trial delays, and chooses the length of their holds.
+// Divides rare functions into the groups that one race delays, and chooses the length of their holds.
 
-import type { RareFunction } from '../../faults/vocabulary/race.ts';
+import type { RaceParams, RareFunction } from '../../faults/vocabulary/race.ts';
 
-/** The delay of a node that reaches every breakpoint of a group. Most nodes reach less than a third. */
-const GROUP_DELAY_MS = 12_000;
-const HOLD_MS = {
+type Functions = readonly RareFunction[];
+export type Delay = Required<Pick<RaceParams, 'functions' | 'delayMs'>>;
+
+/** The delay of a node that reaches every breakpoint of a group. A call takes only some of its branches. */
+const GROUP_DELAY_MS = 15_000;
+export const HOLD_MS = {
   /** At the default rate, a client's request arrives during such a hold. */
   minimum: 30,
+  /** Several of these fit into a short election timeout, so the transition takes its usual course. */
+  short: 50,
   /** Long enough for a maintenance operation, or for a peer's heartbeat. */
   maximum: 300,
 };
@@ -16,14 +21,32 @@ const GROUPS_MIN = 2;
 /** For one transition. It bounds the time of the level for a program of any size. */
 const GROUPS_MAX = 8;
 
-function sitesOf(functions: readonly RareFunction[]): number {
+function sitesOf(functions: Functions): number {
   return functions.reduce((sum, { sites }) => sum + sites, 0);
 }
 
-/** Fewer functions get longer holds, so a finding that needs a long delay survives the halving. */
-export function holdMsFor(functions: readonly RareFunction[]): number {
+function groupCount(functions: Functions): number {
+  const wanted = Math.max(GROUPS_MIN, Math.ceil(sitesOf(functions) / GROUP_SITES_MAX));
+  return Math.min(functions.length, wanted);
+}
+
+/** Keeps their order. If they are too many, it leaves out those with the fewest calls and locks. */
+export function affordable(functions: Functions, groups: number = GROUPS_MAX): Functions {
+  let left = groups * GROUP_SITES_MAX;
+  const kept = new Set<RareFunction>();
+  for (const each of functions.toSorted((a, b) => b.sites - a.sites)) {
+    left -= each.sites;
+    if (left >= 0) kept.add(each);
+  }
+  return functions.filter((each) => kept.has(each));
+}
+
+export function delayOf(functions: Functions, maximumMs: number = HOLD_MS.maximum): Delay {
   const share = Math.floor(GROUP_DELAY_MS / sitesOf(functions));
-  return Math.min(HOLD_MS.maximum, Math.max(HOLD_MS.minimum, share));
+  return {
+    functions: [...new Set(functions.map(({ name }) => name))],
+    delayMs: Math.min(maximumMs, Math.max(HOLD_MS.minimum, share)),
+  };
 }
 
 /** Consecutive parts, whose lengths differ by at most one. None is empty. */
@@ -34,14 +57,15 @@ export function split<T>(items: readonly T[], parts: number): readonly (readonly
   ).filter(({ length }) => length > 0);
 }
 
-/** Keeps their order. If they are too many, it leaves out those with the fewest calls and locks. */
-export function groupsOf(functions: readonly RareFunction[]): readonly (readonly RareFunction[])[] {
-  let left = GROUPS_MAX * GROUP_SITES_MAX;
-  const kept = new Set<RareFunction>();
-  for (const each of functions.toSorted((a, b) => b.sites - a.sites)) {
-    left -= each.sites;
-    if (left >= 0) kept.add(each);
-  }
-  const chosen = functions.filter((each) => kept.has(each));
-  return split(chosen, Math.max(GROUPS_MIN, Math.ceil(sitesOf(chosen) / GROUP_SITES_MAX)));
+/** Each group is one phase of a transition, whose holds add up to more than a timeout. */
+export function phasesOf(functions: Functions): readonly Functions[] {
+  return split(functions, groupCount(functions));
+}
+
+/** Each group is a sample of the whole transition, and separates the functions that run together. */
+export function samplesOf(functions: Functions): readonly Functions[] {
+  const length = groupCount(functions);
+  return Array.from({ length }, (_, group) =>
+    functions.filter((_, index) => index % length === group),
+  );
 }

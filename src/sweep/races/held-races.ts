@@ -1,13 +1,13 @@
 // Turns the surveys into races that hold a node at a file operation, or delay its functions.
 
-import type { RareFunction } from '../../faults/vocabulary/race.ts';
+import type { RaceParams, RareFunction } from '../../faults/vocabulary/race.ts';
 import { isInShard, pointId } from '../../run/points/selection.ts';
 import type { PointSelection, SeenPoint } from '../../run/points/types.ts';
-import { groupsOf, holdMsFor } from './function-groups.ts';
+import { affordable, delayOf, HOLD_MS, phasesOf, samplesOf } from './function-groups.ts';
 import { racePoint, type Survey } from './race-points.ts';
 
-/** For one transition. Installing a snapshot takes about this many different file operations. */
-const FILES_MAX = 6;
+/** For one transition. Installing a snapshot takes up to three renames. */
+const FILES_MAX = 3;
 
 export interface HoldSettings extends Pick<PointSelection, 'shard'> {
   readonly operations: readonly string[];
@@ -15,60 +15,89 @@ export interface HoldSettings extends Pick<PointSelection, 'shard'> {
 }
 
 export interface HeldRaces {
-  /** The surveys take turns, so that a sweep that runs out of time has tried some races of each. */
   readonly points: readonly SeenPoint[];
-  /** How many functions and file operations exceed the bounds. */
+  /** How many rare functions exceed the bounds. */
   readonly omitted: number;
 }
 
-/** Each function and file operation belongs to the first survey that shows it. */
+interface Share extends Survey {
+  readonly rare: readonly RareFunction[];
+  /** The functions that no earlier transition has run. */
+  readonly fresh: readonly RareFunction[];
+}
+
 export function heldRaces(surveys: readonly Survey[], settings: HoldSettings): HeldRaces {
-  const { shard, hasLeader } = settings;
-  const known = new Set<string>();
-  const isNew = (name: string): boolean => !known.has(name) && known.add(name).has(name);
-  let omitted = 0;
-  const queues = surveys.flatMap((survey) => {
-    const { scenario, operation: own } = survey;
-    const files = own === undefined ? (survey.files ?? []).filter(isNew) : [];
-    // Each shard learns slightly different groups, so the shards divide the functions instead.
-    const rare = (survey.rare ?? []).filter(
-      ({ name }) => isInShard(pointId(name), shard) && (own ? !known.has(name) : isNew(name)),
-    );
-    const groups = groupsOf(rare);
-    omitted += rare.length - groups.flat().length;
-    if (settings.operations.length > 0) omitted += Math.max(0, files.length - FILES_MAX);
-    const atFiles = renamesFirst(files)
-      .slice(0, FILES_MAX)
-      .flatMap((holdAt) =>
-        settings.operations.map((operation) =>
-          racePoint(scenario, { operation, holdAt }, hasLeader),
-        ),
-      );
-    return [atFiles, delays(survey, groups, settings)];
-  });
-  const ranked = queues.flatMap((queue) => queue.map((point, rank) => ({ point, rank })));
-  return { points: ranked.sort((a, b) => a.rank - b.rank).map(({ point }) => point), omitted };
-}
-
-/** A rename usually publishes the new state. */
-function renamesFirst(files: readonly string[]): readonly string[] {
-  return [...new Set([...files.filter((event) => event.startsWith('file rename ')), ...files])];
-}
-
-/** The functions of an operation run only with that operation. */
-function delays(
-  { scenario, operation: own }: Survey,
-  groups: readonly (readonly RareFunction[])[],
-  { operations, hasLeader }: HoldSettings,
-): readonly SeenPoint[] {
-  return (own === undefined ? [undefined, ...operations] : [own]).flatMap((operation) =>
-    groups.map((group) => {
-      const race = {
-        ...(operation !== undefined && { operation }),
-        functions: group.map(({ name }) => name),
-        delayMs: holdMsFor(group),
-      };
-      return { ...racePoint(scenario, race, hasLeader), isUnsharded: true };
-    }),
+  const shares = sharesOf(surveys, settings);
+  // The queues advance together, so that a sweep that runs out of time has tried some races of each.
+  const ranked = shares.flatMap((share) =>
+    queuesOf(share, shares, settings).flatMap((queue) =>
+      queue.map((race, index) => ({ share, race, rank: (index + 1) / (queue.length + 1) })),
+    ),
   );
+  const points = ranked
+    .sort((a, b) => a.rank - b.rank)
+    .map(({ share, race }) => ({
+      ...racePoint(share.scenario, race, settings.hasLeader),
+      ...(race.functions && { isUnsharded: true as const }),
+    }));
+  const omitted = new Set(shares.flatMap(({ rare }) => rare.map(({ name }) => name)));
+  for (const { race } of ranked) for (const name of race.functions ?? []) omitted.delete(name);
+  return { points, omitted: omitted.size };
+}
+
+/** Shards learn slightly different functions, and so other groups. They divide the functions instead. */
+function sharesOf(surveys: readonly Survey[], { shard }: HoldSettings): readonly Share[] {
+  return surveys.map((survey, index) => {
+    const earlier = surveys
+      .slice(0, index)
+      .filter(
+        ({ operation, scenario }) =>
+          !operation && (!survey.operation || scenario === survey.scenario),
+      );
+    const known = new Set(
+      earlier.flatMap(({ rare = [], files = [] }) => [...rare.map(({ name }) => name), ...files]),
+    );
+    const rare = (survey.rare ?? []).filter(({ name }) => isInShard(pointId(name), shard));
+    const fresh = affordable(rare.filter(({ name }) => !known.has(name)));
+    return {
+      ...survey,
+      rare,
+      fresh,
+      files: (survey.files ?? []).filter((event) => !known.has(event)),
+    };
+  });
+}
+
+function queuesOf(
+  { scenario, operation: own, files = [], rare, fresh }: Share,
+  shares: readonly Share[],
+  { operations }: HoldSettings,
+): readonly (readonly RaceParams[])[] {
+  const phases = phasesOf(fresh);
+  const delays = phases.map((group) => delayOf(group));
+  if (own !== undefined) return [delays.map((delay) => ({ operation: own, ...delay }))];
+  const withEachOperation = (races: readonly RaceParams[]): readonly RaceParams[] =>
+    races.flatMap((race) => operations.map((operation) => ({ operation, ...race })));
+  // The hold at the beginning of each phase starts the operation, which the transition then overtakes.
+  const heads = phases.flatMap((group) => group.slice(0, 1));
+  const slowOperations = shares.flatMap(({ operation, ...other }) =>
+    operation && other.scenario !== scenario && other.fresh.length > 0 && heads.length > 0
+      ? { operation, ...delayOf([...heads, ...affordable(other.fresh, 1)]) }
+      : [],
+  );
+  return [
+    withEachOperation(likeliest(files).map((holdAt) => ({ holdAt }))),
+    [
+      ...delays,
+      ...samplesOf(affordable(rare)).map((group) => delayOf(group, HOLD_MS.short)),
+      ...withEachOperation(delays),
+      ...slowOperations,
+    ],
+  ];
+}
+
+/** The last rename of a transition usually publishes its new state. */
+function likeliest(files: readonly string[]): readonly string[] {
+  const renames = files.filter((event) => event.startsWith('file rename '));
+  return [...new Set([...files, ...renames].reverse())].slice(0, FILES_MAX);
 }

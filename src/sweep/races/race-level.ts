@@ -2,7 +2,7 @@
 
 import { formatNumber } from '../../base/text.ts';
 import type { EventPoint } from '../../faults/vocabulary/point.ts';
-import type { RaceRecord, RareFunction } from '../../faults/vocabulary/race.ts';
+import type { RaceRecord } from '../../faults/vocabulary/race.ts';
 import { type Ledger, wasInjected } from '../ledger.ts';
 import type { PlannedSweep } from '../plan-sweep.ts';
 import type { FinishedRun } from '../sweep-runs.ts';
@@ -48,12 +48,6 @@ export class RaceLevel {
       succeeded: [...this.#succeeded],
       delayed: [...this.#delayed],
     } satisfies RaceFacts;
-  }
-
-  /** By name. */
-  get functions(): ReadonlyMap<string, RareFunction> {
-    const all = [...this.#surveys.values()].flatMap(({ rare = [] }) => rare);
-    return new Map(all.map((each) => [each.name, each]));
   }
 
   /** Adds the races without holds. The first transition also surveys the functions of each operation. */
@@ -102,20 +96,21 @@ export class RaceLevel {
     const { shard } = this.#sweep.selection;
     const { points, omitted } = heldRaces(surveys, { ...this.#plan, hasLeader, shard });
     ledger.add({ points, tried: {} });
-    if (this.#plan.delays && this.functions.size === 0)
+    if (this.#plan.delays && this.coverage.learned === 0)
       this.#warnings.note(
         untracedWarning('the transitions ran no function that a calm load does not'),
       );
     if (omitted > 0)
       this.#warnings.note({
         code: 'races-omitted',
-        text: `the level races leaves out ${formatNumber(omitted)} of the rare functions and file operations; several shards (--shard) cover more functions`,
+        text: `the level races leaves out ${formatNumber(omitted)} of the rare functions, the smallest ones; several shards (--shard) cover more`,
       });
     return true;
   }
 
   get coverage(): NonNullable<SweepResults['rareFunctions']> {
-    const names = [...this.functions.keys()];
+    const all = [...this.#surveys.values()].flatMap(({ rare = [] }) => rare);
+    const names = [...new Set(all.map(({ name }) => name))];
     return {
       learned: names.length,
       delayed: names.filter((name) => this.#delayed.has(name)).length,
