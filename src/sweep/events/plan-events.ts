@@ -20,12 +20,7 @@ import { suppliedLoad } from '../../spec/load-settings.ts';
 import { systemOptionsFrom, systemOptionsText } from '../../spec/system-options.ts';
 import { hasCustomNemeses } from '../../system/application-nemeses.ts';
 import { nodeNames } from '../../system/node-names.ts';
-import {
-  nemesesOfRaces,
-  type PlannedRaces,
-  planRaces,
-  transitionsWith,
-} from '../races/plan-races.ts';
+import { type PlannedRaces, planRaces, transitionsWith } from '../races/plan-races.ts';
 
 /** Lower than that of a run, because several clusters share the processors. */
 const RATE = 40;
@@ -166,7 +161,7 @@ function refuseUnused(
   races: PlannedRaces | undefined,
 ): void {
   const used = possible.flatMap(faultsIn).map((name) => stepFaultRecords[name].nemesis.name);
-  if (races) used.push(...nemesesOfRaces(races));
+  used.push(...(races?.operations ?? []));
   const unused = request.nemesis?.find((name) => !used.includes(name));
   if (request.nemesis === undefined || (unused === undefined && possible.length > 0)) return;
   throw new UsageError({

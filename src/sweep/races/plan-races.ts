@@ -1,6 +1,5 @@
 // Decides which transitions, operations and holds the level `races` uses for a system.
 
-import { delayFunctions } from '../../../nemeses/delay-functions/delay-functions.ts';
 import type { Scenario } from '../../../nemeses/scenario/entry.ts';
 import { faultsIn } from '../../../nemeses/scenario/step-faults.ts';
 import { transitions } from '../../../nemeses/scenario/transitions.ts';
@@ -40,10 +39,7 @@ export function planRaces(
   capabilities: Capabilities,
 ): PlannedRaces {
   const operations = raceOperations(system, workload.name, request.nemesis);
-  const isExcluded = request.nemesis?.includes(delayFunctions.name) === false;
-  const lack = isExcluded
-    ? { reason: `--nemesis does not list ${delayFunctions.name}`, remedy: 'add it to --nemesis' }
-    : missingFor('trace-functions', capabilities);
+  const lack = missingFor('trace-functions', capabilities);
   if (lack && operations.length === 0) {
     throw new CapabilityError({
       message: `--level races: ${system.name} has no operations, and no function can be delayed: ${lack.reason}`,
@@ -57,11 +53,6 @@ export function planRaces(
   else if (noFiles)
     warnings.push(omission('holds at files', `${noFiles.reason}; ${noFiles.remedy}`));
   return { transitions: possible, operations, delays: lack === null, warnings };
-}
-
-/** The names that `--nemesis` may list for this level. */
-export function nemesesOfRaces({ operations, delays }: PlannedRaces): readonly string[] {
-  return [...operations, ...(delays ? [delayFunctions.name] : [])];
 }
 
 export function untracedWarning(reason: string): SweepWarning {

@@ -89,7 +89,7 @@ it('plans only the operations of races where tracing is impossible, and says so'
 });
 
 it('kills no node in a race if --nemesis excludes that', async () => {
-  const nemesis = ['partition', 'delay-functions'];
+  const nemesis = ['partition'];
   const { races } = (await plan({ system: 'etcd', nemesis }, { levels: ['races'] })).events;
   expect([races.delays, races.transitions.length]).toEqual([true, 3]);
   expect(JSON.stringify(races.transitions)).not.toMatch(/"kill"|"restart"/);
