@@ -79,9 +79,9 @@ export async function* stream(
   path: string,
   body: object,
   signal: AbortSignal,
-  repeated?: GatewayRequest['repeated'],
+  followUp?: GatewayRequest['followUp'],
 ): AsyncGenerator<Update> {
-  const request = { path: `/v3/${path}`, body, repeated, signal };
+  const request = { path: `/v3/${path}`, body, followUp, signal };
   const { response, token } = await sendWithLogin(links, request);
   let text = '';
   for await (const chunk of response) {

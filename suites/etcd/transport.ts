@@ -18,8 +18,8 @@ export interface GatewayRequest {
   readonly path: string;
   /** Absent for a GET request. */
   readonly body?: object;
-  /** A message that follows the body periodically, until the request ends. */
-  readonly repeated?: { readonly body: object; readonly everyMs: number } | undefined;
+  /** A message that follows the body: periodically until the request ends, or else once. */
+  readonly followUp?: { readonly body: object; readonly everyMs?: number } | undefined;
   readonly token?: string;
   readonly signal?: AbortSignal | undefined;
 }
@@ -30,7 +30,7 @@ export interface GatewayRequest {
  */
 export async function send(
   links: MemberLinks,
-  { path, body, repeated, token, signal }: GatewayRequest,
+  { path, body, followUp, token, signal }: GatewayRequest,
 ): Promise<IncomingMessage> {
   const url = `${links.url('client')}${path}`;
   signal?.throwIfAborted();
@@ -41,7 +41,7 @@ export async function send(
     headers: {
       ...(token && { authorization: token }),
       // On a reusable connection, Go's server reads the whole request before it responds.
-      ...(repeated && { connection: 'close' }),
+      ...(followUp && { connection: 'close' }),
     },
     agent: tls === undefined ? plainAgent : agentFor(tls.secureContext),
   };
@@ -54,10 +54,12 @@ export async function send(
     signal?.addEventListener('abort', abort);
     sent.on('close', () => signal?.removeEventListener('abort', abort));
     sent.on('error', reject);
-    if (repeated === undefined) sent.end(JSON.stringify(body));
+    if (followUp === undefined) sent.end(JSON.stringify(body));
+    else if (followUp.everyMs === undefined)
+      sent.end(JSON.stringify(body) + JSON.stringify(followUp.body));
     else {
       sent.write(JSON.stringify(body));
-      void repeat(sent, repeated.body, repeated.everyMs);
+      void repeat(sent, followUp.body, followUp.everyMs);
     }
   });
   response.setEncoding('utf8');

@@ -83,7 +83,7 @@ class Store {
         'skips puts': all.map((events, index) =>
           events.filter(({ value }) => value === null || !all.slice(index + 1).flat().length),
         ),
-        'withholds events': [],
+        'withholds events': all.flat().some(({ value }) => value !== null) ? [] : all,
       }[this.bug] ?? all;
     const responses = batches
       .filter((events) => events.length > 0)

@@ -22,7 +22,9 @@ import {
 /** etcd sends past events every 100 ms, so a watch of this length also receives new ones. */
 const WATCH_MS = 250;
 /** Several requests arrive while the watch catches up, and several afterwards. */
-const PROGRESS_REQUESTS = { body: { progress_request: {} }, everyMs: 40 };
+const PROGRESS_EVERY_MS = 40;
+/** A member creates a watch without consulting the others, so it needs only one round trip. */
+const CREATED_WITHIN_MS = 250;
 
 type Result<T> = Promise<T | Outcome<T>>;
 export type RevisionsClient = {
@@ -50,7 +52,13 @@ export function revisionsClient(links: MemberLinks): RevisionsClient {
         const { header, kvs = [] } = await post(links, 'kv/range', request, signal);
         return { revision: Number(header.revision), snapshot: kvs.map((kv) => changeOf(kv)) };
       }),
-    watch: (directory, request, call) => attempt(() => watch(links, directory, request, call)),
+    watch: (directory, request, call) =>
+      attempt(() =>
+        // A proxy, such as that of a sweep of calls, may forward a request only when it is complete.
+        watch(links, directory, request, call, 'open').catch(() =>
+          watch(links, directory, request, call, 'complete'),
+        ),
+      ),
     async compact(_directory, { at }, { signal }) {
       if (!compacts) return fail(NOT_OFFERED, 'the option compaction is off');
       return withRefusals(async () => {
@@ -111,6 +119,7 @@ async function watch(
   directory: string,
   { at }: RevisionRequest,
   { signal }: Call,
+  body: 'open' | 'complete',
 ): Promise<WatchResult> {
   const request = { create_request: { ...rangeOf(directory), start_revision: at } };
   const end = new AbortController();
@@ -118,8 +127,13 @@ async function watch(
   const responses: WatchResponse[] = [];
   let from: number | undefined;
   let compacted = 0;
+  const progress = {
+    body: { progress_request: {} },
+    ...(body === 'open' && { everyMs: PROGRESS_EVERY_MS }),
+  };
+  if (body === 'open') void sleep(CREATED_WITHIN_MS).then(() => from === undefined && end.abort());
   try {
-    for await (const update of stream(links, 'watch', request, limit, PROGRESS_REQUESTS)) {
+    for await (const update of stream(links, 'watch', request, limit, progress)) {
       compacted = Number(update.compact_revision ?? 0);
       // An error in the stream has no header.
       if (update.header === undefined || update.canceled || compacted > 0) break;

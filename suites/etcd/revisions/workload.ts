@@ -87,7 +87,7 @@ export const revisions: Workload = defineWorkload({
       }),
       final: () => finalOperations([operation('read', {})]),
       checkers: [...revisionCheckers, statsChecker],
-      required: ['write', 'read', 'watch'],
+      required: ['write', 'read', 'watch', ...(compaction === 'on' ? ['compact'] : [])],
     };
   },
 });

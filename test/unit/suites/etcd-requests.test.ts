@@ -62,6 +62,14 @@ it.each([
   });
 });
 
+it('watches through a proxy that waits for the end of the request', async () => {
+  const replies = `${JSON.stringify({ result: { header, created: true } })}\n`;
+  const client = await clientOf((request, response) =>
+    request.resume().on('end', () => response.end(replies)),
+  );
+  expect(await client.watch('d', {}, call)).toEqual({ from: 8, responses: [] });
+});
+
 it('offers the workload to a config that lists it', async () => {
   const path = join(temporaryFolder('etcd'), 'ordeal.yaml');
   const mine = {
