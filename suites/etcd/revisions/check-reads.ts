@@ -77,6 +77,6 @@ export function* wrongCompactions(exchange: Exchange, log: RevisionLog): Generat
 }
 
 /** A cluster that the workload may not compact can have other clients or settings that do. */
-export function isOnlyCompactor({ compactions }: RevisionLog): boolean {
+function isOnlyCompactor({ compactions }: RevisionLog): boolean {
   return compactions.some(({ end }) => end !== undefined && end.error?.code !== NOT_OFFERED);
 }

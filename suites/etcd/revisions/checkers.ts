@@ -2,10 +2,10 @@
 // because a sweep counts the anomalies of one checker as one bug.
 
 import type { Anomaly, Checker } from 'ordeal/checkers';
-import { isOnlyCompactor, wrongCompactions, wrongReads } from './check-reads.ts';
+import { wrongCompactions, wrongReads } from './check-reads.ts';
 import { wrongEvents, wrongProgress } from './check-watches.ts';
 import { anomaly, createdRevision, type Exchange, eventsOf, exchangesOf } from './exchanges.ts';
-import { COMPACTED, FUTURE } from './operations.ts';
+import { COMPACTED, FUTURE, NOT_OFFERED } from './operations.ts';
 import { RevisionLog } from './revision-log.ts';
 
 /** One bug can affect every operation of a run. */
@@ -67,15 +67,14 @@ const bookmarks: Guarantee = {
   anomalies: ofEachOperation(wrongProgress),
 };
 
-export const revisionCheckers: readonly Checker[] = [
-  transactions,
-  revisions,
-  reads,
-  watches,
-  bookmarks,
-].map(checkerOf);
+/** With `compacts`, `valid` needs a compaction, unless the client declined it. */
+export function revisionCheckers(compacts: boolean): readonly Checker[] {
+  return [transactions, revisions, reads, watches, bookmarks].map((guarantee) =>
+    checkerOf(guarantee, compacts && guarantee === reads),
+  );
+}
 
-function checkerOf(guarantee: Guarantee): Checker {
+function checkerOf(guarantee: Guarantee, needsCompaction: boolean): Checker {
   return {
     name: guarantee.name,
     promise: guarantee.promise,
@@ -97,11 +96,7 @@ function checkerOf(guarantee: Guarantee): Checker {
           statistics,
         };
       if (statistics.checked === 0) return { verdict: 'unknown', reason: guarantee.untested };
-      if (
-        guarantee === reads &&
-        isOnlyCompactor(log) &&
-        !log.compactions.some((each) => each.end?.type === 'ok')
-      ) {
+      if (needsCompaction && !log.compactions.some(isDoneOrDeclined)) {
         return { verdict: 'unknown', reason: 'no compaction succeeded', statistics };
       }
       return { verdict: 'valid', statistics };
@@ -126,6 +121,10 @@ function divergenceFor(
   if (guarantee === revisions || decreased === undefined) return undefined;
   const first = decreased.seen.source?.end?.index ?? 0;
   return conflicts.reduce((lowest, { ops }) => Math.min(lowest, ops.at(-1) ?? lowest), first);
+}
+
+function isDoneOrDeclined({ end }: Exchange): boolean {
+  return end?.type === 'ok' || end?.error?.code === NOT_OFFERED;
 }
 
 function hasDecreased(exchange: Exchange): boolean {

@@ -86,8 +86,8 @@ export const revisions: Workload = defineWorkload({
         after: stateAfter,
       }),
       final: () => finalOperations([operation('read', {})]),
-      checkers: [...revisionCheckers, statsChecker],
-      required: ['write', 'read', 'watch', ...(compaction === 'on' ? ['compact'] : [])],
+      checkers: [...revisionCheckers(compacts), statsChecker],
+      required: ['write', 'read', 'watch'],
     };
   },
 });

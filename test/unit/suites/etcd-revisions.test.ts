@@ -8,7 +8,7 @@ import { modelHistory } from '../../support/etcd-revisions.ts';
 import { scaled } from '../../support/tiers.ts';
 
 const check = (history: Op[]) =>
-  revisionCheckers.map((checker) => ({
+  revisionCheckers(true).map((checker) => ({
     name: checker.name,
     ...checker.check(history, checkBudget()),
   }));
@@ -86,6 +86,10 @@ it('is unknown for each guarantee that no operation tested', () => {
     )
       .filter(({ verdict }) => verdict === 'unknown')
       .map(({ name }) => name);
+  expect(verdictsOf(modelHistory(1).filter(({ f }) => f !== 'compact'))).toEqual([
+    'valid',
+    'unknown',
+  ]);
   expect(verdictsOf([])).toEqual(['unknown']);
   expect(undecidedWithout('watch')).toEqual(['watch', 'bookmarks']);
   expect(undecidedWithout('compact')).toEqual(['past-reads']);
