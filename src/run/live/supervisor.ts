@@ -33,6 +33,8 @@ export class Supervisor {
   restart: ((node: NodeId) => Promise<void>) | null = null;
   /** Selects nodes that are restarted even without a policy. An application's always are. */
   keepsUp: ((node: NodeId) => boolean) | null = null;
+  /** Whether a crash without a restart policy is a violation, after which the node restarts anyway. */
+  forcesRestarts: boolean;
   firstFaultAt = Number.POSITIVE_INFINITY;
   /** The services that exited before any fault. */
   readonly #exitingAnyway = new Set<NodeId>();
@@ -51,6 +53,7 @@ export class Supervisor {
   ) {
     this.#cluster = cluster;
     this.#system = system;
+    this.forcesRestarts = system.recovery?.isApplication === true;
     this.#signal = signal;
     this.#onError = onError;
   }
@@ -71,15 +74,10 @@ export class Supervisor {
   /** Schedules the restart, if there is to be one. `hasServed`: the system has started. */
   handle(exit: NodeExit, hasServed: boolean): Crash['restart'] {
     const { node } = exit;
-    const isApplication =
-      hasServed && !this.#signal.aborted && this.#system.recovery?.isApplication === true;
+    const isForced = hasServed && !this.#signal.aborted && this.forcesRestarts;
     // A helper that exits with 0 has finished its job.
     const isNeeded = exit.code !== 0 || this.#cluster.nodes.includes(node);
-    const restart = this.#isCovered(exit)
-      ? 'policy'
-      : isApplication && isNeeded
-        ? 'forced'
-        : 'none';
+    const restart = this.#isCovered(exit) ? 'policy' : isForced && isNeeded ? 'forced' : 'none';
     if (restart === 'none') this.#streaks.delete(node);
     else void this.#restartLater(exit).catch(this.#onError);
     return restart;

@@ -86,7 +86,6 @@ export class Steps {
     for (const group of grouped([...steps, { heal: 'all' }, { await: 'recovery' }])) {
       if (signal.aborted || this.obstacle !== null) return;
       await allEnded(group.map((step) => this.#perform(step, signal)));
-      this.obstacle = this.#parts.race?.obstacle ?? this.obstacle;
     }
   }
 

@@ -150,7 +150,8 @@ export class EventSweep {
     return nextBatch(waiting, mayJoin, {
       jobs: runs.jobs,
       running: batches.flatMap(({ unfinished }) => unfinished),
-      savesStarts: this.#savesStarts,
+      // A race may fail only once, so few should share the blame.
+      savesStarts: this.#savesStarts && first.effect !== 'race',
       isQueued: starting.length > 0,
     });
   }

@@ -48,15 +48,13 @@ export function heldRaces(surveys: readonly Survey[], settings: HoldSettings): H
 /** Shards learn slightly different functions, and so other groups. They divide the functions instead. */
 function sharesOf(surveys: readonly Survey[], { shard }: HoldSettings): readonly Share[] {
   return surveys.map((survey, index) => {
-    const earlier = surveys
-      .slice(0, index)
-      .filter(
-        ({ operation, scenario }) =>
-          !operation && (!survey.operation || scenario === survey.scenario),
-      );
-    const known = new Set(
-      earlier.flatMap(({ rare = [], files = [] }) => [...rare.map(({ name }) => name), ...files]),
-    );
+    const earlier = surveys.slice(0, index).filter(({ operation }) => operation === undefined);
+    // The first survey has only periodic work, which can race with each of the later transitions.
+    const owners = survey.operation ? earlier.slice(0, 1) : earlier.slice(1);
+    const known = new Set([
+      ...owners.flatMap(({ rare = [] }) => rare.map(({ name }) => name)),
+      ...earlier.flatMap(({ files = [] }) => files),
+    ]);
     const rare = (survey.rare ?? []).filter(({ name }) => isInShard(pointId(name), shard));
     const fresh = affordable(rare.filter(({ name }) => !known.has(name)));
     return {

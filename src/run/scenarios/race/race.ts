@@ -13,7 +13,6 @@ import {
 } from '../../../faults/vocabulary/scenario.ts';
 import type { NodeId } from '../../../node/types.ts';
 import type { PreparedRun } from '../../stages/prepare.ts';
-import type { Doubt } from '../../types.ts';
 import type { FailoverTiming } from '../failover-timing.ts';
 import { EVENTS_MAX } from '../sightings.ts';
 import { MAINTENANCE_MS, type Waits } from '../waits.ts';
@@ -53,7 +52,6 @@ export class Race {
   #nodes: readonly NodeId[] = [];
   #schedules: readonly Promise<void>[] = [];
   #releasing: Promise<void> | undefined;
-  #exitsBefore = Number.POSITIVE_INFINITY;
   #fileHolds = 0;
   #isRetried = false;
 
@@ -77,15 +75,6 @@ export class Race {
       ...this.#tracing?.record,
       ...(watchesFiles(this.#scenario) && { files: [...this.#files] }),
     };
-  }
-
-  /** Set once a node has crashed that nothing restarts. */
-  get obstacle(): Doubt | null {
-    const exits = this.#parts.live.exits.unexpected.slice(this.#exitsBefore);
-    const node = exits.find(({ restart }) => restart === 'none')?.exit.node;
-    return node === undefined
-      ? null
-      : { code: 'node-exited', text: `it ended when ${node} exited` };
   }
 
   /** Set if the race did not take place. */
@@ -118,10 +107,10 @@ export class Race {
     const { clock } = live.cluster;
     this.isOpen = true;
     this.#nodes = nodes;
-    this.#exitsBefore = live.exits.unexpected.length;
-    hook(waits, 'isFutile', () =>
-      this.isOpen ? live.exits.unexpected.length > this.#exitsBefore : this.obstacle !== null,
-    );
+    const exitsBefore = live.exits.unexpected.length;
+    // Neither a delay nor the system's own operation is a reason to exit for good.
+    live.supervisor.forcesRestarts = true;
+    hook(waits, 'isFutile', () => this.isOpen && live.exits.unexpected.length > exitsBefore);
     live.recovery?.suspend(this.#id);
     await this.#tracing?.start((node, { name, heldMs }) => {
       if (this.#holding.signal.aborted) return;

@@ -170,20 +170,22 @@ describe('the holds of a race', () => {
   });
 
   it('end at a crash, and are still recorded', async () => {
+    let crashes = 1;
     const servers = new Racer().atRestart((node) => {
       servers.enter(node, 'load');
-      servers.exit(node);
+      if (crashes-- > 0) servers.exit(node);
     });
-    const { verdict, record, faults } = await servers.race(
+    const { verdict, record, faults, checkers } = await servers.race(
       planOf({ functions: ['load'], delayMs: 30_000 }),
     );
     const { injectedAt, healedAt } = faults.find(({ id }) => id === 's1.delay');
     expect([verdict, record.outcome, record.race.delayed]).toEqual([
       'invalid',
-      'unfinished',
+      'performed',
       ['load'],
     ]);
     expect(healedAt - injectedAt).toBeLessThan(1e9);
+    expect(checkers.recovery.anomalies).toMatchObject([{ kind: 'crashed' }]);
   });
 
   it("reach the operation's own functions under load", async () => {
