@@ -10,7 +10,6 @@ type Project = NonNullable<TestProjectInlineConfiguration['test']>;
 const SLOW_FILES = [
   'test/unit/run/first-fault.test.ts',
   'test/unit/run/repeated-exits.test.ts',
-  'test/unit/runtime/tracer/function-keeper.test.ts',
   // Bundled systems rarely change, and history-hashes.test.ts runs one seed of each in the fast tier.
   'test/simulation/{two-phase-commit,job-runner,lock-server,log-broker}.test.ts',
   'test/simulation/{quorum-register,raft-core}.test.ts',

@@ -48,7 +48,7 @@ export const delayFunctions = defineNemesis<PlannedDelay, Delay>({
     {
       fault: 'delay-functions',
       measured: ['breakpoints'],
-      threshold: 'every name exists, every target can be traced, and at least one thread was held',
+      threshold: 'every name exists, and at least one thread was held',
       otherwise: '`no thread of n1 entered applySnapshot`',
     },
   ],

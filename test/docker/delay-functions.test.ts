@@ -68,29 +68,26 @@ describeWithEngine('delayed functions', () => {
       expect([verdict, checkers['set-full'].verdict]).toEqual(['invalid', 'invalid']);
     });
 
-    (runtime === 'docker' ? it : nightlyTest)(
-      'leave no process held or traced if Ordeal is killed',
-      async () => {
-        const run = start([delay(100, 90_000, 'start_worker', 60_000)]);
-        try {
-          const server = await heldServer();
-          const tracer = tracerOf(server);
-          run.kill('SIGKILL');
-          await vi.waitUntil(() => ['', 'Z'].includes(stateOf(tracer)), { timeout: 30_000 });
-          expect(tracerOf(server)).toBe(0);
-          // A container outlives Ordeal until `ordeal clean`.
-          expect(stateOf(server)).toMatch(runtime === 'docker' ? /^[RS]$/ : /^[^tT]?$/);
-        } finally {
-          run.kill('SIGKILL');
-          await run;
-          const left = await findLeftovers(engine());
-          await removeAll(
-            engine(),
-            left.filter((one) => one.run?.includes('racy-store')),
-          );
-        }
-      },
-    );
+    nightlyTest('leave no process held or traced if Ordeal is killed', async () => {
+      const run = start([delay(100, 90_000, 'start_worker', 60_000)]);
+      try {
+        const server = await heldServer();
+        const tracer = tracerOf(server);
+        run.kill('SIGKILL');
+        await vi.waitUntil(() => ['', 'Z'].includes(stateOf(tracer)), { timeout: 30_000 });
+        expect(tracerOf(server)).toBe(0);
+        // A container outlives Ordeal until `ordeal clean`.
+        expect(stateOf(server)).toMatch(runtime === 'docker' ? /^[RS]$/ : /^[^tT]?$/);
+      } finally {
+        run.kill('SIGKILL');
+        await run;
+        const left = await findLeftovers(engine());
+        await removeAll(
+          engine(),
+          left.filter((one) => one.run?.includes('racy-store')),
+        );
+      }
+    });
 
     nightlyTest(
       'outlive a restart, and overlap a pause, a clock jump and a power loss',

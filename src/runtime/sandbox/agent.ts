@@ -23,6 +23,12 @@ import type { DatagramCounts, TransitRequest } from './prober.ts';
 import type { RelayRoute, RelayState } from './relay.ts';
 import type { TracedNode, TraceReport, TracerFile } from './tracing/protocol.ts';
 
+/**
+ * An agent answers no request while it reads a program's symbols. That takes 7 s for mongod, and the
+ * agents of all nodes do it at once, possibly on one busy core.
+ */
+const TRACING_DEADLINE_MS = 120_000;
+
 type WithoutId<T> = T extends unknown ? Omit<T, 'id'> : never;
 
 /** One sandbox's agent. */
@@ -207,6 +213,7 @@ class DistantAgent
 
   async openTracer(file: TracerFile, report: (report: TraceReport) => void): Promise<void> {
     this.#reportTrace = report;
+    this.answerDeadlineMs = TRACING_DEADLINE_MS;
     await this.#ask({ op: 'open-tracer', file }, 'installing the tracer');
   }
 

@@ -32,6 +32,7 @@ interface Waiting {
 
 /** A `Notice` is a message that the other end sends without a request. */
 export class Channel<Notice extends object> {
+  protected answerDeadlineMs = ANSWER_DEADLINE_MS;
   readonly #line: AgentLine;
   readonly #where: string;
   readonly #waiting = new Map<number, Waiting>();
@@ -95,7 +96,7 @@ export class Channel<Notice extends object> {
       else this.#line.write(`${JSON.stringify({ ...request, id })}\n`);
     });
     try {
-      return await withDeadline(answer, ANSWER_DEADLINE_MS, what);
+      return await withDeadline(answer, this.answerDeadlineMs, what);
     } catch (error) {
       throw new HarnessError({
         message: `${what} failed in ${this.#where}: ${messageOf(error)}`,

@@ -13,6 +13,8 @@ import { ServerFunctions } from '../../../src/runtime/sandbox/tracing/server-fun
 import { createStage } from './support/carry-out.ts';
 
 const TRACED = { functions: 1, unknown: [] };
+const DOWN = { functions: 0, limit: LIMITS.absent };
+const STRIPPED = { functions: 0, unknown: ['a'], limit: 'stripped' };
 const on = (...nodes) => ({ select: 'nodes', nodes });
 const delay = (at, until, functions, delayMs = 20, targets = on('n1', 'n2')) => ({
   ...{ id: `f${at}`, kind: 'delay-functions', at, until, targets },
@@ -67,7 +69,8 @@ it('misses without a hold, and is healed on time', async () => {
 it.each([
   [{ n1: { unknown: ['b'] }, n2: { unknown: ['b'] } }, false, 'has a function named b'],
   [{ n1: { unknown: ['b'] }, n2: { functions: 0 } }, false, 'has a function named b'],
-  [{ n2: { functions: 0, limit: 'a JVM' } }, false, 'n2 cannot be traced: a JVM'],
+  [{ n2: { functions: 0, limit: 'a JVM' } }, true, 'in a; n2 cannot be traced: a JVM'],
+  [{ n1: DOWN, n2: DOWN }, true, '1 hold on n1'],
   [{ n2: { failure: 'it exited' } }, false, 'the tracer of n2 failed: it exited'],
   [{ n1: { unknown: ['b'] } }, true, '1 hold on n1'],
 ])('with a hold and the statuses %j, effective is %s', async (statuses, effective, summary) => {
@@ -77,6 +80,17 @@ it.each([
     summary: expect.stringContaining(summary),
   });
   expect(records[0].evidence.missed).toBeUndefined();
+});
+
+it.each([
+  [{ n2: DOWN }, true, /^no thread of n1 entered a; n2 cannot be traced/],
+  [{ n1: STRIPPED, n2: STRIPPED }, undefined, /^n1.+n2 cannot be traced: stripped$/],
+  [{ n1: STRIPPED, n2: { functions: 0 } }, undefined, /^n1 cannot be traced/],
+  [{ n1: { functions: 0, unknown: ['a'] }, n2: DOWN }, undefined, /has a function named a/],
+])('without a hold and with the statuses %j, missed is %s', async (statuses, missed, summary) => {
+  const [{ evidence }] = (await execute([delay(100, 200, ['a'])], {}, statuses)).records;
+  expect([evidence.effective, evidence.missed]).toEqual([false, missed]);
+  expect(evidence.summary).toMatch(summary);
 });
 
 it('joins overlapping faults, and ends the tracing with the last', async () => {

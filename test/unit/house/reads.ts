@@ -39,6 +39,7 @@ const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
     'runtime/docker/node-image.ts',
     'runtime/host/compile-c.ts',
   ],
+  'reads the tracer that Ordeal has compiled': ['runtime/docker/server-sidecars.ts'],
   'reads /proc, /sys, /etc, or the markers of a live run': [
     'base/owner.ts',
     'runtime/docker/host-apt.ts',

@@ -11,7 +11,7 @@ import {
 } from '../../../../src/runtime/sandbox/functions/symbols/program.ts';
 import { isThere } from '../../../support/requirements.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
-import { slowDescribe, slowTest } from '../../../support/tiers.ts';
+import { nightlyTest, slowDescribe } from '../../../support/tiers.ts';
 import { bytesOf, goImage, nativeImage, TEXT } from './images.ts';
 
 const folder = temporaryFolder('symbols');
@@ -74,7 +74,7 @@ describe('a symbol table', () => {
     expect(found).toEqual([['put'], ['db::get', 'db::get'], [], []]);
   });
 
-  slowTest('lists the largest of 200,000 functions, and still finds the others', () => {
+  nightlyTest('lists the largest of 200,000 functions, and still finds the others', () => {
     const code = Array.from({ length: 200_000 }, (_, n) => ({
       name: `f${n}`,
       hex: n % 4 ? 'c3' : '90c3',
@@ -153,7 +153,7 @@ describe('an unsupported file', () => {
     expect(() => readProgram(folder)).toThrow(UnsupportedProgram);
   });
 
-  slowTest('causes no other error, whichever byte is damaged', () => {
+  nightlyTest('causes no other error, whichever byte is damaged', () => {
     for (const image of [goImage(26), nativeImage([{ name: '_ZN1a1bEv', hex: '90ffd0c3' }])])
       for (const [at, byte] of image.entries()) {
         writeFileSync(path, Buffer.from(image).fill(byte ^ 0xff, at, at + 1), {
