@@ -2,6 +2,7 @@
 
 import type { ScenarioParams, ScenarioStep } from '../../src/faults/vocabulary/scenario.ts';
 import { halves } from '../parts/narrowing.ts';
+import { hasFault } from './race.ts';
 
 type Steps = readonly ScenarioStep[];
 
@@ -22,10 +23,6 @@ export function fewerSteps({ name, ...params }: ScenarioParams): readonly Scenar
   }
   const distinct = new Map(variants.map((each) => [JSON.stringify(each), each]));
   return [...distinct.values()].sort((a, b) => stepCount(a) - stepCount(b));
-}
-
-function hasFault(steps: Steps): boolean {
-  return steps.some((step) => 'inject' in step || 'promote' in step);
 }
 
 function smallerRaces({ race, ...params }: ScenarioParams): readonly ScenarioParams[] {

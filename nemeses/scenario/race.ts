@@ -33,6 +33,15 @@ export function hasTransition(steps: readonly ScenarioStep[]): boolean {
   return isDisturbed;
 }
 
+/** Whether it is a race without a fault, an operation or a delay. A sweep learns from such a race. */
+export function onlyObserves({ race, steps }: ScenarioParams = { steps: [] }): boolean {
+  return race !== undefined && !race.operation && !race.functions && !hasFault(steps);
+}
+
+export function hasFault(steps: readonly ScenarioStep[]): boolean {
+  return steps.some((step) => 'inject' in step || 'promote' in step);
+}
+
 export function raceProblems({ race, steps, trigger }: ScenarioParams): readonly FieldProblem[] {
   if (race === undefined) return [];
   const [mode, other] = (['functions', 'holdAt', 'learn'] as const).filter((name) => race[name]);

@@ -4,6 +4,7 @@
 
 import type { CheckResult, Verdict } from '../../checkers/checker.ts';
 import { filesOfFault, kindNamed, OWN, pointOf, scenarioOf } from '../../nemeses/index.ts';
+import { onlyObserves } from '../../nemeses/scenario/race.ts';
 import { count } from '../base/text.ts';
 import { metNothing, notCarriedOut } from '../faults/punctuality.ts';
 import {
@@ -76,6 +77,10 @@ export function doubtFaults(
   tentativeNemeses: readonly string[] = [],
 ): readonly Doubt[] {
   if (plan === null) return [];
+  const [first, ...later] = plan;
+  const needsNoFault =
+    first && onlyObserves(scenarioOf(first)) && later.every((planned) => planned.mayMiss);
+  if (needsNoFault && faults.length === 0) return [];
   const isOptional = ({ id }: FaultRecord): boolean =>
     isGenerated ||
     plan.some(

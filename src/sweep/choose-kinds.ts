@@ -176,7 +176,7 @@ function eventsOf({
 }: KindRequest): PlannedEvents | undefined {
   const isWanted = wantsEvents(chosen, spec, points);
   if (!(stored === null ? isWanted : stored.resume?.hasEvents)) return undefined;
-  return planEvents(chosen, spec, capabilities, levels?.includes('races'));
+  return planEvents(chosen, spec, capabilities, levels);
 }
 
 function requireScenarios(

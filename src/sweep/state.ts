@@ -306,7 +306,8 @@ export class SweepState {
 
   noteUnmet(key: string, why: string): void {
     const [{ point }] = this.ledger.chainOf(key) as [PointFault];
-    this.warnings.add(unreachedWarning((point as EventPoint).scenario, why));
+    if (point.phase === 'race' && point.race?.operation) this.races?.noteUnreached(point, why);
+    else this.warnings.add(unreachedWarning((point as EventPoint).scenario, why));
     this.ledger.settle(key, 'not-reached');
   }
 
@@ -314,6 +315,11 @@ export class SweepState {
     const { ledger } = this;
     const [fault] = ledger.chainOf(key) as [PointFault];
     const { point } = fault;
+    ledger.settle(key, 'skipped');
+    if (point.phase === 'race' && this.races) {
+      this.races.noteUnreached(point, why);
+      return;
+    }
     const text = `not tested: ${ledger.labels.faults(fault)}: ${why}`;
     const isScenario = point.kind === 'events' && point.phase === 'scenario';
     this.notes.add(text);
@@ -322,7 +328,6 @@ export class SweepState {
       text,
       ...(isScenario && { subject: point.scenario }),
     });
-    ledger.settle(key, 'skipped');
   }
 
   report(activity: string): void {

@@ -48,6 +48,7 @@ export async function performRuns(state: SweepState): Promise<void> {
     state.fail(error);
   }
   await state.runs.close();
+  state.races?.noteRefusals();
 }
 
 /** Starts each group's next run as soon as it may. One group can find work for another. */

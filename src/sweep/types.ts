@@ -199,6 +199,7 @@ export interface SweepWarning extends Omit<RunWarning, 'code'> {
     | 'repeats-finding'
     | 'events-unseen'
     | 'races-omitted'
+    | 'race-not-reached'
     | 'regression-skipped'
     | 'points-not-swept'
     | 'start-abandoned';

@@ -46,6 +46,7 @@ export const limitLabels: Readonly<Record<LimitCode, Label | null>> = {
   'scenario-not-reached': { general: 'some scenarios', of: (name) => `scenario ${name}` },
   'events-unseen': { general: 'some events', of: (name) => `faults at ${name}` },
   'races-omitted': { general: 'some races', of: (name) => `races with ${name}` },
+  'race-not-reached': { general: 'some races', of: (name) => name },
   'point-not-reached': { general: 'points that did not recur' },
   'nemesis-untested': { general: 'some nemeses', of: (name) => `${name} faults` },
   'nemesis-unavailable': { general: 'some nemeses', of: (name) => `${name} faults` },

@@ -1,7 +1,9 @@
 // The steps of a scenario as instructions that a person can follow.
 
+import { raceText } from '../../../nemeses/scenario/race-words.ts';
 import { eventText, INJECTIONS, subjectText } from '../../../nemeses/scenario/words.ts';
 import type { EventPoint } from '../../faults/vocabulary/point.ts';
+import type { RaceParams } from '../../faults/vocabulary/race.ts';
 import type {
   AwaitStep,
   CastRole,
@@ -38,13 +40,15 @@ const LAST_STEP = 'Heal any remaining faults, and wait until the cluster serves 
 
 /** `point` caused the violation. If it is a whole scenario, the plan's trigger did not fire. */
 export function stepLists(
-  { steps, trigger }: ScenarioParams,
+  { steps, trigger, race = {} }: ScenarioParams,
   point: EventPoint,
 ): readonly StepList[] {
   const hasRoles = !point.hasNoRoles;
   const texts = (list: readonly ScenarioStep[]): readonly string[] => [
     // Without a leader, a promotion does nothing.
-    ...list.flatMap((step) => ('promote' in step && !hasRoles ? [] : stepText(step, hasRoles))),
+    ...list.flatMap((step) =>
+      'promote' in step && !hasRoles ? [] : stepText(step, hasRoles, race),
+    ),
     LAST_STEP,
   ];
   if (trigger === undefined || point.phase === 'scenario') return [{ steps: texts(steps) }];
@@ -70,10 +74,18 @@ function injectionText(fault: StepFault, nodes: string, peers = 'all other nodes
   return INJECTIONS[fault](nodes, peers);
 }
 
-function stepText(step: ScenarioStep, hasRoles: boolean): string {
+function raceStepText(race: RaceParams, nodes: string): string {
+  const text = raceText(race);
+  if (text === null) return `Observe ${nodes}`;
+  const where = race.functions ? 'any node' : nodes;
+  const length = race.delayMs === undefined ? '' : ` (${race.delayMs} ms for each hold)`;
+  return `Until the next recovery, on ${where}: ${text}${length}`;
+}
+
+function stepText(step: ScenarioStep, hasRoles: boolean, race: RaceParams): string {
   const nodes = (role: CastRole): string => nodesText(role, hasRoles);
   if ('await' in step) return waitText(step, hasRoles);
-  if ('race' in step) return `Begin the race on ${nodes(step.race)}`;
+  if ('race' in step) return raceStepText(race, nodes(step.race));
   if ('promote' in step) return `Use partitions to try to get ${nodes(step.promote)} elected`;
   if ('inject' in step)
     return injectionText(step.inject, nodes(step.on), step.from && nodes(step.from));

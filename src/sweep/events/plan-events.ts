@@ -13,6 +13,7 @@ import { changeProblems } from '../../faults/plan/changes.ts';
 import { type Nemesis, NO_TOLERANCE } from '../../faults/vocabulary/nemesis.ts';
 import { type ScenarioStep, type StepFault, stepFaults } from '../../faults/vocabulary/scenario.ts';
 import { hasServers } from '../../registry/node-kind.ts';
+import type { SweepLevel } from '../../run/points/types.ts';
 import type { RunSpec, RunWarning } from '../../run/types.ts';
 import type { Capabilities } from '../../runtime/types.ts';
 import type { Chosen } from '../../spec/choose-parts.ts';
@@ -51,7 +52,7 @@ export function planEvents(
   chosen: Chosen,
   spec: RunSpec,
   capabilities: Capabilities,
-  hasRaces = false,
+  levels: readonly SweepLevel[] = [],
 ): PlannedEvents {
   const notes = new Set<string>();
   const warnings: RunWarning[] = [];
@@ -85,11 +86,12 @@ export function planEvents(
       .filter(({ nodesMin = 2 }) => spec.nodes >= nodesMin)
       .filter((scenario) => faultsIn(scenario).every((name) => faults.includes(name)));
   const possible = adapt(scenarios);
-  const races = hasRaces
+  const races = levels.includes('races')
     ? planRaces(chosen, adapt(transitionsWith(faults)), capabilities)
     : undefined;
   const certain = possible.filter((scenario) => kind === 'none' || suits(scenario, 'known'));
-  refuseUnused(chosen, certain, [...notes], races);
+  const performed = races && levels.length === 1 ? races.transitions : certain;
+  refuseUnused(chosen, performed, [...notes], races);
   const isDefaultRate = suppliedLoad(chosen).rate === undefined && hasServers(chosen.system);
   const defaults = scenarioDefaults(chosen, spec);
   if (Object.keys(defaults).length > 0)
@@ -168,6 +170,6 @@ function refuseUnused(
     message: `--nemesis: no scenario for this system uses ${unused ?? 'only these nemeses'}`,
     hint:
       notes.find((note) => note.includes(`nemesis ${unused}:`)) ??
-      'scenarios use partition, kill and pause, and combine partition with power, clock, disk and membership',
+      `scenarios use partition, kill and pause, and combine partition with power, clock, disk and membership${races ? '; races use partition, kill and one-shot custom nemeses' : ''}`,
   });
 }

@@ -10,7 +10,7 @@ import type { SweepResults } from '../types.ts';
 import type { Warnings } from '../warnings.ts';
 import { heldRaces } from './held-races.ts';
 import { type PlannedRaces, untracedWarning } from './plan-races.ts';
-import { isRace, raceOf, racePoint, type Survey } from './race-points.ts';
+import { isRace, raceOf, racePoint, raceSubject, type Survey } from './race-points.ts';
 
 /** Stored for `--resume`. */
 interface RaceFacts {
@@ -26,7 +26,7 @@ export class RaceLevel {
   readonly #ledger: Ledger;
   readonly #warnings: Warnings;
   readonly #surveys: Map<string, Survey>;
-  /** The operations that have succeeded at least once. */
+  /** The operations that have succeeded at least once, by name and by `raceSubject`. */
   readonly #succeeded: Set<string>;
   readonly #delayed: Set<string>;
   #isLearned = false;
@@ -74,10 +74,11 @@ export class RaceLevel {
     }
   }
 
-  #note({ id, scenario, race: { operation } = {} }: EventPoint, record: RaceRecord): void {
+  #note(point: EventPoint, record: RaceRecord): void {
+    const { id, scenario, race: { operation } = {} } = point;
     const { rare = [], files = [], delayed = [], operations, limit } = record;
     for (const name of delayed) this.#delayed.add(name);
-    if (operation && operations?.succeeded) this.#succeeded.add(operation);
+    if (operation && operations?.succeeded) this.#succeeded.add(operation).add(raceSubject(point));
     if (limit !== undefined) this.#warnings.note(untracedWarning(limit));
     if (this.#isLearned || !this.#ledger.isSurvey(id)) return;
     const known = this.#surveys.get(id);
@@ -115,6 +116,26 @@ export class RaceLevel {
       learned: names.length,
       delayed: names.filter((name) => this.#delayed.has(name)).length,
     };
+  }
+
+  /** The limit names only this operation, because the transition's other races may have run. */
+  noteUnreached(point: EventPoint, why: string): void {
+    const subject = raceSubject(point);
+    this.#warnings.add({
+      code: 'race-not-reached',
+      subject,
+      text: `not tested: ${subject}: ${why}`,
+    });
+  }
+
+  /** Call it after the last run. A correct system may refuse an operation throughout a transition. */
+  noteRefusals(): void {
+    for (const { seen, status } of this.#ledger.trials) {
+      const { point } = seen;
+      if (status !== 'passed' || point.kind !== 'events' || !point.race?.operation) continue;
+      if (!this.#succeeded.has(raceSubject(point)))
+        this.noteUnreached(point, 'each attempt at the operation failed');
+    }
   }
 
   /** The reasons for `unknown` once all races have been tried. */

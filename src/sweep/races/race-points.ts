@@ -24,6 +24,11 @@ export function isRace(race: RaceParams | undefined): boolean {
   return hasHolds(race) || race?.operation !== undefined;
 }
 
+/** "defragment in race-in-catch-up". */
+export function raceSubject({ scenario, race }: EventPoint): string {
+  return `${race?.operation ?? 'some races'} in ${scenario}`;
+}
+
 export function racePoint(
   scenario: string,
   race: RaceParams,

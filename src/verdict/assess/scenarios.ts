@@ -100,7 +100,8 @@ function ofScenario(
     case 'missed':
       return ofMissedEvent(planned, earlier, policy);
     case 'impossible':
-      return afterImpossible(fault, record.reason ?? '', run.isRequested);
+      // An operation need not suit each transition. The sweep checks that it succeeds in one.
+      return afterImpossible(fault, record.reason ?? '', run.isRequested && !record.race);
     case 'unfinished':
       return afterInconclusive(fault, whyInconclusive(run), earlier);
   }

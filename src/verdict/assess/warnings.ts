@@ -22,6 +22,7 @@ const scopes: Readonly<Partial<Record<SweepWarning['code'], Scope>>> = {
   'check-warning': 'workload',
   'regression-skipped': 'attempt',
   'scenario-not-reached': 'attempt',
+  'race-not-reached': 'attempt',
   'repeats-finding': 'attempt',
   'scenario-skipped': 'attempt',
 };

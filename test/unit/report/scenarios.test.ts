@@ -167,6 +167,14 @@ it('describes the steps, and those of a trigger only if it fired', () => {
   );
 });
 
+it.each([
+  [{ operation: 'compact' }, 'the chosen follower: `compact` runs'],
+  [{ functions: ['load'], delayMs: 50 }, 'any node: `load` is delayed (50 ms for each hold)'],
+])('says what the race %j does', (race, text) => {
+  const [list] = stepLists({ steps: [{ race: 'follower' }], race }, scenario('race-in-restart'));
+  expect(list?.steps[0]).toBe(`Until the next recovery, on ${text}`);
+});
+
 it('words an unconfirmed violation by its scenarios', () => {
   const faults = [...unconfirmed.faults, ...unconfirmed.similar];
   expect(confirmationText(unconfirmed)).toBe('observed, but not confirmed on a fresh cluster');

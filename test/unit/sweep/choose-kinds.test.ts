@@ -98,6 +98,7 @@ it('kills no node in a race if --nemesis excludes that', async () => {
 it.each([
   [{ system: 'raft-kv' }, 'has no operations, and no function can be delayed'],
   [{ system: 'etcd', nodes: 1 }, '--level races: etcd has no scenarios'],
+  [{ system: 'etcd', nemesis: ['kill', 'pause'] }, 'no scenario for this system uses pause'],
 ])('refuses races for %j', async (request, text) => {
   await expect(plan(request, { levels: ['races'] }, ['trace-functions'])).rejects.toThrow(text);
 });

@@ -32,7 +32,7 @@ function sweepRaces({
     },
     record: ({ name, race }) => {
       if (race === undefined) return null;
-      const { outcome = 'performed', ...changes } = record(race) || {};
+      const { outcome = 'performed', ...changes } = record(race, name) || {};
       const operations = race.operation && { begun: 1, succeeded: 1 };
       const learned = race.learn && name === CATCH_UP && { rare: functions(40), files: [RENAME] };
       return { outcome, race: { operations, delayed: race.functions, ...learned, ...changes } };
@@ -65,6 +65,24 @@ describe('a correct system', () => {
     expect(performed.findLastIndex(({ race }) => !race)).toBe(first - 1);
     const valid = levels.filter(({ result }) => result === 'valid');
     expect(valid.map((each) => each.level)).toEqual([level, 'races']);
+  });
+
+  it.each([
+    ['races', 'core'],
+    ['races', 'scenarios'],
+    ['core', 'races'],
+    ['scenarios', 'races'],
+  ])('is extended from %s to %s without repetitions', async (first, second) => {
+    const begin = first === 'races' ? sweepRaces : sweepEvents;
+    const stored = await begin({ selection: { levels: [first] } });
+    const { levels, performed } = await sweepRaces({
+      stored,
+      selection: { levels: [first, second] },
+    });
+    const valid = levels.filter(({ result }) => result === 'valid');
+    expect(valid.map(({ level }) => level).sort()).toEqual([first, second].sort());
+    expect([...new Set(performed.map(({ race }) => Boolean(race)))]).toEqual([second === 'races']);
+    expect(performed.some(({ trigger }) => trigger)).toBe(second === 'core');
   });
 
   it('continues after an interruption, without new surveys', async () => {
@@ -109,6 +127,11 @@ describe('a violation', () => {
     expect(recurrence).toEqual({ failed: 3, clusters: 3 });
   });
 
+  it('counts if the run that measures a failover shows it', async () => {
+    const { verdict } = await sweepRaces({ result: ([first]) => first && !first.race && LOST });
+    expect(verdict).toBe('invalid');
+  });
+
   it('counts even if it never recurs', async () => {
     let luck = 1;
     expect((await sweepRaces({ fails: (race) => race.functions && luck-- > 0 })).verdict).toBe(
@@ -125,6 +148,19 @@ describe('what was not tested', () => {
     expect(results.verdict).toBe('valid');
     expect(limitsOf(results)).toContain('races with delayed functions');
     expect(results.notes.join()).toContain('it runs in a JVM');
+  });
+
+  it.each([
+    ['is refused', { operations: { begun: 2, succeeded: 0 } }],
+    ['does not apply', { outcome: 'impossible', operations: { begun: 0, succeeded: 0 } }],
+  ])('names the transition in which an operation %s', async (_, changes) => {
+    const stored = await sweepRaces({
+      chosen: { system: {}, request: { nemesis: ['partition', 'defragment'] } },
+      record: ({ operation }, name) => operation && name === CATCH_UP && changes,
+    });
+    expect(stored.verdict).toBe('valid');
+    expect(limitsOf(stored)).toContain(`defragment in ${CATCH_UP}`);
+    expect(stored.warnings.map(({ code }) => code)).toEqual(['race-not-reached']);
   });
 
   it.each([

@@ -53,7 +53,8 @@ export class Race {
   #schedules: readonly Promise<void>[] = [];
   #releasing: Promise<void> | undefined;
   #fileHolds = 0;
-  #isRetried = false;
+  /** Set by `retryOperation`, whose attempts are not part of the race. */
+  #countsBeforeRetry: RaceRecord['operations'];
 
   constructor(id: string, scenario: ScenarioParams, params: RaceParams, parts: RaceParts) {
     const { run, live, controller } = parts;
@@ -71,7 +72,9 @@ export class Race {
   get record(): RaceRecord {
     return {
       nodes: this.#nodes,
-      ...(this.#attempts && { operations: { ...this.#attempts.counts } }),
+      ...(this.#attempts && {
+        operations: this.#countsBeforeRetry ?? { ...this.#attempts.counts },
+      }),
       ...this.#tracing?.record,
       ...(watchesFiles(this.#scenario) && { files: [...this.#files] }),
     };
@@ -90,7 +93,7 @@ export class Race {
         outcome: 'impossible',
         reason: `${operation.name} does not apply to these nodes or this workload`,
       };
-    if (counts.succeeded > 0 || !this.#isRetried) return undefined;
+    if (counts.succeeded > 0 || !this.#countsBeforeRetry) return undefined;
     return { outcome: 'impossible', reason: `${operation.name} never succeeded: ${lastError}` };
   }
 
@@ -186,7 +189,7 @@ export class Race {
   async retryOperation(): Promise<void> {
     const { scope, signal } = this.#parts;
     if (this.#attempts === null || this.miss !== undefined) return;
-    this.#isRetried = true;
+    this.#countsBeforeRetry = { ...this.#attempts.counts };
     for (const node of new Set([...this.#nodes, ...scope.nodes]))
       if (this.#attempts.counts.succeeded === 0 && !signal.aborted)
         await this.#attempts.start(node);

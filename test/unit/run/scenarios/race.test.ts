@@ -90,6 +90,7 @@ describe('the operation of a race', () => {
       expected,
       expected === 'valid' ? 'performed' : 'impossible',
     ]);
+    expect(record.race.operations.succeeded).toBe(0);
   });
 
   it('runs a custom nemesis on its own targets, one at a time', async () => {
@@ -208,6 +209,12 @@ describe('a race that learns', () => {
     const { verdict, record } = await servers.race(planOf({ learn: true }, LOAD));
     expect([verdict, record.race.rare]).toEqual(['valid', [{ name: 'snapshot', sites: 2 }]]);
     expect([...servers.rules.values()]).toEqual([null, null, null]);
+  });
+
+  it('needs no fault, for a system that must not be killed', async () => {
+    const steps = LOAD.filter((step) => !('inject' in step));
+    const { verdict, doubts } = await new Racer().race(planOf({ learn: true }, steps));
+    expect([verdict, doubts]).toEqual(['valid', []]);
   });
 
   it('reports why a server cannot be traced', async () => {
