@@ -181,6 +181,10 @@ export class SweepState {
     return this.#leftMs <= 0;
   }
 
+  get hasEnded(): boolean {
+    return this.isLate || this.signal.aborted;
+  }
+
   /** A crash is not a violation if a restart policy makes up for it, but the user should know. */
   #noteCrashes({ name, results: { crashes = [], faults, verdict } }: FinishedRun): void {
     for (const { node, time } of verdict === 'valid' ? crashes : []) {

@@ -33,6 +33,7 @@ const CRASHED = 'recovery/crashed';
 const FAULTS_LISTED_MAX = 3;
 
 type Named = Pick<Finding, 'signature' | 'id'>;
+export type TriggerFacts = Pick<SweepViolation, 'recurrence' | 'anyFault' | 'isSimplest'>;
 
 export class Violations {
   readonly #confirmed: SweepViolation[];
@@ -153,11 +154,7 @@ export class Violations {
   }
 
   /** Makes the only scenario of this run the trigger of that violation, and returns the violation. */
-  setTrigger(
-    id: string,
-    run: FinishedRun,
-    facts: Pick<SweepViolation, 'recurrence' | 'anyFault' | 'isSimplest'>,
-  ): SweepViolation {
+  setTrigger(id: string, run: FinishedRun, facts: TriggerFacts): SweepViolation {
     const known = this.ofCluster(id) as SweepViolation;
     const faults = faultsOf(run);
     const condition = facts.anyFault

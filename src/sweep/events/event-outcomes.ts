@@ -14,6 +14,7 @@ import { EVENT_POLICY } from '../../verdict/assess/policy.ts';
 import type { Decision, ScenarioRun } from '../../verdict/assess/types.ts';
 import { assess } from '../../verdict/assess.ts';
 import type { Finding } from '../../verdict/outcome.ts';
+import { idOf } from '../../verdict/outcome.ts';
 import { PARTS } from '../races/narrow-race.ts';
 import { needsRestartAfter, preventsRestart } from '../repeated-faults.ts';
 import { isScenarioLevel } from '../required-levels.ts';
@@ -112,12 +113,23 @@ export class EventOutcomes {
 
   /** The likely causes of violations come first, and repetitions last. Races come after `core`. */
   rankOf(task: EventTask): number {
-    if (this.#state.decisions.likelyCauses.has(keyOf(task))) return -1;
+    if (this.#state.decisions.likelyCauses.has(keyOf(task)) && !this.#repeatsRace(task)) return -1;
     // The other races wait for the surveys. One that has shared a failed run is unlikely to be news.
     if (this.#state.ledger.isSurvey(task.point.id)) return RACE_RANK - 1;
     if (task.point.phase === 'race')
       return RACE_RANK + this.#missesOf(task) + Number(this.#alone.has(keyOf(task)));
     return task.point.phase === 'scenario' ? task.turn : this.#missesOf(task);
+  }
+
+  /** Whether this race was the likely cause only of findings that are known, or are being confirmed. */
+  #repeatsRace(task: EventTask): boolean {
+    if (task.point.phase !== 'race') return false;
+    const { decisions, ledger, violations } = this.#state;
+    const findingsOf = (key: string): readonly Finding[] => decisions.likelyCauses.get(key) ?? [];
+    const running = [...ledger.claimed].flatMap(findingsOf).map(idOf);
+    return findingsOf(keyOf(task)).every(
+      (each) => violations.explains(each) || running.includes(idOf(each)),
+    );
   }
 
   async settle(run: FinishedRun, tasks: readonly EventTask[]): Promise<void> {

@@ -10,6 +10,7 @@ import {
   watchesFiles,
 } from '../../faults/vocabulary/scenario.ts';
 import { runDefaults } from '../../run/defaults.ts';
+import { idsOfRun } from '../../run/findings.ts';
 import type { RunSpec } from '../../run/types.ts';
 import type { PlannedFault } from '../../runtime/faults.ts';
 import { includesCore } from '../required-levels.ts';
@@ -35,6 +36,10 @@ export interface EventTask extends EventFault {
 export interface Attempt {
   readonly task: EventTask;
   readonly run: FinishedRun;
+}
+
+export function shows({ results }: FinishedRun, id: string): boolean {
+  return idsOfRun(results).includes(id);
 }
 
 /** The run's `scenarios` are in the order of `tasks`, but may end early. Null if the sweep has ended. */

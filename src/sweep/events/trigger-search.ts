@@ -2,7 +2,6 @@
 
 import { join } from 'node:path';
 import { LONE_FAULTS } from '../../../nemeses/scenario/catalog.ts';
-import type { RaceParams } from '../../faults/vocabulary/race.ts';
 import { type StepFault, triggerFaults } from '../../faults/vocabulary/scenario.ts';
 import { findingsOfRun, idsOfRun } from '../../run/findings.ts';
 import { keyOf } from '../../run/points/selection.ts';
@@ -10,21 +9,22 @@ import { recordRecurrence } from '../../search/trials/recurrence.ts';
 import { EVENT_POLICY } from '../../verdict/assess/policy.ts';
 import { keepGaps } from '../../verdict/assess/replacement.ts';
 import { idOf } from '../../verdict/outcome.ts';
-import { narrowRace } from '../races/narrow-race.ts';
 import { raceOf } from '../races/race-points.ts';
+import { RaceSearch } from '../races/race-search.ts';
 import { preventsRestart } from '../repeated-faults.ts';
 import type { SweepState } from '../state.ts';
 import type { FinishedRun } from '../sweep-runs.ts';
 import type { SweepViolation } from '../types.ts';
-import { faultsOf, isLike } from '../violations.ts';
-import { type Attempt, type EventFault, type EventTask, runScenarios } from './event-runs.ts';
+import { faultsOf, isLike, type TriggerFacts } from '../violations.ts';
+import {
+  type Attempt,
+  type EventFault,
+  type EventTask,
+  runScenarios,
+  shows,
+} from './event-runs.ts';
 import { faultsOfScenario, scenarioPoint } from './scenario-points.ts';
 import { compareTriggers, simplerScenarios } from './simpler-triggers.ts';
-
-/** For one id. A violation that three different races show only rarely is probably not caused by them. */
-const RACE_SEARCHES_MAX = 3;
-
-type TriggerFacts = Pick<SweepViolation, 'recurrence' | 'anyFault' | 'isSimplest'>;
 
 export class TriggerSearch {
   /** By id, the searches in progress, and the attempts that began them. */
@@ -35,11 +35,16 @@ export class TriggerSearch {
   readonly #failed: Attempt[] = [];
   /** The failed attempts whose ids have yet to be examined. */
   readonly #queue: Attempt[] = [];
-  /** By id, the points whose races have been narrowed. */
-  readonly #searchedRaces = new Map<string, Set<string>>();
+  readonly #races: RaceSearch;
 
   constructor(state: SweepState) {
     this.#state = state;
+    this.#races = new RaceSearch(state, {
+      failed: this.#failed,
+      active: this.active,
+      attempt: (task, id) => this.#attempt(task, id),
+      confirm: (known, attempt) => this.#confirm(known, attempt),
+    });
   }
 
   /** For an invalid run with one scenario. A known id needs no further run. */
@@ -50,8 +55,7 @@ export class TriggerSearch {
       for (const id of idsOfRun(attempt.run.results)) {
         const known = state.violations.ofCluster(id);
         if (known === undefined || this.active.has(id)) continue;
-        if (attempt.task.point.race)
-          await this.#searchRaces(id).finally(() => this.active.delete(id));
+        if (attempt.task.point.race) await this.#races.examine(id);
         else if (known.isSimplest) this.#adoptIfSimpler(known, attempt);
         else await this.#search(known, attempt).finally(() => this.active.delete(id));
       }
@@ -79,7 +83,7 @@ export class TriggerSearch {
 
   async #search(known: SweepViolation, first: Attempt): Promise<void> {
     const id = idOf(known);
-    if (known.recurrence && this.#hasEnded) return;
+    if (known.recurrence && this.#state.hasEnded) return;
     this.active.set(id, first);
     const simplest = await this.#simplest(id, first);
     // Before a resume, an interrupted search may have come further.
@@ -88,39 +92,9 @@ export class TriggerSearch {
     this.#state.announce([this.#state.violations.setTrigger(id, simplest.run, facts)]);
   }
 
-  /** Narrows the races that have shown this id, until one of them shows it on most clusters. */
-  async #searchRaces(id: string): Promise<void> {
-    const state = this.#state;
-    const searched = this.#searchedRaces.get(id) ?? new Set();
-    this.#searchedRaces.set(id, searched);
-    while (searched.size < RACE_SEARCHES_MAX) {
-      const known = state.violations.ofCluster(id) as SweepViolation;
-      const first = this.#failed.find(
-        ({ task: { point }, run }) => point.race && !searched.has(point.id) && shows(run, id),
-      );
-      const isDone = this.#hasEnded ? known.recurrence : known.isSimplest && rateOf(known) > 0.5;
-      if (first === undefined || isDone) return;
-      searched.add(first.task.point.id);
-      this.active.set(id, first);
-      let best = known.isSimplest ? known : undefined;
-      // The narrowest race may have failed by chance, so the first one is its fallback.
-      for (const attempt of new Set([await this.#narrowest(id, first), first])) {
-        const facts = await this.#confirm(known, attempt);
-        if (best === undefined || (facts.isSimplest && rateOf(facts) > rateOf(best)))
-          best = state.violations.setTrigger(id, attempt.run, facts);
-        if (rateOf(best) > 0.5) break;
-      }
-      if (best && best !== known) state.announce([best]);
-    }
-  }
-
-  async #narrowest(id: string, first: Attempt): Promise<Attempt> {
-    const attempt = async (race: RaceParams): Promise<Attempt | null> => {
-      const task = { ...first.task, point: { ...first.task.point, race } };
-      const run = (await this.#repeat(task, 1, id)).find((each) => shows(each, id));
-      return run ? { task, run } : null;
-    };
-    return narrowRace(first, attempt);
+  async #attempt(task: EventTask, id: string): Promise<Attempt | null> {
+    const run = (await this.#repeat(task, 1, id)).find((each) => shows(each, id));
+    return run ? { task, run } : null;
   }
 
   /** Repeats the attempt on fresh clusters. */
@@ -141,7 +115,7 @@ export class TriggerSearch {
       hits,
       of: recurrence.clusters - 1,
     });
-    return { recurrence, ...(anyFault && { anyFault }), isSimplest: !this.#hasEnded };
+    return { recurrence, ...(anyFault && { anyFault }), isSimplest: !this.#state.hasEnded };
   }
 
   async #simplest(id: string, first: Attempt): Promise<Attempt> {
@@ -235,16 +209,4 @@ export class TriggerSearch {
       (scenario) => this.#hasPassed(scenario) && faultsOfScenario({ scenario }).includes(kind),
     );
   }
-
-  get #hasEnded(): boolean {
-    return this.#state.isLate || this.#state.signal.aborted;
-  }
-}
-
-function rateOf({ recurrence }: TriggerFacts): number {
-  return recurrence ? recurrence.failed / recurrence.clusters : 0;
-}
-
-function shows({ results }: FinishedRun, id: string): boolean {
-  return idsOfRun(results).includes(id);
 }

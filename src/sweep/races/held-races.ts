@@ -38,7 +38,8 @@ export function heldRaces(surveys: readonly Survey[], settings: HoldSettings): H
     .sort((a, b) => a.rank - b.rank)
     .map(({ share, race }) => ({
       ...racePoint(share.scenario, race, settings.hasLeader),
-      ...(race.functions && { isUnsharded: true as const }),
+      // No other shard may have learned this race.
+      isUnsharded: true as const,
     }));
   const omitted = new Set(shares.flatMap(({ rare }) => rare.map(({ name }) => name)));
   for (const { race } of ranked) for (const name of race.functions ?? []) omitted.delete(name);

@@ -10,16 +10,19 @@ export const PARTS = 4;
 /** A violation that seems to need more functions than this is rare, and further runs would miss it too. */
 const SINGLY_MAX = 8;
 
-/** `attempt` runs a race on a fresh cluster, and resolves to null unless the violation recurs. */
+/**
+ * Returns the narrower races that failed, the narrowest last. `attempt` runs a race on a fresh cluster,
+ * and resolves to null unless the violation recurs.
+ */
 export async function narrowRace(
   first: Attempt,
   attempt: (race: RaceParams) => Promise<Attempt | null>,
-): Promise<Attempt> {
+): Promise<readonly Attempt[]> {
   for (const round of roundsAfter(first)) {
     const found = (await Promise.all(round.map(attempt))).find((each) => each !== null);
-    if (found) return narrowRace(found, attempt);
+    if (found) return [found, ...(await narrowRace(found, attempt))];
   }
-  return first;
+  return [];
 }
 
 /** Narrower races. Those of one round run side by side. */
