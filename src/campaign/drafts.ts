@@ -7,7 +7,7 @@ import { parseDuration } from '../base/duration.ts';
 import { closest } from '../base/suggest.ts';
 import { formatNumber } from '../base/text.ts';
 import { borne } from '../faults/assumptions.ts';
-import { canServe, findSystem, type Registry } from '../registry/registry.ts';
+import { canServe, findSystem, offeredWorkloads, type Registry } from '../registry/registry.ts';
 import type { System } from '../system/system.ts';
 import type { FilePath, LocatedFile } from '../yaml/located-file.ts';
 import { type FileMatrix, type FileSettings, listOf } from './file-types.ts';
@@ -216,7 +216,7 @@ function workloadsOf(
       throw unknown(file, at, 'workload', name, [...registry.workloads.keys()]);
     }
     if (systems.length > 0 && !systems.some((system) => canServe(system, name, registry))) {
-      const offered = systems.flatMap(({ workloads }) => workloads);
+      const offered = systems.flatMap((system) => offeredWorkloads(system, registry));
       const hint = `supported workloads: ${[...new Set(offered)].join(', ')}`;
       throw file.problem(at, `no system in this matrix supports workload ${name}`, hint);
     }
@@ -240,7 +240,7 @@ function servedBy(
   const served = named.filter((name) => canServe(system, name, registry));
   if (served.length > 0) return served;
   const message = `${system.name} supports none of the workloads in this matrix`;
-  const hint = `supported workloads: ${system.workloads.join(', ')}`;
+  const hint = `supported workloads: ${offeredWorkloads(system, registry).join(', ')}`;
   throw file.problem([...path, 'workloads'], message, hint);
 }
 

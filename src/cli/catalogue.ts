@@ -8,7 +8,7 @@ import type { FoundConfig } from '../config/find-config.ts';
 import { runtimesFor } from '../faults/possible.ts';
 import type { Nemesis } from '../faults/vocabulary/nemesis.ts';
 import { openRegistry, trusted } from '../registry/open.ts';
-import { bundled, canServe, type Registry } from '../registry/registry.ts';
+import { bundled, canServe, offeredWorkloads, type Registry } from '../registry/registry.ts';
 import { suiteNames } from '../registry/suites.ts';
 import type { Moment, System, SystemOption } from '../system/system.ts';
 import type { CatalogueName } from './catalogue-names.ts';
@@ -48,14 +48,14 @@ export function catalogue(registry = bundled): readonly Catalogue[] {
   ];
 }
 
-function systemEntries({ systems }: Registry): CatalogueEntry[] {
-  return [...systems.values()].map((system) => ({
+function systemEntries(registry: Registry): CatalogueEntry[] {
+  return [...registry.systems.values()].map((system) => ({
     name: system.name,
     summary: system.summary,
     details: {
       nodes: `${system.nodes.default} by default, at least ${system.nodes.minimum}`,
       roles: system.roles.join(', '),
-      workloads: system.workloads.join(', '),
+      workloads: offeredWorkloads(system, registry).join(', '),
       ...(system.moments === undefined ? {} : { moments: momentList(system.moments) }),
       ...(system.options === undefined ? {} : { options: optionList(system.options) }),
       'makes progress when': system.progress,

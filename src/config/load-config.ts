@@ -37,10 +37,18 @@ export async function withSuites(names: readonly string[]): Promise<Registry> {
       const systems = config.systems.map((each) =>
         withOrigin(systemIn(file, each, workloads, null), each, { suite }),
       );
-      return systems.map((system) => [system.name, system]);
+      return systems.map((system) => [system.name, withOptIn(system, config.workloads)]);
     }),
   );
   return { ...bundled, systems: new Map([...bundled.systems, ...suites]), workloads, suites };
+}
+
+/** A campaign that lists no workloads must keep its cells when a suite gains a workload. */
+function withOptIn(system: System, optInWorkloads: System['optInWorkloads']): System {
+  if (optInWorkloads === undefined) return system;
+  const names = optInWorkloads.map(({ name }) => name);
+  const workloads = system.workloads.filter((name) => !names.includes(name));
+  return { ...system, workloads, optInWorkloads };
 }
 
 /**

@@ -6,7 +6,7 @@ import { UsageError } from '../base/errors.ts';
 import { hintFor } from '../base/suggest.ts';
 import type { Nemesis } from '../faults/vocabulary/nemesis.ts';
 import type { Finding, PlantedBug, System } from '../system/system.ts';
-import { canServe, findSystem, type Registry } from './registry.ts';
+import { canServe, findSystem, offeredWorkloads, type Registry } from './registry.ts';
 
 /** The word that means: no faults. */
 export const NO_NEMESIS = 'none';
@@ -24,11 +24,11 @@ export function systemNamed(name: string, registry: Registry): System {
 /** One of the workloads that this system can serve. */
 export function workloadNamed(name: string, system: System, registry: Registry): Workload {
   const workload = registry.workloads.get(name);
-  if (workload === undefined) return unknown('workload', name, system.workloads);
+  if (workload === undefined) return unknown('workload', name, offeredWorkloads(system, registry));
   if (canServe(system, name, registry)) return workload;
   throw new UsageError({
     message: `${system.name} does not support workload ${name}`,
-    hint: hintFor(name, system.workloads),
+    hint: hintFor(name, offeredWorkloads(system, registry)),
   });
 }
 

@@ -55,8 +55,19 @@ export function canServe(
 ): boolean {
   const found = workloads.get(workload);
   if (found?.needsNoClient === true || system.workloads.includes(workload)) return true;
+  // By identity, because a config may define another workload of the same name.
+  if (system.optInWorkloads?.some((each) => each === found)) return true;
   // A system with checks does not list its footprints, so that no campaign or hunt gains them.
   return found !== undefined && usesFootprints(system, found);
+}
+
+/** The workloads to offer in lists and hints, including those that run only if they are named. */
+export function offeredWorkloads(
+  system: System,
+  registry: Pick<Registry, 'workloads'>,
+): readonly string[] {
+  const optIn = (system.optInWorkloads ?? []).map(({ name }) => name);
+  return [...system.workloads, ...optIn.filter((name) => canServe(system, name, registry))];
 }
 
 /** What a thread is told, to open the same registry. */

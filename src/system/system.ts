@@ -365,6 +365,8 @@ export interface System {
   readonly implementation: Implementation;
   /** Names of the workloads it can serve; the first is the default. */
   readonly workloads: readonly string[];
+  /** The workloads that a bundled suite defines itself. They run only if they are named. */
+  readonly optInWorkloads?: readonly { readonly name: string }[];
   /** What must hold for it to be obliged to make progress. */
   readonly progress: string;
   /**

@@ -102,7 +102,8 @@ async function registryOfWorkload(
   // The nearest config may define other checks under the same name.
   const isOtherFile =
     config === null && source.config !== undefined && registry.config?.sha256 !== source.sha256;
-  if (registry.workloads.has(workload) && !isOtherFile) return registry;
+  // Without a config, a workload of this name is that of a bundled suite.
+  if (registry.config !== null && registry.workloads.has(workload) && !isOtherFile) return registry;
   throw new InputError({
     message: `the run's workload '${workload}' was defined in ${source.file}`,
     hint: `pass that file, as in --config ${shellQuote(source.config ?? source.file)}`,

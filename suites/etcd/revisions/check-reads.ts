@@ -78,5 +78,6 @@ export function* wrongCompactions(exchange: Exchange, log: RevisionLog): Generat
 
 /** A cluster that the workload may not compact can have other clients or settings that do. */
 function isOnlyCompactor({ compactions }: RevisionLog): boolean {
-  return compactions.some(({ end }) => end !== undefined && end.error?.code !== NOT_OFFERED);
+  const ends = compactions.flatMap(({ end }) => end ?? []);
+  return ends.length > 0 && ends.every(({ error }) => error?.code !== NOT_OFFERED);
 }

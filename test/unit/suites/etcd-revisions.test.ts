@@ -94,3 +94,10 @@ it('is unknown for each guarantee that no operation tested', () => {
   expect(undecidedWithout('watch')).toEqual(['watch', 'bookmarks']);
   expect(undecidedWithout('compact')).toEqual(['past-reads']);
 });
+
+it('accepts the compactions of others if a request failed before the client could decline', () => {
+  const history = modelHistory(1, { bug: 'may not compact' });
+  const [call, end] = history.filter(({ f }) => f === 'compact');
+  const failed = [call, { ...end, error: { code: 'unreachable' } }];
+  expect(idsOf([...failed, ...history].map((op, index) => ({ ...op, index })))).toEqual([]);
+});
