@@ -57,12 +57,16 @@ function sharesOf(surveys: readonly Survey[], { shard }: HoldSettings): readonly
       ...earlier.flatMap(({ files = [] }) => files),
     ]);
     const rare = (survey.rare ?? []).filter(({ name }) => isInShard(pointId(name), shard));
+    // Installing a snapshot can have the same file operations as taking one, so the likeliest always stays.
+    const files = likeliestFirst(survey.files ?? []).filter(
+      (event, rank) => rank === 0 || !known.has(event),
+    );
     const fresh = affordable(rare.filter(({ name }) => !known.has(name)));
     return {
       ...survey,
       rare,
       fresh,
-      files: (survey.files ?? []).filter((event) => !known.has(event)),
+      files,
     };
   });
 }
@@ -85,7 +89,7 @@ function queuesOf(
       : [],
   );
   return [
-    withEachOperation(likeliest(files).map((holdAt) => ({ holdAt }))),
+    withEachOperation(files.slice(0, FILES_MAX).map((holdAt) => ({ holdAt }))),
     [
       ...delays,
       ...samplesOf(affordable(rare)).map((group) => delayOf(group, HOLD_MS.short)),
@@ -96,7 +100,7 @@ function queuesOf(
 }
 
 /** The last rename of a transition usually publishes its new state. */
-function likeliest(files: readonly string[]): readonly string[] {
+function likeliestFirst(files: readonly string[]): readonly string[] {
   const renames = files.filter((event) => event.startsWith('file rename '));
-  return [...new Set([...files, ...renames].reverse())].slice(0, FILES_MAX);
+  return [...new Set([...files, ...renames].reverse())];
 }

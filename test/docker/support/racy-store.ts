@@ -29,6 +29,7 @@ export default defineConfig({ systems: [defineSystem({
     env: { FOLDER: data('store'), MODE: process.env.MODE ?? 'safe' },
     ports: { client: 8080 },
   }),
+  maintenance: [{ name: 'trim', post: '/trim' }],
   workloads: ['set'],
   client: ({ url }) => ({ set: {
     add: async (set, element, { signal }) => void (await ask([url('client'), set, element].join('/'), signal)),
