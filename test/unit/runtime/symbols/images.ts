@@ -64,7 +64,8 @@ export function goImage(minor: number, { shift = 0, section = '.gopclntab' } = {
   ];
   const text = BASE + TEXT + shift;
   const [fields, first] = minor < 18 ? [longs, text] : [words, 0];
-  const magic = { 15: 0xfffffffb, 16: 0xfffffffa, 18: 0xfffffff0 }[minor] ?? 0xfffffff1;
+  const magic =
+    { 15: 0xfffffffb, 16: 0xfffffffa, 18: 0xfffffff0, 99: 0xfffffff2 }[minor] ?? 0xfffffff1;
   const start = minor < 18 ? [] : [minor < 26 ? text : 0];
   const [names, units, paths, values, entries] = [80, 120, 128, 144, 160];
   const table = Buffer.alloc(352);
@@ -77,6 +78,12 @@ export function goImage(minor: number, { shift = 0, section = '.gopclntab' } = {
   const rest = words(0, 0, 0, 1, 0, 0, 0, minor < 20 ? 0 : 42);
   table.set([...fields(first), ...words(0), ...rest], entries + 64);
   table.set([...fields(first + 8), ...words(7), ...rest], entries + 128);
+  if (minor < 16) {
+    table.set(longs(text, entries + 64, text + 8, entries + 128, text + 16, units), 16);
+    table.set(words(paths), units);
+    table.set(words(names, 0, 0, 0, values + 1), entries + 72);
+    table.set(words(names + 7, 0, 0, 0, values + 1), entries + 136);
+  }
   return elf({
     '.text': textOf(code),
     '.go.buildinfo': Buffer.alloc(16),

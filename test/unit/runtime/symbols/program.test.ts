@@ -31,7 +31,7 @@ const sitesIn = (hex: string, machine?: number): number[] =>
   sitesOf(open(nativeImage([{ name: 'f', hex }], machine)), 'f');
 
 describe('a Go function table', () => {
-  it.each([16, 18, 20, 26])(
+  it.each([15, 16, 18, 20, 26])(
     'is read in the layout of Go 1.%i, and compared with the code',
     (minor) => {
       const program = open(goImage(minor));
@@ -141,7 +141,7 @@ describe('an unsupported file', () => {
   it.each([
     ['is not an ELF program; use', Buffer.from('#!/bin/sh\n')],
     ['unsupported architecture; use', nativeImage([], 243)],
-    ['unknown version; build it with Go', goImage(15)],
+    ['unknown version; build it with Go', goImage(99)],
     ['is truncated or malformed', goImage(20).subarray(0, -1)],
     ['lies outside the code', nativeImage([{ name: 'f', hex: 'c3', size: 1 << 20 }])],
   ])('is refused: %s', (message, image) => {

@@ -12,6 +12,8 @@ interface Layout {
   readonly isRelative: boolean;
   /** The position of `funcID` after a record's entry field. It is 0 for an ordinary function. */
   readonly kindField: number;
+  /** Whether all offsets count from the header, and the source files are not grouped into units. */
+  readonly isFlat?: true;
 }
 
 interface Header extends Layout {
@@ -24,8 +26,9 @@ interface Entry extends AddressRange {
   readonly record: number;
 }
 
-/** By magic number, for Go 1.16, 1.18 and 1.20 onwards. */
+/** By magic number, for Go 1.12, 1.16, 1.18 and 1.20 onwards. */
 const LAYOUTS: ReadonlyMap<number, Layout> = new Map([
+  [0xfffffffb, { isRelative: false, kindField: 28, isFlat: true }],
   [0xfffffffa, { isRelative: false, kindField: 32 }],
   [0xfffffff0, { isRelative: true, kindField: 32 }],
   [0xfffffff1, { isRelative: true, kindField: 36 }],
@@ -42,15 +45,13 @@ export function isGoProgram(file: ElfFile): boolean {
 export function readGoTable(file: ElfFile, decoder: Decoder): FunctionTable {
   const header =
     findHeader(file) ??
-    file.refuse('has a Go function table of an unknown version', 'build it with Go 1.16 to 1.26');
+    file.refuse('has a Go function table of an unknown version', 'build it with Go 1.12 to 1.26');
   const width = header.isRelative ? 4 : 8;
   const field = (at: number): number => (header.isRelative ? file.u32(at) : file.u64(at));
-  const part = (index: number): number =>
-    header.offset + file.u64(header.offset + (header.isRelative ? 32 : 24) + 8 * index);
-  const [names, units, paths, values, entries] = [part(0), part(1), part(2), part(3), part(4)];
   const text = header.isRelative ? textStartOf(file, header) : 0;
   const count = file.u64(header.offset + 8);
   file.checkSymbolCount(count);
+  const { names, units, paths, values, entries, records } = partsOf(file, header, count);
 
   const nameOf = (record: number): string =>
     withoutBrackets(file.string(names + file.u32(record)), '[', ']');
@@ -59,7 +60,8 @@ export function readGoTable(file: ElfFile, decoder: Decoder): FunctionTable {
   const isOwnSource = (record: number): boolean => {
     const fileTable = file.u32(record + PCFILE_FIELD);
     if (fileTable === 0 || file.u8(record + header.kindField) !== 0) return false;
-    const index = file.u32(record + UNIT_FIELD) + firstValueOf(file, values + fileTable);
+    const unit = header.isFlat ? 0 : file.u32(record + UNIT_FIELD);
+    const index = unit + firstValueOf(file, values + fileTable);
     let isOwn = ownFiles.get(index);
     if (isOwn === undefined) {
       isOwn = isOwnGoSource(file.string(paths + file.u32(units + 4 * index)), nameOf(record));
@@ -73,7 +75,7 @@ export function readGoTable(file: ElfFile, decoder: Decoder): FunctionTable {
   for (let at = entries; at < entries + 2 * width * count; at += 2 * width) {
     const start = field(at);
     const size = field(at + 2 * width) - start;
-    const record = entries + field(at + width) + width;
+    const record = records + field(at + width) + width;
     if (size < 0 || field(record - width) !== start)
       file.malformed('the Go function table is inconsistent');
     if (size === 0) continue;
@@ -99,6 +101,30 @@ export function readGoTable(file: ElfFile, decoder: Decoder): FunctionTable {
   };
 }
 
+/** The file offsets of the table's parts. */
+function partsOf(
+  file: ElfFile,
+  { offset, isFlat, isRelative }: Header,
+  count: number,
+): Record<'names' | 'units' | 'paths' | 'values' | 'entries' | 'records', number> {
+  if (isFlat) {
+    const entries = offset + 16;
+    const units = offset + file.u32(entries + 16 * count + 8);
+    return { names: offset, units, paths: offset, values: offset, entries, records: offset };
+  }
+  const part = (index: number): number =>
+    offset + file.u64(offset + (isRelative ? 32 : 24) + 8 * index);
+  const entries = part(4);
+  return {
+    names: part(0),
+    units: part(1),
+    paths: part(2),
+    values: part(3),
+    entries,
+    records: entries,
+  };
+}
+
 function findHeader(file: ElfFile): Header | undefined {
   const named = file.sections.find(({ name }) => name.endsWith('.gopclntab'));
   if (named !== undefined) return headerAt(file, named, named.offset);
@@ -111,7 +137,8 @@ function findHeader(file: ElfFile): Header | undefined {
     const bytes = file.read(start, Math.min(SEARCH_BYTES + mark.length, end - start));
     for (let at = bytes.indexOf(mark); at >= 0; at = bytes.indexOf(mark, at + 1)) {
       const header = headerAt(file, section, start + at - 1);
-      if (header !== undefined) return header;
+      // The oldest magic number is also the integer -5, so it counts only in its own section.
+      if (header !== undefined && !header.isFlat) return header;
     }
   }
   return undefined;
