@@ -98,13 +98,15 @@ export function tallyText({ status, faults }: Tally): string {
 
 /** "47 faults at 12 points: 2 violated, 45 passed". */
 export function coverageText(results: SweepResults): string {
-  const tallies = talliesOf(results.points);
-  const scenarios = eventPoints(results, 'scenario');
+  const scenarios = scenarioPoints(results);
+  const races = eventPoints(results, 'race');
   const events = eventPoints(results, 'event');
   const steps = stepPoints(results);
+  const tallies = talliesOf([...scenarios, ...events, ...races, ...steps]);
   const size = [
     ...(scenarios.length === 0 ? [] : [count(scenarios.length, 'scenario')]),
     ...(events.length === 0 ? [] : [sizeText(events, 'event')]),
+    ...(races.length === 0 ? [] : [count(races.length, 'race')]),
     ...(steps.length === 0 && results.points.length > 0 ? [] : [sizeText(steps, 'point')]),
   ].join(' and ');
   return tallies.length === 0 ? size : `${size}: ${tallies.map(tallyText).join(', ')}`;
