@@ -811,8 +811,10 @@ export const layers: readonly Layer[] = [
     values: [
       ...base,
       'nemeses/parts/point-words.ts',
+      'nemeses/scenario/race-words.ts',
       'nemeses/scenario/words.ts',
       'src/faults/vocabulary/point.ts',
+      'src/faults/vocabulary/race.ts',
       'src/faults/vocabulary/scenario.ts',
       'src/report/*',
       'src/report/html/',
