@@ -5,6 +5,7 @@ import type { SweepState } from '../state.ts';
 import type { SweepViolation } from '../types.ts';
 import type { TriggerFacts } from '../violations.ts';
 import { narrowRace } from './narrow-race.ts';
+import { raceOf } from './race-points.ts';
 
 /** For one id. A violation that three different races show only rarely is probably not caused by them. */
 const SEARCHES_MAX = 3;
@@ -42,7 +43,7 @@ export class RaceSearch {
         ({ task: { point }, run }) => point.race && !searched.has(point.id) && shows(run, id),
       );
       const isDone = state.hasEnded ? known.recurrence : known.isSimplest && isReliable(known);
-      if (first === undefined || isDone) return;
+      if (first === undefined || isDone || needsNoRace(known)) return;
       searched.add(first.task.point.id);
       active.set(id, first);
       await this.#search(id, known, first).finally(() => active.delete(id));
@@ -69,6 +70,12 @@ export class RaceSearch {
     const facts = { ...best.facts, isSimplest: !state.hasEnded };
     state.announce([state.violations.setTrigger(id, best.run, facts)]);
   }
+}
+
+/** A race replaces a simpler trigger only if that one was repeated, and did not fail again. */
+function needsNoRace(known: SweepViolation): boolean {
+  if (known.faults.some(({ point }) => raceOf(point))) return false;
+  return known.recurrence === undefined || isReliable(known);
 }
 
 /** Whether the violation has recurred at all. The first run counts as one of its failures. */

@@ -127,6 +127,20 @@ describe('a violation', () => {
     expect(recurrence).toEqual({ failed: 3, clusters: 3 });
   });
 
+  it('keeps a trigger that needs no race, even if its recurrence was not measured', async () => {
+    const core = await sweepEvents({
+      result: (plan) => plan.some(({ name }) => name === 'bridge') && LOST,
+    });
+    // A simpler scenario that fails after the search becomes the trigger without further runs.
+    const [{ recurrence, ...adopted }] = core.violations;
+    const { violations } = await sweepRaces({
+      stored: { ...core, violations: [adopted] },
+      selection: { levels: ['core', 'races'] },
+      fails: (race) => delays(race, 3),
+    });
+    expect(violations.map(({ text }) => text)).toEqual([adopted.text]);
+  });
+
   it('counts if the run that measures a failover shows it', async () => {
     const { verdict } = await sweepRaces({ result: ([first]) => first && !first.race && LOST });
     expect(verdict).toBe('invalid');
