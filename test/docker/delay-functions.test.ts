@@ -1,6 +1,7 @@
 // Delayed functions in a real server, in both runtimes.
 
 import { readFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { findLeftovers } from '../../src/runtime/docker/clean.ts';
 import { removeAll } from '../../src/runtime/docker/removal.ts';
@@ -59,13 +60,24 @@ describeWithEngine('delayed functions', () => {
     };
 
     it('expose a lost write', async () => {
-      const run = start([delay(100, 3_000, 'append_record', 400)], { MODE: 'racy' });
+      const run = start([delay(100, 3_000, 'append_record', 400)], {
+        MODE: 'racy',
+        GOMAXPROCS: undefined,
+      });
+      const server = await vi.waitUntil(
+        () => processesNaming(project.mark, undefined).find((pid) => tracerOf(pid) > 0),
+        PATIENCE,
+      );
+      const variables = readFileSync(`/proc/${server}/environ`, 'utf8').split('\0');
       const { verdict, faults, checkers } = await resultsOf(run);
       expect(faults[0].evidence).toMatchObject({
         effective: true,
         measurements: { delayed: ['append_record'] },
       });
       expect([verdict, checkers['set-full'].verdict]).toEqual(['invalid', 'invalid']);
+      expect(variables.find((one) => one.startsWith('GOMAXPROCS='))).toBe(
+        `GOMAXPROCS=${Math.max(8, availableParallelism())}`,
+      );
     });
 
     nightlyTest('leave no process held or traced if Ordeal is killed', async () => {

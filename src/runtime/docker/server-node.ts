@@ -21,6 +21,7 @@ import type { StartingService } from '../lifecycle/startup.ts';
 import { reportRedirection } from '../observation/assertion-output.ts';
 import type { DataFile } from '../observation/data-files.ts';
 import type { NodeLog } from '../observation/node-log.ts';
+import { tracingEnvironment } from '../sandbox/tracing/environment.ts';
 import type { ClusterSpec, NodeState } from '../types.ts';
 import type { ClusterNode } from './cluster-node.ts';
 import { withoutProjectFiles } from './container-data.ts';
@@ -236,7 +237,7 @@ export class ServerNode implements ClusterNode, StartingService {
     const container = await call(
       what,
       resources.make('container', made.name, () =>
-        createContainer(engine, serverSpec(place, made)),
+        createContainer(engine, serverSpec(place, made, tracingEnvironment(spec.needs))),
       ),
     );
     const owned = await call(what, this.#owners.entriesFor(made, container));

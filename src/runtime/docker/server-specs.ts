@@ -39,22 +39,28 @@ export function customAssertionPath(
   { env }: ServerProcess,
   image: ServerImage,
 ): string | undefined {
-  const prefix = `${ASSERTION_VARIABLE}=`;
-  return (
-    env[ASSERTION_VARIABLE] ??
-    image.env?.find((one) => one.startsWith(prefix))?.slice(prefix.length)
-  );
+  return env[ASSERTION_VARIABLE] ?? variableOf(image, ASSERTION_VARIABLE);
 }
 
+function variableOf(image: ServerImage, name: string): string | undefined {
+  const prefix = `${name}=`;
+  return image.env?.find((one) => one.startsWith(prefix))?.slice(prefix.length);
+}
+
+/** `defaultEnv` has variables that apply unless the definition or the image sets them. */
 export function serverSpec(
   place: NodePlace,
   { name, process, image, folders, copy }: ServerContainer,
+  defaultEnv: ServerProcess['env'] = {},
 ): Docker.ContainerCreateOptions {
   const { program, mainModule } = image;
   const { args, env, user, memoryBytes, stop, container } =
     mainModule === undefined ? process : inBaseImage(process, mainModule);
   const entrypoint = container?.entrypoint ?? (program === undefined ? null : [program]);
   const assertions = customAssertionPath(process, image) ?? assertionPath(process);
+  const defaults = Object.fromEntries(
+    Object.entries(defaultEnv).filter(([key]) => variableOf(image, key) === undefined),
+  );
   const labels = { ...place.labels, [NODE_LABEL]: place.id };
   return {
     name,
@@ -66,7 +72,7 @@ export function serverSpec(
       : { Entrypoint: entrypoint.length === 0 ? [''] : [...entrypoint] }),
     ...(container?.workingDir === undefined ? {} : { WorkingDir: container.workingDir }),
     ...(args.length === 0 ? {} : { Cmd: [...args] }),
-    Env: Object.entries({ ...env, [ASSERTION_VARIABLE]: assertions }).map(
+    Env: Object.entries({ ...defaults, ...env, [ASSERTION_VARIABLE]: assertions }).map(
       ([key, value]) => `${key}=${value}`,
     ),
     ...(user === undefined ? {} : { User: user }),

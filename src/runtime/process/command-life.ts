@@ -26,6 +26,8 @@ export interface LifeParts {
   readonly local: LocalAgent;
   /** Words that start a command in the node's control group and mount namespace, if it has them. */
   readonly prefix: readonly string[];
+  /** Variables that apply unless the definition or Ordeal's environment sets them. */
+  readonly defaultEnv: ServerProcess['env'];
 }
 
 const clock = createRealClock();
@@ -74,7 +76,7 @@ export class CommandLife {
   }
 
   async #startProcess(description: ServerProcess): Promise<void> {
-    const { marks, local, log, prefix, assertions } = this.#parts;
+    const { marks, local, log, prefix, assertions, defaultEnv } = this.#parts;
     const account = await findAccount(description.user);
     const file = nodeProgramOf(description);
     const program = [
@@ -84,6 +86,7 @@ export class CommandLife {
     const [first = '', ...words] = [...prefix, ...startAs(account, local.pid), ...program];
     const child = spawn(first, words, {
       env: {
+        ...defaultEnv,
         ...process.env,
         HOME: account.home ?? marks.ORDEAL_FOLDER,
         ...description.env,

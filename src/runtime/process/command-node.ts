@@ -17,6 +17,7 @@ import type { DataFile } from '../observation/data-files.ts';
 import type { NodeLog } from '../observation/node-log.ts';
 import type { Facilities } from '../sandbox/facilities.ts';
 import { NetworkEnd } from '../sandbox/network-end.ts';
+import { tracingEnvironment } from '../sandbox/tracing/environment.ts';
 import type { ClusterSpec, NodeState } from '../types.ts';
 import { findAccount, startAs } from './account.ts';
 import { CommandLife } from './command-life.ts';
@@ -100,7 +101,12 @@ export class CommandNode {
     await this.#folder.prepare(described.directories, described.processes);
     const { id, spec } = this.#parts;
     const prefix = [...(spec.commandPrefix?.(id) ?? []), ...this.#enterMounts()];
-    this.#life = new CommandLife({ ...this.#parts, prefix, assertions: this.#assertions });
+    this.#life = new CommandLife({
+      ...this.#parts,
+      prefix,
+      assertions: this.#assertions,
+      defaultEnv: tracingEnvironment(spec.needs),
+    });
     this.#processes = described.processes;
     await this.#life.start(described.processes.filter(({ name }) => !this.#kept.has(name)));
   }
