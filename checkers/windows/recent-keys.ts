@@ -1,7 +1,10 @@
 // Per-key state of an online check, which is released when a key falls out of use. A released key
 // keeps only its name: a fresh state would make its next read look wrong.
 
-/** The default number of uses of other keys for which an unused key is kept, at least. */
+/**
+ * The default number of uses of other keys for which an unused key is kept, at least. It bounds the
+ * memory of a soak run. A key that is idle for this long is rarely used before the final reads.
+ */
 export const IDLE_EVENTS = 25_000;
 
 export class RecentKeys<State> {

@@ -109,7 +109,7 @@ export interface ClusterDefinition {
    */
   readonly bugs?: readonly PlantedBug[];
   /**
-   * Known findings, each with a run that reproduces it. Run one with `--finding NAME`.
+   * Recipes: runs that reproduce a known anomaly, and their controls. Run one with `--finding NAME`.
    */
   readonly findings?: readonly Finding[];
   /**

@@ -5,6 +5,7 @@ import type { RunResults } from '../run/types.ts';
 import { type Line, span } from './line.ts';
 import { countsByNode, finalState, OUTCOMES } from './nodes.ts';
 
+/** Shows a cluster of a usual size in full, and keeps a larger one from filling the screen. */
 const ROWS_MAX = 9;
 
 /** Empty for bundled systems, and for a system with neither a leader nor two nodes with clients. */

@@ -21,7 +21,10 @@ import { likelyCause, mayPass } from './likely-cause.ts';
 import { consumersOf, turnsOf } from './renewals.ts';
 import { isSum } from './symptoms.ts';
 
-/** How long a request is repeated that the application rejects as wrong. */
+/**
+ * How long a request is repeated that the application rejects as wrong. That is usually a mistake in
+ * the config, which a longer wait would only report later.
+ */
 const REJECTED_MS = 3_000;
 const PAUSE_NS = 50e6;
 const OBSERVATION_PAUSE_NS = 250e6;

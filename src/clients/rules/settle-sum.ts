@@ -5,6 +5,7 @@ import { sumOf } from '../../../checkers/rules/sum.ts';
 import { createRealClock, sleep } from '../../base/clock.ts';
 import type { Json } from '../../base/json.ts';
 
+/** Spans several readings, and outlasts the pause of a worker that polls once a second. */
 const STABLE_MS = 2_000;
 const PAUSE_MS = 500;
 

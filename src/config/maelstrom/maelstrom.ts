@@ -18,7 +18,7 @@ export interface MaelstromSettings {
   readonly args?: readonly string[] | ((options: JsonObject) => readonly string[]);
   /** Options in addition to topology and latency, set with `--option NAME=VALUE`. */
   readonly options?: readonly SystemOption[];
-  /** Known findings, each with a run that reproduces it. */
+  /** Recipes: runs that reproduce a known anomaly, and their controls. */
   readonly findings?: readonly Finding[];
   /** The number of nodes, unless `--nodes` overrides it. Default: 5. */
   readonly nodes?: number;

@@ -11,7 +11,10 @@ import { endOf } from './closing.ts';
 import { markMayMiss } from './may-miss.ts';
 import { CALM_MS, firstRoundMs, fitAfter } from './opening.ts';
 
-/** How long a fault waits for its moment. The end of the run may shorten this to the minimum. */
+/**
+ * How long a fault waits for its moment: longer than a failover, but short, because the timed faults
+ * wait meanwhile. The end of the run may shorten this to the minimum.
+ */
 const ARMED_MS = { minimum: 1_000, maximum: 4_000 };
 /** The timed faults between two turns span about this long. */
 const BETWEEN_MS = 6_000;

@@ -24,6 +24,7 @@ export interface ReportLimits {
   readonly messageBytes: number;
 }
 
+/** These keep the memory for a report, and the size of its page, bounded however long the run is. */
 export const REPORT_LIMITS: ReportLimits = {
   // Faults, metrics and logs grow with the duration, even if there are few operations.
   short: { events: 100_000, bytes: 128e6, durationNs: 1_800e9 },

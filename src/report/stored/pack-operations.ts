@@ -8,6 +8,7 @@ import { type OperationRows, packOperations } from '../html/format/operations.ts
 /** Bytes after compression, before base64. A million operations then weigh less than 25 MB. */
 const BYTES_MAX = 17_000_000;
 const BYTES_MIN = 130_000;
+/** The share of `BYTES_MAX` for each of a million operations, so smaller runs get smaller pages. */
 const BYTES_PER_OPERATION = 16;
 /** How long a value may be, tried one after the other until the table fits. */
 const VALUE_LENGTHS = [Number.POSITIVE_INFINITY, 1000, 300, 120, 60, 24];

@@ -14,6 +14,7 @@ const LABELS = 330;
 const ROW = 30;
 const BAND = 16;
 const LABEL_LENGTH_MAX = 44;
+/** Each fault adds a band to the drawing. More would crowd out the operations. */
 const FAULTS_MAX = 6;
 
 /** `accused`: the index of the invocation that the drawing is about, if there is one. */

@@ -21,6 +21,7 @@ import { execWords, type PodApi } from './pod-api.ts';
 import type { PodWatch } from './pod-watch.ts';
 import { type ContainerStatus, changesNetwork, isLive, type Needs, type Pod } from './pods.ts';
 
+/** A tenth of the lease, so that a few late renewals do not end it. */
 const RENEW_MS = 3_000;
 const RELEASE_MS = 15_000;
 const START_FAILURE = /Err|BackOff|Invalid/;
