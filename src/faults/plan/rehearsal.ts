@@ -20,12 +20,16 @@ import { type QuorumSettings, quorumTurns } from './quorum-turns.ts';
 
 /** Unscaled, about a quarter of the generated faults outlast a failover of this length. */
 export const USUAL_FAILOVER_MS = 2_500;
-/** A default run has faults for at most this long after its opening, or for three failovers. */
+/**
+ * A default run has faults for at most this long after its opening, or for three failovers.
+ * Scaling the whole plan to a slow failover would make the run last several minutes.
+ */
 const SCALED_MS_MAX = 60_000;
 const FAILOVERS = 3;
 const RESTART_MS = 1_000;
 /** Each node's share of the load during the margin. Clients that wait for a timeout send less. */
 const MARGIN_REQUESTS = 20;
+/** At a very low rate, waiting for those requests would take most of the run. */
 const MARGIN_MS_MAX = 10_000;
 
 export interface RehearsalSettings {

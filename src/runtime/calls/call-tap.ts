@@ -79,7 +79,10 @@ interface Call {
 export const FLUSH_MS = 500;
 /** How long an end may take to read its last data and close, before it is reset. */
 export const LINGER_MS = 5_000;
-/** A held reply that has not ended this long after its first byte counts as a stream. */
+/**
+ * A held reply that has not ended this long after its first byte counts as a stream. An ordinary
+ * reply ends much sooner on a local link, and a fault cannot wait for the end of an endless one.
+ */
 export const STREAM_MS = 250;
 const PREFIX_BYTES = 16 * 1024;
 const REQUEST_IDS_MAX = 20;
