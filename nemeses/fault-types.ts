@@ -286,6 +286,10 @@ export type Fault = {
   | {
       readonly kind: 'delay-functions';
       readonly targets: Target | string | readonly string[];
-      readonly params: { readonly functions: readonly string[]; readonly delayMs: number };
+      readonly params: {
+        readonly functions: readonly string[];
+        readonly delayMs: number;
+        readonly repeat?: boolean;
+      };
     }
 );

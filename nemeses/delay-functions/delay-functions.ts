@@ -15,6 +15,7 @@ const paramsSchemas = {
   functions: { type: 'array', items: nameSchema, minItems: 1 },
   delayMs: { type: 'integer', minimum: 1, maximum: DELAY_MS_MAX },
 };
+const repeatSchema = { repeat: { type: 'boolean' } };
 
 interface PlannedDelay extends Targeted {
   readonly params: Omit<Delay, 'nodes'>;
@@ -31,17 +32,21 @@ export const delayFunctions = defineNemesis<PlannedDelay, Delay>({
     targets: { select: 'all' },
     params: { functions: ['applySnapshot'], delayMs: 20 },
   }),
-  schema: { targets: targetSchema, params: objectSchema(paramsSchemas, {}) },
+  schema: {
+    targets: targetSchema,
+    params: objectSchema(paramsSchemas, repeatSchema),
+  },
   needs: () => ['trace-functions'],
   delayedFunctions: ({ params }) => params.functions,
   resolve: ({ targets, params }, view, random) => ({
     ...chooseTargets(targets, view, random),
+    repeat: false,
     ...params,
   }),
-  resolvedSchema: { nodes: nodesSchema, ...paramsSchemas },
+  resolvedSchema: { nodes: nodesSchema, ...paramsSchemas, ...repeatSchema },
   actors: ({ nodes }) => nodes,
-  asks: ({ nodes, functions, delayMs }) => ({
-    delays: nodes.map((node) => ({ node, functions, delayMs })),
+  asks: ({ nodes, functions, delayMs, repeat }) => ({
+    delays: nodes.map((node) => ({ node, functions, delayMs, ...(repeat && { repeat }) })),
   }),
   evidence: delayEvidence,
   evidenceRules: [

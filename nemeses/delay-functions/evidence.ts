@@ -15,6 +15,7 @@ export interface Delay {
   readonly nodes: readonly NodeId[];
   readonly functions: readonly string[];
   readonly delayMs: number;
+  readonly repeat?: boolean;
 }
 
 type Hold = FunctionHit & { readonly node: NodeId };

@@ -11,7 +11,14 @@ export function withoutOne<Item>(items: readonly Item[]): readonly (readonly Ite
   return items.length < 2 ? [] : items.map((_, index) => items.toSpliced(index, 1));
 }
 
+/** Consecutive parts, whose lengths differ by at most one. None is empty. */
+export function split<T>(items: readonly T[], parts: number): readonly (readonly T[])[] {
+  const boundary = (index: number): number => Math.round((index * items.length) / parts);
+  return Array.from({ length: parts }, (_, index) =>
+    items.slice(boundary(index), boundary(index + 1)),
+  ).filter(({ length }) => length > 0);
+}
+
 export function halves<Item>(items: readonly Item[]): readonly (readonly Item[])[] {
-  const middle = Math.ceil(items.length / 2);
-  return items.length < 2 ? [] : [items.slice(0, middle), items.slice(middle)];
+  return items.length < 2 ? [] : split(items, 2);
 }

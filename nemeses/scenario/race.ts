@@ -11,13 +11,13 @@ import { delayFunctions } from '../delay-functions/delay-functions.ts';
 const DELAY_MS = 20;
 
 export function raceDelay(
-  { functions, delayMs = DELAY_MS }: RaceParams,
+  { functions, delayMs = DELAY_MS, repeat }: RaceParams,
   nodes: readonly NodeId[],
 ): FaultFields & { readonly kind: string } {
   return {
     kind: delayFunctions.name,
     targets: { select: 'nodes', nodes },
-    params: { functions, delayMs },
+    params: { functions, delayMs, ...(repeat && { repeat }) },
   };
 }
 
@@ -55,6 +55,7 @@ export function raceProblems({ race, steps, trigger }: ScenarioParams): readonly
     [other !== undefined, `/${other}`, `cannot be combined with ${mode}`],
     [race.holdAt !== undefined && race.operation === undefined, '/holdAt', 'needs operation'],
     [race.delayMs !== undefined && race.functions === undefined, '/delayMs', 'needs functions'],
+    [race.repeat === true && race.functions === undefined, '/repeat', 'needs functions'],
   ];
   return rules.flatMap(([isBroken, field, message]) =>
     isBroken ? { field: `params/race${field}`, message } : [],

@@ -43,6 +43,7 @@ export const raceSchema: JsonObject = objectSchema(
     operation: nameSchema,
     functions: { type: 'array', items: nameSchema, minItems: 1 },
     delayMs: { type: 'integer', minimum: 1, maximum: DELAY_MS_MAX },
+    repeat: { type: 'boolean' },
     holdAt: { type: 'string', pattern: '^file .', description: 'file OPERATION PATTERN' },
     learn: { type: 'boolean' },
   },

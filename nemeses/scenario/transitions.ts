@@ -3,25 +3,39 @@
 import type { CastRole, ScenarioStep } from '../../src/faults/vocabulary/scenario.ts';
 import { ANY, instant, isolateLeader, recovery, type Scenario, snapshot, writes } from './entry.ts';
 
-/** The recovery shows what the nodes have in memory, and the restart what they have on disk. */
-function reveal(role: CastRole): readonly ScenarioStep[] {
-  const promotion = role === 'follower' ? [{ promote: role }, { heal: 'all' } as const] : [];
+/** The recovery and a promotion show what the nodes have in memory, and the restart what they have on disk. */
+function reveal(role: CastRole, promoted?: CastRole): readonly ScenarioStep[] {
+  const promotion = promoted ? [{ promote: promoted }, { heal: 'all' } as const] : [];
   return [...recovery, ...promotion, { inject: 'kill', on: role }, instant];
 }
+
+/** Enough writes for a snapshot, if the system takes one every 20 to 40. */
+const load = [writes, writes, writes];
+
+/**
+ * The next snapshot replaces a damaged one, so the nodes crash while their periodic work is still delayed.
+ * It has no survey, and delays the functions of the first transition.
+ */
+export const crashUnderLoad: Scenario = {
+  name: 'race-before-crash',
+  clause: 'all nodes crash under load',
+  steps: [{ race: 'all' }, ...load, ...load, { inject: 'kill', on: 'all' }, instant, ...recovery],
+  nodesMin: 1,
+  leaders: ANY,
+};
 
 export const transitions: readonly Scenario[] = [
   {
     name: 'race-under-load',
     clause: 'clients are working',
-    // Enough writes for a snapshot, if the system takes one every 20 to 40.
-    steps: [{ race: 'all' }, writes, writes, writes, ...reveal('all')],
+    steps: [{ race: 'all' }, ...load, ...reveal('all')],
     nodesMin: 1,
     leaders: ANY,
   },
   {
     name: 'race-in-election',
     clause: 'the leader is isolated and returns',
-    steps: [{ race: 'all' }, isolateLeader, { await: 'failover' }, ...reveal('all')],
+    steps: [{ race: 'all' }, isolateLeader, { await: 'failover' }, ...reveal('all', 'leader')],
     leaders: ANY,
   },
   {
@@ -32,7 +46,7 @@ export const transitions: readonly Scenario[] = [
       { inject: 'isolate', on: 'follower' },
       snapshot,
       { race: 'follower' },
-      ...reveal('follower'),
+      ...reveal('follower', 'follower'),
     ],
   },
   {
@@ -42,8 +56,9 @@ export const transitions: readonly Scenario[] = [
       { inject: 'kill', on: 'follower' },
       writes,
       { race: 'follower' },
-      ...reveal('follower'),
+      ...reveal('follower', 'follower'),
     ],
     leaders: ANY,
   },
+  crashUnderLoad,
 ];

@@ -95,7 +95,12 @@ export function traceRuleOf(delays: readonly DelayAsk[]): TraceRule | null {
   for (const { functions, delayMs } of delays) {
     for (const name of functions) longest.set(name, Math.max(delayMs, longest.get(name) ?? 0));
   }
-  const functions = [...longest].map(([name, delayMs]) => ({ name, delayMs }));
+  const repeating = new Set(delays.flatMap(({ functions, repeat }) => (repeat ? functions : [])));
+  const functions = [...longest].map(([name, delayMs]) => ({
+    name,
+    delayMs,
+    ...(repeating.has(name) && { repeat: true }),
+  }));
   return functions.length === 0 ? null : { type: 'delay', functions };
 }
 

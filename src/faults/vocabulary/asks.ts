@@ -52,6 +52,7 @@ export interface DelayAsk {
   readonly node: NodeId;
   readonly functions: readonly string[];
   readonly delayMs: number;
+  readonly repeat?: boolean;
 }
 
 /** What the system's own definition is to do to a node, and to undo. */

@@ -14,6 +14,8 @@ export interface RaceParams {
   readonly functions?: readonly string[];
   /** For each hold in a function. Default: 20. */
   readonly delayMs?: number;
+  /** See `DelayedFunction.repeat`. */
+  readonly repeat?: boolean;
   /** A `file` event. A node of the `race` step is held there until the operation has ended, at most for 2 s. */
   readonly holdAt?: string;
   /** Records the rare functions, and delays none. */

@@ -78,7 +78,8 @@ function raceStepText(race: RaceParams, nodes: string): string {
   const text = raceText(race);
   if (text === null) return `Observe ${nodes}`;
   const where = race.functions ? 'any node' : nodes;
-  const length = race.delayMs === undefined ? '' : ` (${race.delayMs} ms for each hold)`;
+  const holds = race.repeat ? 'at first, and less in each later call' : 'for each hold';
+  const length = race.delayMs === undefined ? '' : ` (${race.delayMs} ms ${holds})`;
   return `Until the next recovery, on ${where}: ${text}${length}`;
 }
 

@@ -14,7 +14,7 @@ export interface Functions {
   watchHits(listener: (node: NodeId, hit: FunctionHit) => void, signal: AbortSignal): void;
 }
 
-/** Each breakpoint stops only the first thread that reaches it. */
+/** Each breakpoint stops only the first thread that reaches it, unless its delay repeats. */
 export type TraceRule =
   /** Reports the entry of each of the program's own functions, and holds no thread. */
   | { readonly type: 'observe' }
@@ -26,6 +26,8 @@ export interface DelayedFunction {
   readonly name: string;
   /** For each hold. */
   readonly delayMs: number;
+  /** Sets each breakpoint again after its hold, for a shorter one each time. */
+  readonly repeat?: boolean;
 }
 
 export interface FunctionHit {

@@ -114,7 +114,7 @@ export class EventOutcomes {
   /** The likely causes of violations come first, and repetitions last. Races come after `core`. */
   rankOf(task: EventTask): number {
     if (this.#state.decisions.likelyCauses.has(keyOf(task)) && !this.#repeatsRace(task)) return -1;
-    // The other races wait for the surveys. One that has shared a failed run is unlikely to be news.
+    // The other races wait for the surveys. One that has shared a failed run rarely finds another bug.
     if (this.#state.ledger.isSurvey(task.point.id)) return RACE_RANK - 1;
     if (task.point.phase === 'race')
       return RACE_RANK + this.#missesOf(task) + Number(this.#alone.has(keyOf(task)));

@@ -109,14 +109,15 @@ function paramsOf(task: EventTask, { sweep, cluster, ledger }: SweepState): Scen
   const { scenario: name, race } = task.point;
   const trigger = triggerFor(task, events);
   const steps = (plannedScenario(events, name) ?? scenarioNamed(name))?.steps ?? [];
-  // File operations are events to learn, and signs of a snapshot. A node that is about to be killed
-  // must not perform another one.
-  const needsFiles = race
-    ? ledger.isSurvey(task.point.id) && !race.operation && events.races?.operations.length !== 0
-    : steps.some((step) => 'await' in step && step.await === 'snapshot') ||
-      (trigger === null
-        ? includesCore(sweep.selection)
-        : stepFaultRecords[trigger.inject].stops === true);
+  // A survey learns the files at which to run the operations.
+  const surveysFiles =
+    ledger.isSurvey(task.point.id) && !race?.operation && events.races?.operations.length !== 0;
+  const awaitsSnapshot = steps.some((step) => 'await' in step && step.await === 'snapshot');
+  // File operations are events to learn. A node that is about to be killed must not perform another one.
+  const usesFileEvents = trigger
+    ? stepFaultRecords[trigger.inject].stops
+    : includesCore(sweep.selection);
+  const needsFiles = race ? surveysFiles : awaitsSnapshot || usesFileEvents;
   return {
     name,
     turn: task.turn,

@@ -28,8 +28,8 @@ export class EventSweep {
   }
 
   get hasWork(): boolean {
-    const { isLate, signal, ledger } = this.#state;
-    return !isLate && !signal.aborted && ledger.pending('events').length > 0;
+    const { hasEnded, ledger } = this.#state;
+    return !hasEnded && ledger.pending('events').length > 0;
   }
 
   /** The promise resolves when no fault is left. */
@@ -64,7 +64,7 @@ export class EventSweep {
       else begin([task], rehearsal);
     }
     do {
-      while (running.size < this.#jobs && !state.isLate && !state.signal.aborted) {
+      while (running.size < this.#jobs && !state.hasEnded) {
         this.#skipUnplanned();
         const tasks = this.#nextTasks([...running.values()]);
         if (tasks.length === 0) break;
@@ -141,17 +141,18 @@ export class EventSweep {
     const [first] = waiting;
     if (first === undefined) return takeOver(batches);
     if (outcomes.runsAlone(first)) return [first];
+    const isRace = first.point.phase === 'race';
     const isReal = sweep.runtime.name !== 'sim';
     const hasFileSystem = needsFileSystem(first, state);
     const mayJoin = (task: EventTask): boolean =>
       !outcomes.runsAlone(task) &&
-      (task.effect === 'race') === (first.effect === 'race') &&
+      (task.point.phase === 'race') === isRace &&
       (!isReal || needsFileSystem(task, state) === hasFileSystem);
     return nextBatch(waiting, mayJoin, {
       jobs: runs.jobs,
       running: batches.flatMap(({ unfinished }) => unfinished),
-      // A race may fail only once, so few should share the blame.
-      savesStarts: this.#savesStarts && first.effect !== 'race',
+      // A race may fail only once, and a short run leaves fewer candidates for its cause.
+      savesStarts: this.#savesStarts && !isRace,
       isQueued: starting.length > 0,
     });
   }

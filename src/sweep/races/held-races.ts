@@ -12,6 +12,8 @@ const FILES_MAX = 3;
 export interface HoldSettings extends Pick<PointSelection, 'shard'> {
   readonly operations: readonly string[];
   readonly hasLeader: boolean;
+  /** The scenario that repeats the holds in periodic work, if the nodes may be killed. */
+  readonly crash?: string | undefined;
 }
 
 export interface HeldRaces {
@@ -37,7 +39,11 @@ export function heldRaces(surveys: readonly Survey[], settings: HoldSettings): H
   const points = ranked
     .sort((a, b) => a.rank - b.rank)
     .map(({ share, race }) => ({
-      ...racePoint(share.scenario, race, settings.hasLeader),
+      ...racePoint(
+        (share === shares[0] && race.repeat && settings.crash) || share.scenario,
+        race,
+        settings.hasLeader,
+      ),
       // No other shard may have learned this race.
       isUnsharded: true as const,
     }));
@@ -78,7 +84,12 @@ function queuesOf(
 ): readonly (readonly RaceParams[])[] {
   const phases = phasesOf(fresh);
   const delays = phases.map((group) => delayOf(group));
-  if (own !== undefined) return [delays.map((delay) => ({ operation: own, ...delay }))];
+  const samples = samplesOf(own === undefined ? affordable(rare) : fresh).map((group) => ({
+    ...delayOf(group, HOLD_MS.short),
+    repeat: true,
+  }));
+  if (own !== undefined)
+    return [[...delays, ...samples].map((delay) => ({ operation: own, ...delay }))];
   const withEachOperation = (races: readonly RaceParams[]): readonly RaceParams[] =>
     races.flatMap((race) => operations.map((operation) => ({ operation, ...race })));
   // The hold at the beginning of each phase starts the operation, which the transition then overtakes.
@@ -90,12 +101,7 @@ function queuesOf(
   );
   return [
     withEachOperation(files.slice(0, FILES_MAX).map((holdAt) => ({ holdAt }))),
-    [
-      ...delays,
-      ...samplesOf(affordable(rare)).map((group) => delayOf(group, HOLD_MS.short)),
-      ...withEachOperation(delays),
-      ...slowOperations,
-    ],
+    [...delays, ...samples, ...withEachOperation(delays), ...slowOperations],
   ];
 }
 

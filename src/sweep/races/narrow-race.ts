@@ -1,8 +1,9 @@
 // Removes holds and the operation from a race, for as long as its violation recurs.
 
+import { split } from '../../../nemeses/parts/narrowing.ts';
 import type { RaceParams } from '../../faults/vocabulary/race.ts';
 import type { Attempt } from '../events/event-runs.ts';
-import { HOLD_MS, split } from './function-groups.ts';
+import { HOLD_MS } from './function-groups.ts';
 import { hasHolds } from './race-points.ts';
 
 /** Each round takes a whole run, so it tries this many parts side by side, which halves the set twice. */

@@ -1,5 +1,6 @@
 // Adds the races to a sweep as it learns them, and reports what they left untested.
 
+import { crashUnderLoad } from '../../../nemeses/scenario/transitions.ts';
 import { formatNumber } from '../../base/text.ts';
 import type { EventPoint } from '../../faults/vocabulary/point.ts';
 import type { RaceRecord } from '../../faults/vocabulary/race.ts';
@@ -53,8 +54,9 @@ export class RaceLevel {
   /** Adds the races without holds. The first transition also surveys the functions of each operation. */
   begin(hasLeader: boolean): void {
     const { transitions, operations, delays } = this.#plan;
+    const surveyed = transitions.filter(({ name }) => name !== crashUnderLoad.name);
     const points = [undefined, ...operations].flatMap((operation) =>
-      transitions.map(({ name }, index) => {
+      surveyed.map(({ name }, index) => {
         const isSurvey = operation === undefined || index === 0;
         const race = {
           ...(operation && { operation }),
@@ -95,7 +97,9 @@ export class RaceLevel {
     this.#isLearned = true;
     const surveys = trials.flatMap(({ seen }) => this.#surveys.get(seen.point.id) ?? []);
     const { shard } = this.#sweep.selection;
-    const { points, omitted } = heldRaces(surveys, { ...this.#plan, hasLeader, shard });
+    const { transitions, operations } = this.#plan;
+    const crash = transitions.find(({ name }) => name === crashUnderLoad.name)?.name;
+    const { points, omitted } = heldRaces(surveys, { operations, hasLeader, shard, crash });
     ledger.add({ points, tried: {} });
     if (this.#plan.delays && this.coverage.learned === 0)
       this.#warnings.note(
@@ -144,9 +148,15 @@ export class RaceLevel {
     const failed = this.#plan.operations
       .filter((name) => !this.#succeeded.has(name))
       .map((name) => `the operation ${name} never succeeded; correct it, or remove it`);
-    return races.some(isRace) ? failed : [...failed, NO_RACE];
+    if (!races.some(isRace)) return [...failed, NO_RACE];
+    const hasMissedDelay = this.#ledger.trials.some(
+      ({ seen, status }) => status === 'not-reached' && raceOf(seen.point)?.functions,
+    );
+    return hasMissedDelay && this.#delayed.size === 0 ? [...failed, NO_HOLD] : failed;
   }
 }
 
+const NO_HOLD =
+  'no thread was held, because none of the rare functions ran again; make snapshots and other periodic work more frequent';
 const NO_RACE =
   'no race was tested, because no operation ran and no function was delayed; declare `maintenance` commands, or use a build with symbols';

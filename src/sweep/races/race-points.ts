@@ -34,7 +34,7 @@ export function racePoint(
   race: RaceParams,
   hasLeader: boolean,
 ): SeenPoint & { readonly point: EventPoint } {
-  const id = pointId('events', scenario, race.operation, race.holdAt, race.functions);
+  const id = pointId('events', scenario, race.operation, race.holdAt, race.functions, race.repeat);
   const roles = hasLeader ? {} : { hasNoRoles: true as const };
   return {
     point: { kind: 'events', id, phase: 'race', scenario, race, ...roles },

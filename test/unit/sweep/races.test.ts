@@ -48,7 +48,7 @@ describe('a correct system', () => {
   it('gets each operation in each transition, at each file and with each function', async () => {
     const results = await sweepRaces();
     const raced = results.performed.filter(({ race }) => race?.operation === 'defragment');
-    expect(new Set(raced.map(({ name }) => name)).size).toBe(transitions.length);
+    expect(new Set(raced.map(({ name }) => name)).size).toBe(4);
     expect(raced.flatMap(({ race }) => race.holdAt ?? [])).toEqual([RENAME]);
     expect(new Set(raced.flatMap(({ race }) => race.functions ?? [])).size).toBe(40);
     expect(results).toMatchObject({
@@ -57,6 +57,15 @@ describe('a correct system', () => {
     });
     expect(limitsOf(results)).toBe('not tested: level core');
     expect(results.performed.filter(({ race }) => !race)).toHaveLength(1);
+  });
+
+  it('crashes while each function of its periodic work is delayed repeatedly', async () => {
+    const { performed } = await sweepRaces({
+      record: ({ learn }, name) => learn && name === 'race-under-load' && { rare: functions(6) },
+    });
+    const races = performed.flatMap(({ name, race }) => (name === 'race-before-crash' ? race : []));
+    expect(races).toMatchObject([{ repeat: true }, { repeat: true }]);
+    expect(new Set(races.flatMap(({ functions }) => functions)).size).toBe(6);
   });
 
   it.each(['core', 'scenarios'])('gets the races after the level %s', async (level) => {
@@ -180,6 +189,11 @@ describe('what was not tested', () => {
   it.each([
     [[], untraceable, 'no race was tested'],
     [[], (race) => race.functions && { outcome: 'missed', delayed: [] }, 'no race was tested'],
+    [
+      ['defragment'],
+      (race) => race.functions && { outcome: 'missed', delayed: [] },
+      'no thread was held',
+    ],
     [['typo'], () => ({ operations: { begun: 2, succeeded: 0 } }), 'typo never succeeded'],
   ])('makes the sweep unknown (%#)', async (operations, record, reason) => {
     const { verdict, reasons } = await sweepRaces({ operations, record });

@@ -101,6 +101,9 @@ export class FunctionKeeper {
     this.#servers = servers;
     const pids = [...new Set([...servers, ...this.#armed])];
     const lines = [...firstLines, ...pids.flatMap((pid) => this.#linesFor(pid, progress))];
+    const repeats = progress.repeats.takeDue(clock.now() / 1e6);
+    if (repeats.length > 0)
+      lines.push(...repeats, ...[...this.#armed].map((pid) => `attach ${pid}`));
     this.#pollAfter(hasStarted ? RESTART_POLL_MS : Math.min(SEARCH_MS, 2 * this.#pollMs));
     if (lines.length > 0) await this.#tracer.request(lines);
   }
@@ -129,10 +132,12 @@ export class FunctionKeeper {
     this.#declared.clear();
     this.#armed.clear();
     return new TracerProcess(this.#options.tracer, {
-      hits: (hits) =>
+      hits: (hits) => {
+        for (const hit of hits) this.#progress?.noteHit(hit, clock.now() / 1e6);
         this.#options.onHits(
           hits.flatMap((hit) => this.#files.byId(hit.file)?.describe(hit) ?? []),
-        ),
+        );
+      },
       armed: (pid) => {
         this.#armed.add(pid);
         this.#progress?.markArmed(pid);

@@ -2,11 +2,14 @@
 
 import type { TraceRule, TraceStatus } from '../../abilities/functions.ts';
 import { LIMITS } from './problems.ts';
+import { RepeatedHolds } from './repeated-holds.ts';
 import type { FilePlan, TracedFile } from './traced-file.ts';
+import type { SiteHit } from './tracer-process.ts';
 
 export class RuleProgress {
   /** By pid, or null for the whole node. */
   readonly limits = new Map<number | null, string>();
+  readonly repeats = new RepeatedHolds();
   readonly #rule: TraceRule;
   readonly #plans = new Map<TracedFile, FilePlan>();
   readonly #requested = new Map<number, readonly TracedFile[]>();
@@ -30,6 +33,11 @@ export class RuleProgress {
       lines.push(plan.line);
     }
     return [...lines, `attach ${pid}`];
+  }
+
+  noteHit(hit: SiteHit, nowMs: number): void {
+    for (const [{ id }, { repeating }] of this.#plans)
+      if (id === hit.file && repeating?.has(hit.fileOffset)) this.repeats.note(hit, nowMs);
   }
 
   markArmed(pid: number): void {

@@ -16,6 +16,8 @@ export interface FilePlan {
   readonly functions: number;
   /** The names of the rule that this file has. */
   readonly found: readonly string[];
+  /** The file offsets of the sites that are set again after a hold. */
+  readonly repeating?: ReadonlySet<number>;
 }
 
 export class TracedFile {
@@ -53,12 +55,15 @@ export class TracedFile {
     }
     const delays = new Map<ProgramFunction, number>();
     const found: string[] = [];
-    for (const { name, delayMs } of rule.functions) {
+    const repeating = new Set<number>();
+    for (const { name, delayMs, repeat } of rule.functions) {
       const matches = this.program.find(name);
       if (matches.length > 0) found.push(name);
       for (const fn of matches) delays.set(fn, Math.max(Math.ceil(delayMs), delays.get(fn) ?? 0));
+      for (const fn of repeat ? matches : [])
+        for (const offset of this.program.sitesOf(fn)) repeating.add(fn.fileOffset + offset);
     }
-    return { ...this.#planOf(delays, (fn) => this.program.sitesOf(fn)), found };
+    return { ...this.#planOf(delays, (fn) => this.program.sitesOf(fn)), found, repeating };
   }
 
   describe({ fileOffset, heldMs }: SiteHit): FunctionHit | undefined {

@@ -194,7 +194,13 @@ describe('the holds of a race', () => {
     servers.compact = (node) => sleep(servers.clock, 10).then(() => servers.enter(node, 'copy'));
     const { verdict } = await servers.race(planOf({ operation, functions: ['copy'] }, LOAD));
     expect([verdict, ...servers.compacted.sort()]).toEqual(['valid', 'n1', 'n2', 'n3']);
-    expect(transitions.map(({ steps }) => hasTransition(steps))).toEqual([false, true, true, true]);
+    expect(transitions.map(({ steps }) => hasTransition(steps))).toEqual([
+      false,
+      true,
+      true,
+      true,
+      true,
+    ]);
   });
 });
 

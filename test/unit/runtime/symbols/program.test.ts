@@ -127,7 +127,7 @@ describe('breakpoint sites', () => {
   });
 
   it('are spread over a long function', () => {
-    expect(sitesIn('ffd0'.repeat(63))).toEqual(Array.from({ length: 32 }, (_, n) => 4 * n));
+    expect(sitesIn('ffd0'.repeat(255))).toEqual(Array.from({ length: 128 }, (_, n) => 4 * n));
   });
 
   it('are never inside an exclusive pair on arm64', () => {

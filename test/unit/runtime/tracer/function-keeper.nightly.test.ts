@@ -69,6 +69,19 @@ describe.runIf(canTrace)('FunctionKeeper', { timeout: 120_000 }, () => {
     return node;
   }
 
+  it('repeats a delay with shorter holds', async () => {
+    const { keeper, hits, server } = await startNode();
+    await keeper.set({
+      type: 'delay',
+      functions: [{ name: 'deposit', delayMs: 20, repeat: true }],
+    });
+    const atEntry = () => hits.flatMap(({ offset, heldMs }) => (offset === 0 ? heldMs : []));
+    while (atEntry().length < 3) await server.send('deposit');
+    await keeper.set(null);
+    expect(atEntry()).toEqual([20, 15, 11]);
+    expect(tracerOf(server.pid)).toBe(0);
+  });
+
   it.each([
     ['c', 'deposit', 'deposit'],
     ['c', 'library', 'library_sum'],

@@ -3,8 +3,8 @@
 import { contains, type ElfFile } from './elf-file.ts';
 import type { AddressRange, Decoder, FunctionTable, Instruction } from './types.ts';
 
-/** At 30 to 50 ms for each hold, this delays one function by about a second at most. */
-const MAX_SITES = 32;
+/** A window may lie between two adjacent calls, so this only bounds the delay of a huge function. */
+const MAX_SITES = 128;
 /** Bounds the memory for decoding. Only generated functions are larger. */
 const MAX_DECODED_BYTES = 1 << 20;
 
