@@ -6,6 +6,18 @@ import type { Message } from './types.ts';
 
 export const ErrorCode = { noMessage: 10_037, noStream: 10_059 } as const;
 
+/** A server drops API requests if too many are pending. */
+export const PENDING_READS = 50;
+
+export class ApiError extends Error {
+  readonly errorCode: number;
+
+  constructor(description: string, errorCode: number) {
+    super(description);
+    this.errorCode = errorCode;
+  }
+}
+
 /** Resolves to null if the reply has the error code `absent`, and rejects on any other error. */
 export async function request<Reply>(
   connection: NatsConnection,
@@ -18,19 +30,21 @@ export async function request<Reply>(
   const reply = response.json<Reply & { error?: { err_code: number; description: string } }>();
   if (reply.error === undefined) return reply;
   if (absent !== undefined && reply.error.err_code === absent) return null;
-  throw new Error(reply.error.description);
+  throw new ApiError(reply.error.description, reply.error.err_code);
 }
 
+/** With a `subject`, reads its first message at or after `seq`. */
 export async function readFromLeader(
   connection: NatsConnection,
   name: string,
   seq: number,
   timeoutMs: number,
+  subject?: string,
 ): Promise<Message | null> {
   const reply = await request<{ message: { data: string; seq: number } }>(
     connection,
     `$JS.API.STREAM.MSG.GET.${name}`,
-    { seq },
+    { seq, next_by_subj: subject },
     { timeoutMs, absent: ErrorCode.noMessage },
   );
   return reply && decode(atob(reply.message.data), reply.message.seq);

@@ -3,15 +3,13 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { NatsConnection, StreamInfo } from 'nats';
 import type { Links } from 'ordeal';
-import { ErrorCode, localStreams, readFromLeader, request } from './api.ts';
+import { ErrorCode, localStreams, PENDING_READS, readFromLeader, request } from './api.ts';
 import { AGREEMENT_MS, isAgreed } from './replicas.ts';
 import type { AuditedStream, Message, Placement, Replica } from './types.ts';
 
 const POLL_MS = 500;
 /** A stream without a leader may not reply at all. */
 const REQUEST_MS = 3_000;
-/** A server drops API requests if too many are pending. */
-const PENDING_READS = 50;
 
 export async function audit(
   links: Links,

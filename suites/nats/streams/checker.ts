@@ -1,10 +1,11 @@
 // Checks the `streams` workload. A replica that has not applied a deletion may still serve the old
-// incarnation, so only the final audit shows that a stream or a message has returned or is lost.
+// incarnation, so only the final audit shows that a stream has returned or is lost. Scans show the
+// lost messages of incarnations that are deleted before the audit.
 
 import { type Anomaly, type Checker, defineChecker } from 'ordeal';
 import { type Audit, collectFacts, type StreamFacts } from './facts.ts';
 import { AGREEMENT_MS, compare, isAgreed } from './replicas.ts';
-import type { AuditedStream, Replica } from './types.ts';
+import type { AuditedStream, Publication, Replica } from './types.ts';
 
 export const GUARANTEE =
   'deleted streams stay deleted, and recreated ones keep their acknowledged messages';
@@ -19,7 +20,7 @@ export const streamsChecker: Checker = defineChecker({
     let recreated = 0;
     for (const [key, facts] of streams) {
       const final = audit?.streams.get(key);
-      const found = [...checkSequences(facts)];
+      const found = [...checkSequences(facts), ...checkScans(facts)];
       if (audit === null || final === undefined)
         reason ??= `the final state of ${key} was not read`;
       else {
@@ -68,6 +69,24 @@ function* checkSequences({ sightings, publications }: StreamFacts): Iterable<Ano
       yield anomaly('duplicate-message', summary, first.index, index);
     }
   }
+}
+
+/** A stale scan may end early, but must not skip a message. */
+function* checkScans({ scans, sightings }: StreamFacts): Iterable<Anomaly> {
+  for (const scan of scans) {
+    const last = scan.messages.at(-1);
+    if (last === undefined) continue;
+    const kept = new Set(scan.messages.map(({ element }) => element));
+    for (const seen of sightings) {
+      const isCovered = seen.incarnation === last.incarnation && seen.sequence <= last.sequence;
+      if (isCovered && !kept.has(seen.element)) yield lostMessage(seen, seen.index, scan.index);
+    }
+  }
+}
+
+function lostMessage({ incarnation, element }: Publication, ...ops: number[]): Anomaly {
+  const summary = `incarnation ${incarnation} lacks message ${element}, which was acknowledged or read`;
+  return anomaly('lost-message', summary, ...ops);
 }
 
 function* checkExistence(
@@ -126,8 +145,7 @@ function* checkMessages(
   const kept = new Set(messages.map(({ element }) => element));
   for (const { incarnation, element, index } of sightings) {
     if (incarnation !== leader.incarnation || kept.has(element) || index > audit.invoked) continue;
-    const summary = `${current} lacks message ${element}, which was acknowledged or read`;
-    yield anomaly('lost-message', summary, index, audit.acknowledged);
+    yield lostMessage({ incarnation, element }, index, audit.acknowledged);
   }
 }
 

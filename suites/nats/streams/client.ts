@@ -6,10 +6,13 @@ import { attempt, type Call, fail, info, type Links, ok } from 'ordeal';
 import { hasNoResponders } from '../connect.ts';
 import { ErrorCode, readFromAnyReplica, readFromLeader, request } from './api.ts';
 import { audit } from './audit.ts';
+import { scan } from './scan.ts';
 import { NOT_FOUND, type Publication } from './types.ts';
 
 /** The number of different paddings; see `Replica`. */
 const LENGTHS = 97;
+/** A stream without a leader does not reply, and its deletion waits for the next scan. */
+const SCAN_REQUEST_MS = 2_000;
 
 export function streamsClient(
   links: Links,
@@ -50,6 +53,14 @@ export function streamsClient(
       }),
     read: async (name: string, sequence: number, { timeoutMs }: Call) =>
       read(await connected(), name, sequence, timeoutMs),
+    async scan(name: string, incarnation: number, { signal }: Call) {
+      const connection = await connected();
+      const subject = `${name}.${incarnation}`;
+      return scan(
+        (from) => readFromLeader(connection, name, from, SCAN_REQUEST_MS, subject),
+        signal,
+      );
+    },
     audit: async (names: readonly string[], { signal }: Call) =>
       audit(links, await connected(), names, signal),
   };

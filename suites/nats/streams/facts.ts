@@ -18,6 +18,7 @@ export interface StreamFacts {
   readonly proofs: Map<number, number>;
   /** Every acknowledgement and read of a message. */
   readonly sightings: (Message & { readonly index: number })[];
+  readonly scans: { readonly messages: readonly Message[]; readonly index: number }[];
 }
 
 export interface Audit extends Request {
@@ -70,6 +71,7 @@ function noFacts(): StreamFacts {
     deletions: [],
     proofs: new Map(),
     sightings: [],
+    scans: [],
   };
 }
 
@@ -79,6 +81,10 @@ function note(facts: StreamFacts, { f, value, index }: Op, success: Op | null): 
   else if (f === 'create') {
     facts.creations.set(value as number, request);
     if (success !== null) noteProof(facts, value as number, success.index);
+  } else if (f === 'scan' && success?.value) {
+    const messages = success.value as readonly Message[];
+    facts.scans.push({ messages, index: success.index });
+    for (const message of messages) noteMessage(facts, message, success.index);
   } else if (success?.value) noteMessage(facts, success.value as Message, success.index);
   if (f === 'publish') facts.publications.set((value as Publication).element, value as Publication);
 }

@@ -1,5 +1,6 @@
 // Generates the life of each stream: it is created, deleted and created again, while clients publish
 // and read. It is then kept or deleted for good, because further deletions would erase the evidence.
+// For the same reason, each attempt to delete messages directly follows a scan that read them.
 
 import { type Drawn, evolve, type Generator, type Op, type Random } from 'ordeal/generator';
 import { type Message, NOT_FOUND } from './types.ts';
@@ -9,7 +10,7 @@ export const ACTIVE_STREAMS = 3;
 const LIFETIME_MS = { minimum: 1_000, spread: 4_000 };
 /** Each kept stream is a Raft group, so lifetimes grow by their initial length per so many streams. */
 const STREAMS_PER_SLOWDOWN = 20;
-/** Without a pause, failed creations and deletions would displace all other operations. */
+/** Without a pause, failed creations, scans and deletions would displace all other operations. */
 const RETRY_NS = 300e6;
 
 interface Stream {
@@ -17,10 +18,13 @@ interface Stream {
   /** That of the latest create request. */
   readonly incarnation: number;
   readonly isOpen: boolean;
-  readonly lastSequence: number;
+  /** The newest message that was acknowledged or read since the last acknowledged deletion. */
+  readonly newest: Message | null;
+  /** The sequence number that the scan in progress must reach. */
+  readonly scanTo: number;
   readonly creations: number;
-  readonly next: 'create' | 'delete';
-  /** Infinite while a create or delete request is in progress. */
+  readonly next: 'create' | 'scan' | 'delete' | 'retire';
+  /** Infinite while a creation, scan or deletion is in progress. */
   readonly dueNs: number;
   readonly lifetimeNs: number;
 }
@@ -44,7 +48,7 @@ export function streamOperations(random: Random, names: Set<string>): Generator 
     },
     after(state, event) {
       const stream = state.streams.find(({ name }) => name === event.key);
-      if (stream === undefined || event.type === 'invoke' || event.f === 'read') return state;
+      if (stream === undefined || event.type === 'invoke') return state;
       return updated(state, stream, changesAfter(stream, event));
     },
     onInvoke: ({ key }) => names.add(key as string),
@@ -56,7 +60,8 @@ function newStream(number: number): Stream {
     name: `s${number}`,
     incarnation: 0,
     isOpen: false,
-    lastSequence: 0,
+    newest: null,
+    scanTo: 0,
     creations: 0,
     next: 'create',
     dueNs: 0,
@@ -67,7 +72,8 @@ function newStream(number: number): Stream {
 function use(random: Random, state: State): Drawn<State> {
   const open = state.streams.filter(({ isOpen }) => isOpen);
   const stream = random.pick(open.length > 0 ? open : state.streams);
-  const { name: key, incarnation, lastSequence } = stream;
+  const { name: key, incarnation, newest } = stream;
+  const lastSequence = newest?.incarnation === incarnation ? newest.sequence : 0;
   if (stream.isOpen && random.chance(1, 3))
     return { op: { f: 'read', key, value: 1 + random.int(lastSequence + 1) }, state };
   return {
@@ -77,15 +83,21 @@ function use(random: Random, state: State): Drawn<State> {
 }
 
 function change(random: Random, state: State, due: Stream): Drawn<State> {
-  const isRetired = due.creations >= 2 && (!due.isOpen || random.chance(3, 4));
-  if (!isRetired && due.next === 'delete')
+  const { next, newest } = due;
+  const mayRetire = due.creations >= 2 && next !== 'delete';
+  const isRetired = next === 'retire' || (mayRetire && (!due.isOpen || random.chance(3, 4)));
+  if (!isRetired && next === 'scan' && newest !== null)
+    return {
+      op: { f: 'scan', key: due.name, value: newest.incarnation },
+      state: updated(state, due, { dueNs: Infinity, scanTo: newest.sequence }),
+    };
+  if (!isRetired && next !== 'create')
     return { op: { f: 'delete', key: due.name }, state: updated(state, due, { dueNs: Infinity }) };
   const named = state.named + (isRetired ? 1 : 0);
   const lifetimeMs = LIFETIME_MS.minimum + random.int(LIFETIME_MS.spread);
   const stream = {
     ...(isRetired ? newStream(named) : due),
     incarnation: state.fresh,
-    lastSequence: 0,
     dueNs: Infinity,
     lifetimeNs: lifetimeMs * 1e6 * Math.ceil(named / STREAMS_PER_SLOWDOWN),
   };
@@ -96,14 +108,27 @@ function change(random: Random, state: State, due: Stream): Drawn<State> {
 }
 
 function changesAfter(stream: Stream, { f, type, value, error, time }: Op): Partial<Stream> {
-  if (f === 'publish') return type === 'ok' ? { lastSequence: (value as Message).sequence } : {};
-  if (f === 'delete' && (type === 'ok' || error?.code === NOT_FOUND))
-    return { isOpen: false, next: 'create', dueNs: time };
-  if (type === 'fail') return { dueNs: time + RETRY_NS };
+  if (f === 'publish' || f === 'read')
+    return type === 'ok' && value ? { newest: newer(value as Message, stream.newest) } : {};
+  const gone = { isOpen: false, next: 'create', dueNs: time } as const;
+  if (f === 'delete' && type === 'ok') return { ...gone, newest: null };
+  if (f === 'delete' && error?.code === NOT_FOUND) return gone;
+  if (f === 'scan' && type === 'ok') {
+    // A delete request would account for a stream that was lost.
+    if (value === null) return gone;
+    const reached = (value as readonly Message[]).at(-1)?.sequence ?? 0;
+    // Only the audit can distinguish a stale scan from the loss of the newest messages.
+    return { next: reached < stream.scanTo ? 'retire' : 'delete', dueNs: time };
+  }
+  if (f === 'create' && type === 'fail') return { dueNs: time + RETRY_NS };
   // The stream may exist, and must be deleted before the next creation.
-  if (type === 'info') return { next: 'delete', dueNs: time + RETRY_NS };
+  if (type !== 'ok') return { next: 'scan', dueNs: time + RETRY_NS };
   const creations = stream.creations + 1;
-  return { isOpen: true, creations, next: 'delete', dueNs: time + stream.lifetimeNs };
+  return { isOpen: true, creations, next: 'scan', dueNs: time + stream.lifetimeNs };
+}
+
+function newer(a: Message, b: Message | null): Message {
+  return b === null || (a.incarnation - b.incarnation || a.sequence - b.sequence) > 0 ? a : b;
 }
 
 function updated(state: State, stream: Stream, changes: Partial<Stream>): State {

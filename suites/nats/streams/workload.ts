@@ -9,6 +9,8 @@ import { AGREEMENT_MS } from './replicas.ts';
 
 /** An audit waits for the replicas, and then reads every message. */
 const AUDIT_MS = 2 * AGREEMENT_MS;
+/** At a high rate, a scan reads thousands of messages. */
+const SCAN_MS = 10_000;
 
 export const streams: Workload = defineWorkload({
   name: 'streams',
@@ -30,6 +32,14 @@ export const streams: Workload = defineWorkload({
       takes: 'a sequence number',
       gives: 'the message, or null',
       idempotent: true,
+    },
+    scan: {
+      summary: 'reads the messages of a stream before its deletion',
+      key: true,
+      takes: 'an incarnation',
+      gives: 'a prefix of its messages, or null if the stream was not found',
+      idempotent: true,
+      timeoutMs: SCAN_MS,
     },
     audit: {
       summary: 'waits for the replicas to agree, and reads all streams',

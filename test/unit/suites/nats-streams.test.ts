@@ -4,7 +4,9 @@ import { describe, expect, it } from 'vitest';
 import type { Json, Op } from '../../../src/library/generator.ts';
 import { systemNamed, workloadNamed } from '../../../src/registry/named.ts';
 import { registryFor } from '../../../src/registry/open.ts';
+import { ApiError, ErrorCode } from '../../../suites/nats/streams/api.ts';
 import { streamsChecker } from '../../../suites/nats/streams/checker.ts';
+import { scan } from '../../../suites/nats/streams/scan.ts';
 import { scaled } from '../../support/tiers.ts';
 import { audited, BUGS, modelHistory } from './support/jetstream-model.ts';
 
@@ -25,6 +27,40 @@ describe('against a model', () => {
 
   it.each(BUGS)('finds a %s', async (bug) => {
     expect(await resultOf(modelHistory(1, bug))).toContain(bug);
+  });
+
+  it.each([
+    ['first-message', 'lost-message'],
+    ['all-messages', 'lost-message'],
+    ['whole-stream', 'lost-stream'],
+  ] as const)('finds a loss just before a deletion: %s', async (loss, kind) => {
+    for (const seed of [1, 2, 3])
+      expect(await resultOf(modelHistory(seed, loss)), `seed ${seed}`).toBe(kind);
+  });
+});
+
+describe('a scan', () => {
+  const { signal } = new AbortController();
+  const all = Array.from({ length: 120 }, (_, index) => index + 1);
+  const damaged = all.filter((sequence) => sequence > 1 && (sequence < 40 || sequence > 70));
+
+  it.each<[string, (from: number) => number[], number[]]>([
+    ['reads several batches', () => all, all],
+    ['skips lost messages', () => damaged, damaged],
+    ['ends at a stale reply, without a gap', (from) => (from === 4 ? [1] : all), [1, 2, 3]],
+  ])('%s', async (_, replicaFor, expected) => {
+    const messages = await scan(async (from) => {
+      const sequence = replicaFor(from).find((each) => each >= from);
+      return sequence === undefined ? null : { incarnation: 1, element: sequence, sequence };
+    }, signal);
+    expect(messages?.map(({ sequence }) => sequence)).toEqual(expected);
+  });
+
+  it('distinguishes a missing stream from other errors', async () => {
+    const refused = (code: number) =>
+      scan(() => Promise.reject(new ApiError('refused', code)), signal);
+    expect(await refused(ErrorCode.noStream)).toBeNull();
+    await expect(refused(10_008)).rejects.toThrow('refused');
   });
 });
 
@@ -73,6 +109,16 @@ describe('minimal histories', () => {
     [
       'one that was read',
       [...recreated, publish(next, 'info'), read(next), end(2, kept)],
+      'lost-message',
+    ],
+    [
+      'a stale scan',
+      [...recreated, publish(next), ['scan', 'ok', [kept]], end(2, kept, next)],
+      'valid',
+    ],
+    [
+      'a gap in a scan',
+      [...recreated, publish(next), ['scan', 'ok', [next]], remove(), end()],
       'lost-message',
     ],
     ['a failed publish', [...recreated, publish(next, 'fail'), read(next)], 'unexpected-message'],

@@ -27,7 +27,9 @@ export const BUGS = [
   'lost-message',
   'reused-sequence',
 ] as const;
-type Bug = (typeof BUGS)[number];
+/** Losses in the first incarnation of one stream, which the workload would delete next. */
+const EARLY_LOSSES = ['first-message', 'all-messages', 'whole-stream'] as const;
+type Bug = (typeof BUGS | typeof EARLY_LOSSES)[number];
 type Reply = Omit<Answer, 'latencyNs'>;
 
 export function audited(
@@ -56,10 +58,12 @@ class Model {
   readonly #current = new Map<string, number>();
   readonly #deleted = new Map<string, number>();
   readonly #logs = new Map<number | undefined, Message[]>();
+  readonly #lost = new Set<Message>();
   readonly #late: GeneratedOp[] = [];
   readonly #random: Random;
   readonly #names: ReadonlySet<string>;
   readonly #bug: Bug | undefined;
+  #hasLost = false;
 
   constructor(random: Random, names: ReadonlySet<string>, bug?: Bug) {
     this.#random = random;
@@ -71,10 +75,14 @@ class Model {
     const random = this.#random;
     if (op.f === 'audit')
       return { type: 'ok', value: [...this.#names].map((name) => this.#audit(name)) };
+    if (EARLY_LOSSES.some((loss) => loss === this.#bug)) {
+      if (op.key === 's1' && (op.f === 'scan' || op.f === 'delete')) this.#loseOnce(op.key);
+      return this.#apply(op);
+    }
     if (this.#late.length > 0 && random.chance(1, 10))
       this.#apply(this.#late.splice(random.int(this.#late.length), 1)[0] as GeneratedOp);
     if (random.chance(7, 10)) return this.#apply(op);
-    if (op.f === 'read' || random.chance(1, 4)) return { type: 'fail' };
+    if (op.f === 'read' || op.f === 'scan' || random.chance(1, 4)) return { type: 'fail' };
     if (random.chance(1, 3)) this.#apply(op);
     else this.#late.push(op);
     return { type: 'info' };
@@ -96,6 +104,12 @@ class Model {
       this.#deleted.set(key, current);
       return { type: 'ok' };
     }
+    if (f === 'scan') {
+      if (current === undefined || this.#random.chance(1, 10)) return { type: 'ok', value: null };
+      const log = current === value ? this.#stored(current) : [];
+      const lag = this.#random.chance(1, 10) ? this.#random.int(log.length + 1) : 0;
+      return { type: 'ok', value: log.slice(0, log.length - lag) };
+    }
     if (f === 'read') {
       const log = this.#logs.get(this.#random.chance(1, 3) ? deleted : current);
       return { type: 'ok', value: log?.[Number(value) - 1] ?? null };
@@ -108,12 +122,25 @@ class Model {
     return { type: 'ok', value: message };
   }
 
+  #loseOnce(name: string): void {
+    if (this.#hasLost) return;
+    this.#hasLost = true;
+    const log = this.#stored(this.#current.get(name));
+    for (const message of this.#bug === 'first-message' ? log.slice(0, 1) : log)
+      this.#lost.add(message);
+    if (this.#bug === 'whole-stream') this.#current.delete(name);
+  }
+
+  #stored(incarnation: number | undefined): Message[] {
+    return (this.#logs.get(incarnation) ?? []).filter((message) => !this.#lost.has(message));
+  }
+
   #audit(name: string): AuditedStream {
     if (this.#bug === 'lost-stream') return audited(name);
     const incarnation = (this.#bug === 'resurrected-stream' ? this.#deleted : this.#current).get(
       name,
     );
-    const messages = this.#logs.get(incarnation)?.slice(this.#bug === 'lost-message' ? 1 : 0);
+    const messages = this.#stored(incarnation).slice(this.#bug === 'lost-message' ? 1 : 0);
     return audited(name, incarnation, messages);
   }
 }
