@@ -6,6 +6,8 @@ import { type Drawn, evolve, type Generator, type Op, type Random } from 'ordeal
 import { type Message, NOT_FOUND } from './types.ts';
 
 export const ACTIVE_STREAMS = 3;
+/** NATS may refuse to create streams while a node is down, so this one stays to accept writes. */
+const PERMANENT = 's0';
 /** Short enough for a node to miss both a deletion and a creation during one fault. */
 const LIFETIME_MS = { minimum: 1_000, spread: 4_000 };
 /** Each kept stream is a Raft group, so lifetimes grow by their initial length per so many streams. */
@@ -24,7 +26,7 @@ interface Stream {
   readonly scanTo: number;
   readonly creations: number;
   readonly next: 'create' | 'scan' | 'delete' | 'retire';
-  /** Infinite while a creation, scan or deletion is in progress. */
+  /** Infinite while a creation, scan or deletion is in progress, and for the permanent stream. */
   readonly dueNs: number;
   readonly lifetimeNs: number;
 }
@@ -38,7 +40,7 @@ interface State {
 
 /** Adds the name of each stream that it uses to `names`. */
 export function streamOperations(random: Random, names: Set<string>): Generator {
-  const streams = Array.from({ length: ACTIVE_STREAMS }, (_, index) => newStream(index + 1));
+  const streams = Array.from({ length: ACTIVE_STREAMS + 1 }, (_, index) => newStream(index));
   return evolve<State>({
     random,
     start: { streams, named: ACTIVE_STREAMS, fresh: 1 },
@@ -124,7 +126,8 @@ function changesAfter(stream: Stream, { f, type, value, error, time }: Op): Part
   // The stream may exist, and must be deleted before the next creation.
   if (type !== 'ok') return { next: 'scan', dueNs: time + RETRY_NS };
   const creations = stream.creations + 1;
-  return { isOpen: true, creations, next: 'scan', dueNs: time + stream.lifetimeNs };
+  const dueNs = stream.name === PERMANENT ? Infinity : time + stream.lifetimeNs;
+  return { isOpen: true, creations, next: 'scan', dueNs };
 }
 
 function newer(a: Message, b: Message | null): Message {

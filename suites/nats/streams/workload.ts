@@ -11,13 +11,21 @@ import { AGREEMENT_MS } from './replicas.ts';
 const AUDIT_MS = 2 * AGREEMENT_MS;
 /** At a high rate, a scan reads thousands of messages. */
 const SCAN_MS = 10_000;
+/** A creation includes an election, of up to 9 s. After a timeout, the stream is deleted unused. */
+const CREATE_MS = 10_000;
 
 export const streams: Workload = defineWorkload({
   name: 'streams',
   summary: 'NATS streams that are deleted and recreated under the same name',
   promise: GUARANTEE,
   operations: {
-    create: { summary: 'creates a stream', key: true, takes: 'a unique incarnation', gives: null },
+    create: {
+      summary: 'creates a stream',
+      key: true,
+      takes: 'a unique incarnation',
+      gives: null,
+      timeoutMs: CREATE_MS,
+    },
     delete: { summary: 'deletes a stream', key: true, takes: null, gives: null },
     publish: {
       summary: 'publishes a message to one incarnation',

@@ -1,11 +1,18 @@
 // The checker of the NATS `streams` workload, on a model's histories and on minimal ones.
 
 import { describe, expect, it } from 'vitest';
-import type { Json, Op } from '../../../src/library/generator.ts';
+import {
+  createRandom,
+  type Json,
+  limit,
+  type Op,
+  simulate,
+} from '../../../src/library/generator.ts';
 import { systemNamed, workloadNamed } from '../../../src/registry/named.ts';
 import { registryFor } from '../../../src/registry/open.ts';
 import { ApiError, ErrorCode } from '../../../suites/nats/streams/api.ts';
 import { streamsChecker } from '../../../suites/nats/streams/checker.ts';
+import { streamOperations } from '../../../suites/nats/streams/generator.ts';
 import { scan } from '../../../suites/nats/streams/scan.ts';
 import { scaled } from '../../support/tiers.ts';
 import { audited, BUGS, modelHistory } from './support/jetstream-model.ts';
@@ -37,6 +44,21 @@ describe('against a model', () => {
     for (const seed of [1, 2, 3])
       expect(await resultOf(modelHistory(seed, loss)), `seed ${seed}`).toBe(kind);
   });
+});
+
+it('keeps a stream for writes while creations are refused', () => {
+  const existing = new Set<unknown>();
+  let creations = 0;
+  const history = simulate(limit(300, streamOperations(createRandom(1), new Set())), {
+    concurrency: 5,
+    answer({ f, key }) {
+      if (f === 'create' && ++creations <= 4) existing.add(key);
+      const isDone = f === 'delete' ? existing.delete(key) : existing.has(key);
+      return { type: isDone ? 'ok' : 'fail', value: null, latencyNs: 200e6 };
+    },
+  });
+  expect([...existing]).toEqual(['s0']);
+  expect(history.slice(-20)).toContainEqual(expect.objectContaining({ f: 'publish', type: 'ok' }));
 });
 
 describe('a scan', () => {
