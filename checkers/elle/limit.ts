@@ -12,6 +12,7 @@ export class Stopped extends Error {}
 /** The allowance is used up, but the budget is not. */
 export class OverAllowance extends Stopped {}
 
+/** Up to this size, it is affordable to search for models that the verdict does not need. */
 const SHORT_TRANSACTIONS_MAX = 2_000;
 
 /** In a long history, the work that the verdict does not need is proportional to its size. */

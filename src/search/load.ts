@@ -36,6 +36,7 @@ const NODES_MIN = 3;
 /** Above and below the system's own number. */
 const NODES_APART = 2;
 
+/** These ranges are wide, because some bugs need heavy contention and others a quiet system. */
 const CONCURRENCY = { minimum: 3, maximum: 40 };
 /** Operations per second. */
 const RATE = { minimum: 30, maximum: 300 };

@@ -34,7 +34,10 @@ import { judgedNames } from './workload-names.ts';
 /** To find the strongest model that holds takes so many times as long as reading the history. */
 const EVERY_MODEL_EFFORT = 2.5;
 
-/** From this length on, the terminal output omits models that `--consistency` does not require. */
+/**
+ * From this length on, the terminal output omits models that `--consistency` does not require.
+ * In a shorter history, omitting them would save little time.
+ */
 const REQUIRED_ONLY_EVENTS = 10_000;
 
 interface HistoryShape {

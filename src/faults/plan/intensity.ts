@@ -32,6 +32,7 @@ export interface FaultIntensity {
  * finds more by this.
  */
 export const GAP_PERCENT = { minimum: 20, maximum: 200 };
+/** Scales only the maximum duration. The minimum stays, so that faults leave evidence. */
 export const DURATION_PERCENT = { minimum: 50, maximum: 200 };
 
 /** The intensity of one seed. At least one of the nemeses takes part, where there is any. */

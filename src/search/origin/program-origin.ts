@@ -20,6 +20,7 @@ import { endingAt } from '../shrink/time-passes.ts';
 import type { Failure } from './futures.ts';
 import { type OriginOptions, searchOrigin } from './search-origin.ts';
 
+/** Each suspect costs a replay of several seconds. If none is the cause, branches are sampled. */
 const SUSPECTS_MAX = 4;
 /** The load of a replay continues this long after the request and its suspects. */
 const MARGIN_MS = 1_000;

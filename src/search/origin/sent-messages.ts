@@ -15,7 +15,10 @@ export interface SentMessage extends Pick<MessageEvent, 'id' | 'time' | 'src' | 
   readonly arrivedAt?: number;
 }
 
-/** A message is late if a fault held it, or it takes this many times as long as the median. */
+/**
+ * A message is late if a fault held it, or it takes this many times as long as the median, which
+ * ordinary jitter rarely does.
+ */
 const LATE_FACTOR = 10;
 /** The sender of the messages that initialise a Maelstrom program. */
 const CONTROL_CLIENT = 'ordeal';

@@ -7,7 +7,10 @@ import type { FailedRun } from './failed-run.ts';
 import type { Futures, Moment } from './futures.ts';
 import { messageCause, type SentMessage } from './sent-messages.ts';
 
-/** Tests this many of the most delayed messages, and as many of the most recent ones. */
+/**
+ * Tests this many of the most delayed messages, and as many of the most recent ones. They are few,
+ * because each needs its own branches from the budget of the whole search.
+ */
 const SUSPECTS = 6;
 
 type StaleMessage = SentMessage & { readonly arrivedAt: number };

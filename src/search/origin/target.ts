@@ -3,7 +3,7 @@
 
 import type { TimedViolation } from '../timed-violations.ts';
 
-/** How much later the violation may occur in a variant of the run. */
+/** Any change shifts a run's times, so its violation may occur this much later in a variant. */
 export const SLACK_NS = 1e9;
 /** The same, for a branch that differs in one message shortly before the violation. */
 const NARROW_SLACK_NS = 1e8;

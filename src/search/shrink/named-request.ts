@@ -22,6 +22,7 @@ import type { Observed } from './operation-passes.ts';
 
 const REQUEST_MS = 100;
 const FAULT_MS_MAX = 5_000;
+/** Each message costs a run of several seconds. The later passes handle longer requests. */
 const MESSAGES_MAX = 8;
 /** A plan has whole milliseconds, so consecutive messages must be further apart than that. */
 const LATENCY_MS = 2;

@@ -3,9 +3,11 @@
 
 import { formatDuration } from '../../../base/duration.ts';
 
-/** The part of a task's time after which its checkers must stop. */
+/** Checkers stop after this part of a task's time, which leaves the rest to report the result. */
 export const CHECKERS_SHARE = 0.9;
+/** Lets a task that stopped by itself deliver its result before it is killed. */
 export const KILL_DELAY_MS = 500;
+/** Enough for an ordinary history, so that one hard history does not leave the others unchecked. */
 const RESERVED_MS_PER_TASK = 5_000;
 
 /** The time for the next task. Up to half is reserved for the tasks that are `waiting` after it. */

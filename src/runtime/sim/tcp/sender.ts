@@ -6,6 +6,7 @@ import type { ClockTimer } from '../../../base/clock.ts';
 import { durationNs, type Scheduler, scheduleForHarness } from '../scheduler.ts';
 import type { Payload } from './segment-trace.ts';
 
+/** Larger than a real segment, since each costs an event, but a large write is still split. */
 const SEGMENT_BYTES = 16 * 1024;
 export const WINDOW_BYTES = 256 * 1024;
 const SEND_BUFFER_BYTES = 256 * 1024;
