@@ -12,8 +12,13 @@ export const UNPROMISED_REMEDY =
 
 /** Whether the config, or its bundled client, says that a lost leader is replaced. */
 export function declaresFailover({ dependencies }: PreparedRun): boolean {
-  const { automaticFailover, failoverWithinMs } = dependencies.system.recovery ?? {};
-  return automaticFailover ?? failoverWithinMs !== undefined;
+  const { system, nemeses } = dependencies;
+  const { automaticFailover, failoverWithinMs } = system.recovery ?? {};
+  // `deposesLeader` is a promise about one fault, so it applies only to the runs that select it.
+  const isDeposed = (system.faults ?? []).some(
+    ({ name, deposesLeader }) => deposesLeader && nemeses.some((each) => each.name === name),
+  );
+  return automaticFailover ?? (failoverWithinMs !== undefined || isDeposed);
 }
 
 /** Whether the config promises a failover, or the nodes have shown that they hold elections. */

@@ -133,15 +133,23 @@ describe('a leader that is never replaced', () => {
       read: () => [...set],
     }),
   });
-  const unpromised = (fields) => [
+  const unpromised = (fields, nemesis = ['kill']) => [
     { failoverWithin: undefined, ...fields },
-    { ...DEFAULT_LENGTH, rate: 5 },
+    { ...DEFAULT_LENGTH, rate: 5, nemesis },
   ];
+  const nemeses = [{ name: 'depose', deposesLeader: true, inject: () => null, heal: () => null }];
 
   it.each([
     ['with failoverWithin', {}, DEFAULT_LENGTH, 'reason'],
     ['without a promise', ...unpromised({}), 'warning'],
     ['with automaticFailover', ...unpromised({ automaticFailover: true }), 'reason'],
+    ['with deposesLeader', ...unpromised({ nemeses }, ['depose']), 'reason'],
+    ['with deposesLeader on an unused nemesis', ...unpromised({ nemeses }), 'warning'],
+    [
+      'with deposesLeader, by design',
+      ...unpromised({ nemeses, automaticFailover: false }, ['depose']),
+      null,
+    ],
     ['if a majority suffices', ...unpromised({ progressCore: 'majority' }), 'reason'],
     ['beside candidates', ...unpromised(roles('leader', 'candidate')), 'reason'],
     ['with a term', ...unpromised(roles('leader', 'follower', { term: 1 })), 'reason'],
@@ -176,7 +184,7 @@ describe('a leader that is never replaced', () => {
       add: (_, element) => void set.push(element),
       read: () => [...set],
     });
-    const spec = { ...length, nemesis: ['kill'], plan: null };
+    const spec = { nemesis: ['kill'], ...length, plan: null };
     const { doubts, warnings } = await run(
       'set',
       () => ({ operations, failoverWithin: '5s', ...fields }),
