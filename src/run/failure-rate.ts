@@ -19,10 +19,14 @@ import {
 import type { Op } from '../history/types.ts';
 import type { Doubt, FaultRecord, RunResults } from './types.ts';
 
-/** Recovery from a fault takes at least this long. */
+/**
+ * Errors this soon after a fault are not counted, because even a correct system needs time to
+ * restart, elect a leader and reconnect.
+ */
 const RECOVERY_NS = 5e9;
 /** Fewer errors than this can be bad luck. */
 const ERRORS_MIN = 10;
+/** Keeps the quoted error to about two lines, even if it is a whole response body. */
 const SHOWN_LENGTH = 200;
 /** Error texts may contain unique ids, so only this many groups are kept. */
 const GROUPS_MAX = 10_000;

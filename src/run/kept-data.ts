@@ -12,6 +12,7 @@ import type { RunWarning } from './types.ts';
 
 /** A secret may span two chunks. An encoding takes at most this many bytes for each character. */
 const ENCODED_BYTES_MAX = 12;
+/** Keeps the warning short. It still counts all files. */
 const NAMED_MAX = 5;
 
 type Parts = Pick<RunDependencies, 'secrets' | 'signal' | 'observer'>;

@@ -39,7 +39,10 @@ import { changesState } from './untested.ts';
 import { ViolationWatch } from './violation-watch.ts';
 import { warn } from './warnings.ts';
 
-/** How long the last observation of connections may delay the end of a run. */
+/**
+ * How long the last observation of connections may delay the end of a run. A busy Docker engine can
+ * take a second for it.
+ */
 const LAST_OBSERVATION_MS = 2_000;
 
 export class LiveRun {

@@ -16,7 +16,10 @@ import { claimsToLead } from '../system/roles.ts';
 import type { NamedTarget, NodeStatus, System } from '../system/system.ts';
 import { connectTo, endpointOf } from './reach-node.ts';
 
-/** The time limit of a status request, unless the system sets one. */
+/**
+ * The time limit of a status request, unless the system sets one. It is below the polling interval
+ * of 500 ms, so that a silent node does not hold up the next poll for long.
+ */
 const STATUS_TIMEOUT_MS = 400;
 /** The name that it connects under: no client's, so that no fault disturbs it. */
 export const MONITOR = 'monitor';

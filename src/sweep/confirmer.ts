@@ -14,7 +14,10 @@ import type { SweepState } from './state.ts';
 import type { FinishedRun } from './sweep-runs.ts';
 import { areRelated, checkOf } from './violations.ts';
 
-/** The least time that a run has to reach its points. */
+/**
+ * The least time that a run has to reach its points. It is generous, because a run that ends before
+ * its fault confirms nothing.
+ */
 const REACH_MS = 30_000;
 /** A single fault may leave many symptoms, so only so many wrong guesses are followed up. */
 const REFUTED_MAX = 3;

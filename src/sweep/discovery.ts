@@ -19,6 +19,7 @@ import { discoverCluster } from './events/discover-cluster.ts';
 import type { SweepState } from './state.ts';
 import type { FinishedRun } from './sweep-runs.ts';
 
+/** Only a generous bound: a discovery ends by itself, or with the sweep's time limit. */
 const DISCOVERY_MS = 3_600_000;
 
 /** This run is also the control: if it fails, no later failure can be blamed on a fault. */

@@ -22,12 +22,19 @@ import { directSuspicions, guessedSuspicions } from './suspicions.ts';
 import type { FinishedRun } from './sweep-runs.ts';
 import { faultsOf } from './violations.ts';
 
+/** Bounds how many faults become suspects, or must be repeated, if one run fails. */
 const FAULTS_MAX = 400;
 /** Runs end now and then, so that their faults are checked and the other groups get a turn. */
 const RUN_MS = { minimum: 90_000, starts: 8, inParallel: 240_000 };
-/** The group is given up after this many runs in a row that settle nothing. */
+/**
+ * The group is given up after this many runs in a row that settle nothing. That allows for the nine
+ * halvings that reduce `FAULTS_MAX` to a single fault.
+ */
 const FRUITLESS_MAX = 12;
-/** If a run has not been assessed this long after its last fault, the next one starts beside it. */
+/**
+ * If a run has not been assessed this long after its last fault, the next one starts beside it. A
+ * quick result is worth awaiting, because it can change the next run's faults.
+ */
 const OVERLAP_MS = 3_000;
 
 export class GroupSweep {

@@ -41,6 +41,7 @@ export interface PlannedSweep
   readonly stored: SweepResults | null;
 }
 
+/** Ten minutes: a default that fits into a CI job. `--resume` continues an unfinished sweep. */
 export const TIME_LIMIT_MS = 600_000;
 
 export async function planSweep(

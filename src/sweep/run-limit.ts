@@ -5,9 +5,12 @@ import { createRealClock, sleep, TIMER_MS_MAX } from '../base/clock.ts';
 import type { RunObserver } from '../run/types.ts';
 import type { Runtime } from '../runtime/types.ts';
 
-/** How long after the time limit a run still waits for missing effects. */
+/**
+ * How long after the time limit a run still waits for missing effects. Without this time, the last
+ * faults before the limit could not be checked if their effects are late.
+ */
 const PATIENCE_MS = 15_000;
-/** How long the final checks may then take. */
+/** How long the final checks may then take. It equals the default limit of the final reads. */
 const WIND_DOWN_MS = 20_000;
 /** How long a run may outlast the time limit. */
 export const OVERTIME_MS = PATIENCE_MS + WIND_DOWN_MS;

@@ -5,6 +5,7 @@ import { availableParallelism, cpus } from 'node:os';
 import pLimit, { type LimitFunction } from 'p-limit';
 import { type Clock, createRealClock, sleep } from '../base/clock.ts';
 
+/** Three brokers that started at once on two cores all missed their health checks. */
 const CORES_PER_START = 2;
 /** The clusters may run on another machine, so idle processors only multiply the starts by this. */
 const OVERLAP_MAX = 2;

@@ -32,7 +32,10 @@ import type { SweepResults, SweepRun } from './types.ts';
 
 /** Scenarios have no fault in their start, so a slow one means that the host needs no further cluster. */
 const STARTS_AWAITED = 8;
-/** Stands in for a start that has not been measured yet. */
+/**
+ * Stands in for a start that has not been measured yet. It only affects how long the next cluster
+ * waits for its turn.
+ */
 const START_MS_GUESS = 5_000;
 /** Other clusters can slow a start down several times. A start that takes longer is probably stuck. */
 const STUCK_START = { minimumMs: 90_000, starts: 6 };

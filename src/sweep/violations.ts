@@ -30,6 +30,7 @@ import type { OtherViolation, SweepResults, SweepViolation } from './types.ts';
 
 /** A service that lacks an error handler crashes at every call of a link. */
 const CRASHED = 'recovery/crashed';
+/** Keeps a finding's description to one sentence. A longer list would not identify the cause. */
 const FAULTS_LISTED_MAX = 3;
 
 type Named = Pick<Finding, 'signature' | 'id'>;

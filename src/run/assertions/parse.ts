@@ -27,6 +27,7 @@ export type ParsedLine =
   /** The SDK's version, guidance or a lifecycle event. */
   | { readonly kind: 'other' };
 
+/** The program controls this text, so it is cut to a few lines to keep the results readable. */
 const TEXT_LENGTH_MAX = 300;
 
 export function parseAssertionLine(line: string): ParsedLine {

@@ -13,9 +13,13 @@ import type { InsideDetails } from '../../system/invariant.ts';
 import type { Doubt, Reached } from '../types.ts';
 import { type Assertion, parseAssertionLine } from './parse.ts';
 
+/** Bounds the memory for a program that puts unique ids into its assertions' messages. */
 const ASSERTIONS_MAX = 10_000;
+/** One failure decides the verdict, so this only bounds the length of the report. */
 const FAILURES_MAX = 20;
+/** Bounds the stored results, because a program may attach its whole state to an assertion. */
 const DETAILS_LENGTH_MAX = 4_096;
+/** Keeps a quotation in a summary or warning to about two lines. */
 const EXCERPT_LENGTH_MAX = 200;
 /** An empty value disables the SDK, and these paths lead to the log. */
 const NEEDS_NO_WARNING = /^(|\/dev\/std(out|err))$/;

@@ -8,7 +8,10 @@ import type { CrashLoops } from './crash-loops.ts';
 import type { Failures } from './failures.ts';
 import type { Supervisor } from './supervisor.ts';
 
-/** A service that keeps exiting for this long during the start will not come up. */
+/**
+ * A service may exit during the start until its dependencies are up, so this is generous.
+ * `startWithin` replaces it.
+ */
 const START_LOOP_MS = 30_000;
 
 export class NodeExits {

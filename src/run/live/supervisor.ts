@@ -13,7 +13,10 @@ import type { Crash } from '../types.ts';
 
 /** As in Docker, the delay begins anew after a service has run for ten seconds. */
 const STREAK_ENDS_NS = 10e9;
-/** A restarted service counts as up once it has run for at least this long. */
+/**
+ * A restarted service counts as up only after this long, because one that cannot start usually
+ * exits at once.
+ */
 const STABLE_NS = 1e9;
 
 /** Exits in quick succession. Times are nanoseconds since the start of the run. */

@@ -9,6 +9,7 @@ import { faultsAround } from '../finding-faults.ts';
 import { type NodeFacts, type NodeFailure, NodeFailures } from './node-failures.ts';
 import { unsyncedFilesText } from './unsynced-files.ts';
 
+/** Keeps the summary to a few lines, with room for an error that has a path and nested causes. */
 const ERROR_LENGTH_MAX = 400;
 
 const WORDS: Readonly<Record<NodeFailure['type'], { title: string; verb: string }>> = {

@@ -5,6 +5,7 @@ import { count, sentenceList } from '../../base/text.ts';
 import type { LostFile } from '../../runtime/abilities/disks.ts';
 import type { FaultRecord } from '../types.ts';
 
+/** Keeps the summary short. The likeliest causes come first, and the others are counted. */
 const NAMED_MAX = 5;
 
 /** Sentences that continue a summary. Empty if the node lost no such file before `time`. */

@@ -7,7 +7,9 @@ import type { NodeId } from '../../node/types.ts';
 
 export type Access = 'read' | 'write';
 
+/** The HTTP statuses that send the same request elsewhere: redirects and Misdirected Request. */
 const REFERRING = [301, 302, 307, 308, 421];
+/** The HTTP statuses with which a working node may refuse a request that its role forbids. */
 const DECLINING = [400, 403, 405, 409, 412, 423];
 /** Matched against `plainWords`. */
 const STARTING =

@@ -14,10 +14,16 @@ const FATAL_SIGNALS = new Map([
   [8, 'SIGFPE'],
   [11, 'SIGSEGV'],
 ]);
+/** Shells and Docker report a death by signal as this number plus that of the signal. */
 const SIGNAL_BASE = 128;
+/** Go's runtime exits with this code after a panic or a fatal error. */
 const GO_EXIT_CODE = 2;
+/** A Rust program exits with this code if its main thread panics. */
 const RUST_EXIT_CODE = 101;
-/** How many lines before an abort may give its reason. */
+/**
+ * How many lines before an abort may give its reason. Earlier lines are probably unrelated, and
+ * must not match a pattern that allows the panic.
+ */
 const REASON_LINES = 3;
 /** How far the parts of one report may be apart, since other threads keep logging. */
 const NEARBY_LINES = 20;

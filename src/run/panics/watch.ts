@@ -16,16 +16,24 @@ import { type ExitError, exitError } from './exit-error.ts';
 import { fatalSignalOf, findLoggedPanic, findPanicAtEnd, mayEndReport } from './recognise.ts';
 import type { PanicReport } from './report.ts';
 
+/** Bounds the memory for each node, with room for a long crash report. */
 const LINES_KEPT = 2_000;
+/** Bounds the memory for a node that logs whole requests or values. */
 const LINE_LENGTH_MAX = 2_000;
+/** Bounds the results if the panics' texts all differ. Further ones share a single entry. */
 const PANICS_MAX = 100;
 /** Stands for all further kinds, so that accepting the listed ones does not accept them. */
 const TOO_MANY = 'too many kinds of panic to list them all';
 /** Faults last longer than this, so closer repetitions of a panic add no information. */
 const REPEATS_APART_NS = 0.5e9;
+/** Enough for a panic's message and the top of its stack trace. */
 const SHOWN_LINES = 10;
 /** Older lines do not explain an exit. Writing a crash report or a core dump takes time. */
 const RECENT_NS = 30e9;
+/**
+ * An uncaught error ends a process at once, so the process probably survived an older one. The
+ * margin allows for an exit that is reported late.
+ */
 const FRESH_NS = 2e9;
 /** A server may shut down in an orderly way after a fatal error. */
 const SHUTDOWN_NS = 5e9;
@@ -33,6 +41,7 @@ const SHUTDOWN_NS = 5e9;
 const LOSS_REPORT_NS = 2e9;
 /** Go may dump thousands of goroutines, which must not displace the panic's line. */
 const GO_TRACE = /^(goroutine \d|created by |\t\S+\.(go|s):\d|[^\s(]+\(.*\)$)/;
+/** Go can print the stacks of all goroutines, which must not displace the panic's message. */
 const GO_TRACE_LINES_MAX = 200;
 
 interface Log {

@@ -34,7 +34,10 @@ const explorers: Record<StepKind, (session: PointSession) => Explorer> = {
   files: (session) => new FileExplorer(session),
 };
 
-/** The concurrent load that ends a sweep's first run, if the config renews a resource. */
+/**
+ * The concurrent load that ends a sweep's first run, if the config renews a resource. One round can
+ * miss a race, so there are up to 25. The time limit bounds the cost for a slow application.
+ */
 const COMPETITION = { requests: 100, limitMs: 5_000 };
 
 const NOTHING_LEARNED: Learned = {

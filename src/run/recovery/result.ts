@@ -10,6 +10,7 @@ import { wasStoppedWithOthers } from './crashes.ts';
 import { excuseOf } from './excuse.ts';
 import type { FailedRecovery } from './watch.ts';
 
+/** Keeps the list within one sentence. The later faults are counted. */
 const NAMED_MAX = 4;
 /** Faults that follow each other more closely are meant to act together. */
 const GAP_MS_MIN = 500;

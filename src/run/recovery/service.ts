@@ -13,7 +13,10 @@ import type { Op } from '../../history/types.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { NodeExit } from '../../runtime/types.ts';
 
-/** A subject that Ordeal cannot request itself is no longer awaited once it has been idle so long. */
+/**
+ * A subject that Ordeal cannot request itself is no longer awaited once it has been idle so long.
+ * The workload may never use it again, which must not look like a failed recovery.
+ */
 const IDLE_NS = 5e9;
 /** A dead application still rejects invalid input, so only a series of refusals shows that it works. */
 const REFUSALS_MIN = 20;
@@ -21,6 +24,10 @@ const REFUSALS_MIN = 20;
 const ERRORS_MIN = 5;
 /** A node that keeps finding locks held, or comparisons false, has evaluated those requests. */
 const NODE_REFUSALS_MIN = 5;
+/**
+ * Must be at least `REFUSALS_MIN`, so that such a series fits. This many refusals in a row also
+ * show that a scarce resource is used up.
+ */
 const FAILURES_KEPT = 40;
 
 /** What must work. */

@@ -5,8 +5,14 @@ import type { Remote } from '../../runtime/abilities/remote.ts';
 
 /** Two busy processes on each processor still leave this share to a third. */
 const SHARE_MIN = 0.3;
+/** A sample itself uses the processor. The median of five ignores two brief peaks of load. */
 const SAMPLES = 5;
+/** Shorter delays of a timer also come from garbage collection and ordinary scheduling. */
 const LATE_MS_MIN = 250;
+/**
+ * If the host stalled for more of the wait than this, the system did not get the time that its
+ * limit allows. A single brief stall must not excuse a failed recovery.
+ */
 const LATE_SHARE_MAX = 0.25;
 
 export class Starvation {

@@ -24,10 +24,14 @@ import { Round } from './round.ts';
 import type { NodeNeed, Obstacle } from './service.ts';
 import { Starvation } from './starvation.ts';
 
+/** Short compared with a recovery, so that polling barely delays the next fault. */
 const TICK_MS = 20;
-/** A system serves for as long as it took to recover, within these bounds, before the next round. */
+/**
+ * A system serves for as long as it took to recover, within these bounds, before the next round.
+ * The minimum gives a relapse time to appear, and the maximum leaves time for further faults.
+ */
 const PAUSE_MS = { minimum: 500, maximum: 3_000 };
-/** The user is told of a wait that lasts this long. */
+/** A wait that lasts this long is reported, because the run would otherwise seem to hang. */
 const NOTICE_NS = 10e9;
 
 export interface RecoveryWatchParts {

@@ -15,6 +15,7 @@ import type { Statuses } from '../monitor.ts';
 import { namePattern } from '../points/files/file-pattern.ts';
 import { logTemplate } from './log-template.ts';
 
+/** An event's name comes from a log line of any length, but must stay readable in a list. */
 const NAME_LENGTH_MAX = 160;
 
 /** In a simulation it runs inside a node's turn, so it may only take notes and set timers. */

@@ -13,7 +13,10 @@ import type { EventFeed } from './event-feed.ts';
 import { Sightings } from './sightings.ts';
 import { type StepParts, Steps } from './steps.ts';
 
-/** While a trigger waits for a change of role. */
+/**
+ * The interval while a trigger waits for a change of role. With the usual 500 ms, the fault would
+ * come long after that change.
+ */
 const POLL_MS = 50;
 
 export class Execution {

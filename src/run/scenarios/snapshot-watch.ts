@@ -5,7 +5,10 @@ import type { NodeId } from '../../node/types.ts';
 
 /** A sign of any snapshot. It only decides how long a scenario waits. */
 const SNAPSHOT = /snap|compact|checkpoint|full resync|^file rename /i;
-/** The events of one snapshot lie within this time. */
+/**
+ * One snapshot causes several log lines and file operations, so events this close count once.
+ * Merging two snapshots only lengthens a wait, but counting one twice would end it early.
+ */
 const SNAPSHOT_NS = 400e6;
 /** These lines say that the state came from a peer, as in etcd, hashicorp/raft, ZooKeeper and Redis. */
 const FROM_PEER =

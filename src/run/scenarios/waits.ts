@@ -13,11 +13,18 @@ import type { ScenarioFaults } from './scenario-faults.ts';
 import type { Scope } from './scope.ts';
 import type { SnapshotWatch } from './snapshot-watch.ts';
 
+/** Short compared with an election, so that a step follows its condition closely. */
 const TICK_MS = 20;
-/** A node that is away gets this far behind, unless that takes longer than the limit. */
+/**
+ * A node that is away gets this far behind, unless that takes longer than the limit. It misses two
+ * snapshots, because the first may cover only entries that it already has.
+ */
 const LAG = { writes: 60, snapshots: 2, limitMs: 15_000 };
+/** A generous bound, so that a maintenance command that hangs does not stall its scenario. */
 export const MAINTENANCE_MS = 10_000;
+/** A generous bound on a procedure in progress, which may have to restart several nodes. */
 const PROCEDURE_MS = 60_000;
+/** A single write can succeed between two elections, so a recovery needs a short series. */
 const RECOVERY_WRITES = 10;
 
 export class Waits {

@@ -12,6 +12,7 @@ import { RunFile, readStoredTest, replaceFile, writeRunFile } from '../stored-ru
 import type { RunWarning } from '../types.ts';
 import { redactMessages, redactResults } from './redact-events.ts';
 
+/** Avoids a system call for each line, without holding a whole log in memory. */
 const BLOCK_LENGTH = 1024 * 1024;
 
 /** A second Ctrl-C exits without waiting for these runs. */

@@ -26,10 +26,14 @@ import {
   HEAP_SETTING,
 } from './memory-need.ts';
 
-/** The time budget of a long history applies to each window, or to this many events. */
+/**
+ * The time budget of a long history applies to each window, or to this many events. A fixed budget
+ * would make every sufficiently long run `unknown`.
+ */
 const EVENTS_PER_BUDGET = 500_000;
 /** A loaded history may take this part of the available memory; checkers need the rest. */
 const HISTORY_SHARE = 0.55;
+/** Measuring the memory costs more than loading an event, and this many events need little. */
 const MEASURE_EVERY = 4_096;
 
 /** `available` returns the number of bytes that are still free. */

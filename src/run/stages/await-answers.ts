@@ -8,6 +8,7 @@ import type { LiveRun } from '../live-run.ts';
 import { faultNames } from '../recovery/result.ts';
 import type { PreparedRun } from './prepare.ts';
 
+/** Precise enough for a wait that lasts seconds. */
 const LOOK_MS = 100;
 
 /** The limit counts from the last fault, or from the request if that came later. */

@@ -13,7 +13,10 @@ import { type Statuses, type Survey, surveyOf } from '../monitor.ts';
 import { stoppedBy } from '../recovery/crashes.ts';
 import type { PreparedRun } from './prepare.ts';
 
-/** How long a fault that is due waits for nodes to say what they are. */
+/**
+ * How long a fault that is due waits for the nodes' statuses. It is short, because a paused or
+ * unreachable node would delay the fault by the whole status timeout.
+ */
 const GLANCE_MS = 50;
 
 export function createController(

@@ -34,7 +34,7 @@ import { needsSupervision, superviseRestarts } from './restarts.ts';
 import { scenarioPhase } from './scenario-phase.ts';
 import { storeExploredPlan, storeResolvedPlan } from './store.ts';
 
-/** How often the nodes are asked for their status while a run goes on. */
+/** Frequent enough to show the changes of role during a fault, without adding much load. */
 const STATUS_INTERVAL_MS = 500;
 /** Health checks in containers are costly, and a run with points polls whenever it must know. */
 const POINT_STATUS_INTERVAL_MS = 10_000;

@@ -14,10 +14,14 @@ import type { LiveRun } from '../live-run.ts';
 import type { Doubt } from '../types.ts';
 import type { PreparedRun } from './prepare.ts';
 
-/** How long the final reads may take. */
+/**
+ * Bounds the final reads if a node never responds. It is ten default operation timeouts, which
+ * leaves time for retries.
+ */
 const FINAL_TIMEOUT_MS = 20_000;
-/** With more reads than this, the limit is renewed whenever enough reads succeeded within it. */
+/** A slow but correct system may need longer for more reads than this, so its limit is renewed. */
 const MANY_READS = 100;
+/** A renewal requires this many new successes, so that a system that barely responds gets none. */
 const SUCCESSES_MIN = 10;
 
 export async function finalPhase(

@@ -12,6 +12,7 @@ import type { Statuses } from '../monitor.ts';
 import type { PreparedRun } from './prepare.ts';
 import { watchStart } from './stuck-start.ts';
 
+/** Time for a few last polls, if the recovery was already awaited or no node is left to recover. */
 const LAST_POLLS_MS = 1_000;
 /** Time for the remaining nodes to replace a leader that has exited, before their final reads. */
 const SETTLE_MS = 5_000;

@@ -26,6 +26,7 @@ import { statusError } from './readiness.ts';
 const STARTS = 3;
 /** The opening failover may need the other two thirds of a run with a fixed length. */
 const JOIN_SHARE_MAX = 1 / 3;
+/** Noticing the end this late only adds a few operations to the history. */
 const LOOK_MS = 100;
 /** The watch ends the last wait long before this. */
 const LAST_WAIT_MS = 24 * 3_600_000;

@@ -14,15 +14,17 @@ import { stoppedBy } from '../recovery/crashes.ts';
 
 /** Long, because a node may also exit until a lease of its previous incarnation has expired. */
 const RETRY_FOR_NS = 30e9;
+/** Leaves a node time to start or exit, and allows about 15 attempts in `RETRY_FOR_NS`. */
 const RETRY_EVERY_NS = 2e9;
-/** How long the last attempt may take. */
+/** A node that is still starting at the limit gets as long as any start (`START_NS`). */
 const LAST_ATTEMPT_NS = 10e9;
 /** Servers may listen before they read their data, so a single response proves little. */
 const STABLE_NS = 1e9;
-/** The same for a node that has exited before. */
+/** A node that has exited before is likely to exit again, so it must stay up for longer. */
 const STABLE_AGAIN_NS = 5e9;
 /** As in Docker, a node that has run for ten seconds has started. */
 const START_NS = 10e9;
+/** A tenth of `STABLE_NS`, the shortest time that this polling measures. */
 const POLL_MS = 100;
 
 export function needsSupervision(live: LiveRun, faults: FaultController): boolean {

@@ -7,6 +7,7 @@ import { declaresLeader } from '../failover-promise.ts';
 import type { LiveRun } from '../live-run.ts';
 import type { PreparedRun } from '../stages/prepare.ts';
 
+/** Short, because the first fault waits for this polling. */
 const TICK_MS = 20;
 /** A sample takes about a second, so this leaves time for an election and for a low rate. */
 const LEARNING_MS_MAX = 10_000;

@@ -29,7 +29,10 @@ import { faultsOfScenario, needsOwnCluster } from './scenario-points.ts';
 import { mainFindingsOf, symptomOf } from './symptoms.ts';
 import { TriggerSearch } from './trigger-search.ts';
 
-/** In `core`, a scenario runs on up to this many clusters, or without roles once for each node. */
+/**
+ * In `core`, a scenario runs on up to this many clusters, or without roles once for each node. An
+ * event must occur on two clusters to be learned.
+ */
 const TURNS = 2;
 /** Greater than any number of turns or misses. */
 const RACE_RANK = 1_000;

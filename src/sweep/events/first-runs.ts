@@ -6,7 +6,10 @@ import type { FinishedRun } from '../sweep-runs.ts';
 import { type EventTask, runScenarios } from './event-runs.ts';
 import type { PlannedEvents } from './plan-events.ts';
 
-/** The run without faults lasts for this many operations, within these limits. */
+/**
+ * The run without faults lasts for this many operations, within these limits. It must show that the
+ * workload passes, but the rest of the sweep waits for it.
+ */
 const CONTROL = { operations: 200, minimumMs: 5_000, maximumMs: 15_000 };
 
 /** Resolves to the scenario's run, or to null unless the run without faults has passed. */

@@ -38,7 +38,10 @@ interface Candidate extends Sighting {
   readonly isDoubtful?: boolean;
 }
 
-/** How many events of each source belong to `core`. */
+/**
+ * How many events of each source belong to `core`. Each costs a scenario for every fault, so only
+ * the rarest few do. The user declared the moments, so all of those count.
+ */
 const CORE_EVENTS: Readonly<Record<EventSource, number>> = {
   moment: Number.POSITIVE_INFINITY,
   becomes: 3,
@@ -47,11 +50,16 @@ const CORE_EVENTS: Readonly<Record<EventSource, number>> = {
 };
 /** Of those, from one scenario. All events of a joining node's first start are rare. */
 const CORE_EVENTS_PER_SCENARIO = { shared: 4, own: 1 };
+/** A penalty that exceeds any scenario's duration, so that a shared cluster is always preferred. */
 const OWN_CLUSTER_MS = 3_600_000;
+/** Bounds the sweep of a system with a verbose log. The rarest events are kept. */
 const POINTS_MAX = 200;
 /** An event of fewer scenarios may be chance, and one of a single cluster may contain a random value. */
 const COMMON = { scenarios: 4, clusters: 2 };
-/** A log line or file operation that occurs more often in a scenario is not rare. */
+/**
+ * A log line or file operation that occurs more often in a scenario is routine work, which faults
+ * at random times already overlap.
+ */
 const RARE_COUNT_MAX = 50;
 /** A fault cannot be aimed between two log lines that are closer than this. */
 const BURST_MS = 20;

@@ -7,6 +7,10 @@ import type { StepFault } from '../../faults/vocabulary/scenario.ts';
 import { pointId } from '../../run/points/selection.ts';
 import { hasHolds } from '../races/race-points.ts';
 
+/**
+ * Rough weights that only divide the trials among runs. A promotion or a snapshot consists of
+ * several waits, and a trial at an event includes its scenario's steps and a recovery.
+ */
 const LENGTHS = { event: 6, long: 3, recovery: 2 };
 
 export function scenarioPoint(scenario: string, hasLeader: boolean): EventPoint {

@@ -15,14 +15,24 @@ import { PointSearch } from './point-search.ts';
 
 /** Long enough to see a job that runs every five seconds. */
 const IDLE_MS = 6_000;
-/** Work that follows an action has ended after a pause this long. */
+/**
+ * Work that follows an action has ended after a pause this long. Both times are short, because the
+ * wait recurs with every action and a busy service may never pause.
+ */
 const QUIET = { ns: 8e6, limitMs: 100 };
-/** How often a point is aimed at before it counts as not reached. */
+/**
+ * How often a point is aimed at before it counts as not reached. An attempt that needs a first
+ * fault or waits for a job is slow, so there are fewer of those. Only the first `renewed` attempts
+ * renew a resource, so that the others can reach a refusal's path.
+ */
 const ATTEMPTS = { alone: 8, afterFault: 2, ofJob: 3, renewed: 3 };
 /** A branch may depend on an id or a counter, so actions must miss it this often or this long. */
 const MISSES_MIN = { actions: 200, ns: 15e9 };
+/** Bounds the wait for a restarted service's first call, which an idle service may never make. */
 const RESTART_MS = 5_000;
+/** A job can start late and needs time to run, so a wait of exactly its period could miss it. */
 const JOB_MARGIN_MS = 1_000;
+/** The first sample may begin just before a periodic job. The second begins right after it. */
 const LAG_SAMPLES = 2;
 const MULTIPLYING =
   'new points still appeared when the search for them ended; use fewer values, or a longer --time-limit';

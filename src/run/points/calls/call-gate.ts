@@ -26,6 +26,7 @@ import type { Strand } from './strand.ts';
 const PASS_ALL: Interceptor = () => false;
 /** A quicker retry can occur while its own request is still open. */
 const SLOW_RETRY_MS = 5_000;
+/** Short, because this polling adds to the time of every fault. */
 const LOOK_MS = 5;
 /** Time for the callee to process a request that has no reply. */
 const DELIVERY_MS = 20;

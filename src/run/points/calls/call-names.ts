@@ -3,10 +3,17 @@
 import type { CallName } from '../../../faults/vocabulary/point.ts';
 import type { HeldCall, Protocol } from '../../../runtime/abilities/points.ts';
 
-/** Names are merged when more than so many differ in one word. A schema may have many tables. */
+/**
+ * Names are merged when more than this many differ in one word: only their number shows that
+ * `alice` in `/users/alice` is a key, not a route. A schema may have many tables.
+ */
 const SIBLINGS_MAX = { keys: 20, tables: 300 };
+/** Keeps the sweep finite if a program generates the statements that share one name. */
 const SHAPES_MAX = 50;
-/** Beyond this many names that begin with one word, only that word counts. */
+/**
+ * Beyond this many names that begin with one word, only that word counts. This keeps the sweep
+ * finite if names differ in several words.
+ */
 const NAMES_MAX = { keys: 80, tables: 1_000 };
 const GRPC_CALL = /^POST \/([\w.]+\.)?[A-Z]\w*\/\w+$/;
 const SEPARATOR = /([\s/:])/;

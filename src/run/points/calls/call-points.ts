@@ -16,7 +16,10 @@ import { OpaqueBranches } from './opaque-branches.ts';
 import { ON_REPLY } from './possible-effects.ts';
 import type { Strand } from './strand.ts';
 
-/** How many paths to one call are separate points. */
+/**
+ * How many paths to one call are separate points. Further paths are merged to keep the sweep
+ * finite. Background calls get fewer, because each attempt must wait for a job.
+ */
 const PATHS_MAX = { action: 64, background: 16 };
 
 /** Such a statement is the same step wherever it occurs. */

@@ -8,10 +8,19 @@ import type { Request, Stepper } from '../stepper.ts';
 import { Race } from './race.ts';
 import type { Origin } from './strand.ts';
 
+/**
+ * With a script, a fault cannot send requests itself. It waits instead, so that the script's next
+ * request, or several during a hold, can arrive.
+ */
 const SCRIPTED_MS = { hold: 1_000, request: 20 };
+/** Polling slows down as a wait lasts, so short waits end promptly and long ones cost little. */
 const LOOK_MS = { minimum: 2, maximum: 100 };
-/** The pause between the requests during a fault that lasts several seconds. */
+/**
+ * The pause between the requests during a fault that lasts several seconds. The fault only needs
+ * some requests to overlap it, and each further one lengthens the history.
+ */
 const PACE_MS = 1_000;
+/** Bounds the time that one fault takes from the sweep if requests are slow or hang. */
 const SERIES_MS = 15_000;
 
 export class FaultLoad {

@@ -6,7 +6,10 @@ import type { NodeId } from '../../../node/types.ts';
 import { type CallRole, CLIENT } from '../../../runtime/abilities/points.ts';
 import { callKey } from './call-names.ts';
 
-/** How many points in actions a service with jobs may have. */
+/**
+ * How many points in actions a service with jobs may have. It is generous, because coarser paths
+ * lose points, and interleaving soon exceeds any limit.
+ */
 const POINTS_MAX = 400;
 
 export class Interleaving {

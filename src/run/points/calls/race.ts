@@ -10,9 +10,14 @@ import type { Origin } from './strand.ts';
 
 /** An action that takes this much longer than usual is waiting for a lock of the held one. */
 const BLOCKED = { factor: 4, marginMs: 150 };
+/** The slowest recent latency sets the wait, so few are kept, and an outlier is soon forgotten. */
 const SAMPLES = 9;
 /** Refills in earlier trials may have left several items. */
 const ITEMS_MAX = 50;
+/**
+ * Random operations may never use the held keys, so their number is bounded. Each blocked one costs
+ * a full wait, and a second one suggests that the rest would block too.
+ */
 const WORKLOAD_MAX = { operations: 200, blocked: 2 };
 
 export class Race {

@@ -10,9 +10,12 @@ const COUNTER_SUFFIX = /\.(?!dbf?$|cf$|def$)[a-f]{1,4}$/;
 const HEXADECIMAL = /^(?=.*\d|.{8})([\da-f]+|[\dA-F]+)$/;
 /** `currentEpoch`, `MANIFEST` and `logfile0`, but not `x7Kq2b`. */
 const WORDS = /^([A-Z]+|[A-Z]?[a-z]{2,}([A-Z][a-z]{2,})*)\d*$/;
+/** The length of the random part that mkstemp generates. */
 const RANDOM_LENGTH_MIN = 6;
 
+/** A directory with more patterns than this probably names its files after keys or other data. */
 const NAMES_MAX = 48;
+/** Keeps the sweep finite if the names are spread over many directories. */
 const PATTERNS_MAX = 1_000;
 
 /** The pattern of one name in a directory. */

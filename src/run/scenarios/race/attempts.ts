@@ -13,6 +13,7 @@ import type { Operation } from './operation.ts';
 
 /** The longest pauses. Attempts are sparse, because one may repair the damage of the previous one. */
 const PAUSE_MS = { first: 200, later: 1_000 };
+/** A command may print any amount of text, so its error is cut to a few lines. */
 const ERROR_LENGTH_MAX = 300;
 
 interface AttemptParts {

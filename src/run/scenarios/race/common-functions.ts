@@ -12,6 +12,7 @@ import type { LiveRun } from '../../live-run.ts';
 const WINDOWS = { count: 8, commonMin: 6 };
 /** From a usual heartbeat interval to the longest wait for an infrequent kind of operation. */
 const WINDOW_MS = { minimum: 100, maximum: 1_000 };
+/** A tenth of the shortest window, so that polling barely lengthens one. */
 const TICK_MS = 10;
 
 export async function traceAll(

@@ -10,7 +10,10 @@ import { lateReply } from './late-reply.ts';
 import { outage, readOnly } from './link-faults.ts';
 import { repeated } from './repeated.ts';
 
-/** How long the callee may take for the rest of a pipeline. */
+/**
+ * How long the callee may take for the rest of a pipeline. It only bounds the wait for a request
+ * that blocks.
+ */
 const PIPELINE_MS = 1_000;
 /** Time for the next request of a pipeline to reach the gate. */
 const NEXT_REQUEST_MS = 20;

@@ -3,11 +3,19 @@
 import { formatDuration } from '../../../../base/duration.ts';
 import { type ActiveFault, type CallFault, isFromService, type Reaction } from './call-fault.ts';
 
-/** Just over the common timeouts of 10 s and 60 s. */
+/**
+ * `real` and `simulated` are just over the common timeouts of 10 s and 60 s. A caller that has
+ * shown no timeout gets a short hold, because another full one would only cost time.
+ */
 const LIMIT_MS = { real: 11_000, simulated: 65_000, withoutTimeout: 1_000 };
+/** The hold outlasts the client's timeout by this much, so that the timeout occurs first. */
 const MARGIN_MS = 1_000;
 /** A caller that responds this soon was not waiting for the reply. */
 const UNAWAITED_MS = 50;
+/**
+ * Time for a service to cancel its call once the client has disconnected. It needs no timeout for
+ * that, so the wait is short.
+ */
 const CANCEL_MS = 200;
 
 export const lateReply: CallFault = {

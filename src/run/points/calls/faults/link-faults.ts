@@ -7,6 +7,10 @@ import { type ActiveFault, type CallFault, injectError, isFromService } from './
 /** `blocked` outlasts a blocking pop of five seconds, so that the worker's next one is refused. */
 const READ_ONLY_MS = { usual: 3_000, blocked: 6_000 };
 const BROKERS: readonly Protocol[] = ['redis', 'amqp'];
+/**
+ * After such a pause on the link, workers are probably waiting for their next job. A busy link
+ * never pauses, so the wait has a limit.
+ */
 const QUIET = { ms: 100, limitMs: 1_000 };
 
 export const outage: CallFault = {

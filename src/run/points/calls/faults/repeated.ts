@@ -7,7 +7,10 @@ import { type ActiveFault, type CallFault, injectError, isFromService } from './
 
 /** More than the default size of common pools. */
 const TIMES = 25;
-/** The call has stopped coming once both of these have passed without it. */
+/**
+ * The call has stopped coming once both of these have passed without it. Time alone would misjudge
+ * slow requests, and a count alone a worker that lags behind them.
+ */
 const SILENCE = { ms: 1_500, requests: 3 };
 /** Time for a worker to reach the call after a request. */
 const PAUSE_MS = 100;
