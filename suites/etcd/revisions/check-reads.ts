@@ -65,7 +65,7 @@ export function* wrongCompactions(exchange: Exchange, log: RevisionLog): Generat
   // A compaction keeps its own revision, but cannot be repeated. etcd may create a watch without a
   // start revision slightly before the revision that it reports.
   const needed =
-    call.f === 'watch'
+    result.compacted !== undefined
       ? Math.max(result.compacted ?? 0, (request.at ?? 0) + 1)
       : at + (call.f === 'compact' ? 0 : 1);
   if (needed <= compacted.revision || !isOnlyCompactor(log)) return;

@@ -45,6 +45,14 @@ export function* wrongProgress(watch: Exchange, log: RevisionLog): Generator<Ano
   yield anomaly(PROGRESS, watch, text, missed.source);
 }
 
+/** etcd sets no limit on the delay of events, so silence alone does not violate a guarantee. */
+export function stalledWatches({ exchanges }: RevisionLog): string | undefined {
+  const stalled = exchanges.filter(({ result }) => result.stalled);
+  if (stalled.length === 0) return undefined;
+  const nodes = new Set(stalled.map(({ call, end }) => end?.node ?? call.node ?? 'a member'));
+  return `a watch on ${[...nodes].sort().join(', ')} stalled after the recovery`;
+}
+
 /**
  * A missing event up to `reached` was lost; a later one may only have been overtaken by a notification.
  * If only compacted deletions are missing at the end, their loss is the likelier cause.

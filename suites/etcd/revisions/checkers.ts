@@ -3,7 +3,7 @@
 
 import type { Anomaly, Checker } from 'ordeal/checkers';
 import { wrongCompactions, wrongReads } from './check-reads.ts';
-import { wrongEvents, wrongProgress } from './check-watches.ts';
+import { stalledWatches, wrongEvents, wrongProgress } from './check-watches.ts';
 import { anomaly, createdRevision, type Exchange, eventsOf, exchangesOf } from './exchanges.ts';
 import { COMPACTED, FUTURE, NOT_OFFERED } from './operations.ts';
 import { RevisionLog } from './revision-log.ts';
@@ -18,6 +18,8 @@ interface Guarantee {
   readonly untested: string;
   tests(exchange: Exchange): boolean;
   anomalies(log: RevisionLog): readonly Anomaly[];
+  /** A reason for `unknown` although the guarantee was tested. */
+  undecided?(log: RevisionLog): string | undefined;
 }
 
 const transactions: Guarantee = {
@@ -57,6 +59,7 @@ const watches: Guarantee = {
   untested: 'no watch delivered an event',
   tests: (exchange) => eventsOf(exchange).length > 0,
   anomalies: ofEachOperation(wrongEvents),
+  undecided: stalledWatches,
 };
 
 const bookmarks: Guarantee = {
@@ -95,6 +98,8 @@ function checkerOf(guarantee: Guarantee, needsCompaction: boolean): Checker {
           reason: `checked only up to event ${end}, after which revisions are ambiguous`,
           statistics,
         };
+      const reason = guarantee.undecided?.(log);
+      if (reason !== undefined) return { verdict: 'unknown', reason, statistics };
       if (statistics.checked === 0) return { verdict: 'unknown', reason: guarantee.untested };
       if (needsCompaction && !log.compactions.some(isDoneOrDeclined)) {
         return { verdict: 'unknown', reason: 'no compaction succeeded', statistics };

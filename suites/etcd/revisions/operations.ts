@@ -48,4 +48,6 @@ export type WatchResult = {
   readonly responses: readonly WatchResponse[];
   /** The revision of the compaction for which etcd cancelled the watch. */
   readonly compacted?: number;
+  /** Set if a final watch did not catch up, although its member had just served a read. */
+  readonly stalled?: true;
 };

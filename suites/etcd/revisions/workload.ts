@@ -4,10 +4,14 @@ import { defineWorkload, type Workload } from 'ordeal';
 import { statsChecker } from 'ordeal/checkers';
 import {
   type Drawn,
+  eachThread,
   evolve,
   finalOperations,
+  type Generator,
   type Op,
   type OpTemplate,
+  once,
+  phases,
   type Random,
 } from 'ordeal/generator';
 import { revisionCheckers } from './checkers.ts';
@@ -26,6 +30,8 @@ const ROUND = 32;
 const DELETION_TURN = 6;
 /** About half the revisions of a round, so that some requested revisions are compacted. */
 const REVISIONS_BACK = 8;
+/** Half of it is for catching up, which takes etcd 100 ms. The margin is for a busy host. */
+const FINAL_WATCH_TIMEOUT_MS = 10_000;
 
 interface State {
   /** Counts the operations, and provides the unique values. */
@@ -66,6 +72,14 @@ export const revisions: Workload = defineWorkload({
       gives: '`{from, responses, compacted}`',
       idempotent: true,
     },
+    'final-watch': {
+      summary: 'watches a directory after the recovery, until the watch has caught up',
+      key: true,
+      takes: '`{at}`: the revision of the last acknowledged change',
+      gives: '`{from, responses, compacted, stalled}`',
+      idempotent: true,
+      timeoutMs: FINAL_WATCH_TIMEOUT_MS,
+    },
     compact: {
       summary: 'discards the history of all keys before a revision',
       key: true,
@@ -78,14 +92,18 @@ export const revisions: Workload = defineWorkload({
   create({ random, keys, systemOptions: { compaction } }) {
     // A user's system has no such option. Its client declines to compact, unless it is allowed to.
     const compacts = compaction !== 'off';
+    let lastChange = 0;
     return {
       generator: evolve<State>({
         random,
         start: { turn: 0, known: null, compacts, deleted: null, compacted: null },
         draw: (draws, state) => nextOperation(draws, state, keys),
-        after: stateAfter,
+        after(state, event) {
+          lastChange = Math.max(lastChange, revisionCreatedBy(event));
+          return stateAfter(state, event);
+        },
       }),
-      final: () => finalOperations([operation('read', {})]),
+      final: () => finalPhase(lastChange),
       checkers: [...revisionCheckers(compacts), statsChecker],
       required: ['write', 'read', 'watch'],
     };
@@ -94,6 +112,23 @@ export const revisions: Workload = defineWorkload({
 
 function operation(f: string, value: WriteRequest | RevisionRequest): OpTemplate {
   return { f, key: DIRECTORY, value };
+}
+
+function revisionCreatedBy({ type, f, value }: Op): number {
+  if (type !== 'ok' || f !== 'write') return 0;
+  const { revision, changes } = value as WriteResult;
+  return Object.keys(changes).length > 0 ? revision : 0;
+}
+
+/**
+ * The workload never compacts beyond its last change, so every member must still deliver that.
+ * Each client tries only once, because a member with a damaged disk need not return.
+ */
+function finalPhase(lastChange: number): Generator {
+  const read = operation('read', {});
+  if (lastChange === 0) return finalOperations([read]);
+  const watch = operation('final-watch', { at: lastChange });
+  return phases(finalOperations([read, watch]), eachThread(once(watch)));
 }
 
 function nextOperation(random: Random, state: State, keys: number): Drawn<State> {

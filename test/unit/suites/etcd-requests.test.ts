@@ -10,8 +10,10 @@ import { readyClient } from '../../../src/clients/ready/ready-client.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
 import { electionFlags } from '../../../suites/etcd/elections.ts';
 import { base64 } from '../../../suites/etcd/gateway.ts';
+import { revisionCheckers } from '../../../suites/etcd/revisions/checkers.ts';
 import { root } from '../../support/imports.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { slowTest } from '../../support/tiers.ts';
 
 const call = { signal: new AbortController().signal };
 
@@ -68,6 +70,78 @@ it('watches through a proxy that waits for the end of the request', async () => 
     request.resume().on('end', () => response.end(replies)),
   );
   expect(await client.watch('d', {}, call)).toEqual({ from: 8, responses: [] });
+});
+
+const created = { header, created: true };
+const progress = { header };
+const put = {
+  header,
+  events: [{ kv: { key: base64('d/k'), value: base64('1'), mod_revision: '7' } }],
+};
+
+it.each([
+  ['ignores', 'before', [progress, created, put], [null]],
+  ['records', 'after', [created, progress, put], [7, null]],
+])('%s a notification %s the creation of the watch', async (_, __, results, expected) => {
+  const client = await clientOf((_, response) => response.end(linesOf(results)));
+  const { responses } = await client.watch('d', { at: 7 }, call);
+  expect(responses.map((each) => each.progress)).toEqual(expected);
+});
+
+function linesOf(results: object[]): string {
+  return results.map((result) => `${JSON.stringify({ result })}\n`).join('');
+}
+
+/** The final watch of a member that serves reads, and sends these results to a watch. */
+async function finalWatchOf(results: object[], { isOpen = false, timeoutMs = 60_000 } = {}) {
+  const client = await clientOf((request, response) => {
+    if (request.url !== '/v3/watch') return void response.end(JSON.stringify({ header }));
+    response.write(linesOf(results));
+    if (!isOpen) response.end();
+  });
+  return client['final-watch']('d', { at: 7 }, { signal: new AbortController().signal, timeoutMs });
+}
+
+it.each([
+  ['catches up', [created, put, progress], ['valid', 'valid']],
+  ['is compacted', [created, { header, compact_revision: '8' }], ['valid', 'valid']],
+  ['is not created', [], ['unknown', 'valid']],
+  ['delivers nothing', [created], ['unknown', 'valid']],
+  ['stops after the past events', [created, put], ['unknown', 'valid']],
+  ['reports no further progress', [created, { header: { revision: '6' } }], ['unknown', 'valid']],
+  ['reports progress without the event', [created, progress], ['unknown', 'invalid']],
+])('checks a final watch that %s, while another member delivers', async (_, results, verdicts) => {
+  const changes = { k: 1 };
+  const responses = [
+    { events: [{ key: 'k', value: 1, revision: 7 }], progress: null },
+    { events: [], progress: 7 },
+  ];
+  const history = [
+    ['n1', 'write', { changes }, { revision: 7, changes, before: [] }],
+    ['n1', 'watch', { at: 7 }, { from: 7, responses }],
+    ['n2', 'final-watch', { at: 7 }, await finalWatchOf(results)],
+  ].flatMap(([node, f, request, result], process) => [
+    { index: 2 * process, process, node, f, type: 'invoke', value: request },
+    { index: 2 * process + 1, process, node, f, type: 'ok', value: result },
+  ]);
+  const [watch, bookmarks] = revisionCheckers(false)
+    .slice(-2)
+    .map((each) => each.check(history));
+  expect([watch.verdict, bookmarks.verdict]).toEqual(verdicts);
+  if (watch.verdict === 'unknown')
+    expect(watch.reason).toBe('a watch on n2 stalled after the recovery');
+});
+
+slowTest('ends a silent final watch by itself', async () => {
+  const result = await finalWatchOf([created], { isOpen: true, timeoutMs: 6_000 });
+  expect(result).toEqual({ from: 7, responses: [], stalled: true });
+});
+
+it('returns equal final watches for members that catch up at different speeds', async () => {
+  const slow = [created, { header: { revision: '6' } }, put, progress];
+  expect(await finalWatchOf(slow, { isOpen: true })).toEqual(
+    await finalWatchOf([created, put, progress]),
+  );
 });
 
 it('offers the workload to a config that lists it', async () => {

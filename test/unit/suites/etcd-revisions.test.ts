@@ -1,9 +1,11 @@
 // The checkers of the `revisions` workload, against a model of etcd.
 
 import { expect, it } from 'vitest';
+import { createRandom } from '../../../src/base/random.ts';
 import type { Op } from '../../../src/history/types.ts';
 import { checkBudget } from '../../../src/library/limits.ts';
 import { revisionCheckers } from '../../../suites/etcd/revisions/checkers.ts';
+import { revisions } from '../../../suites/etcd/revisions/workload.ts';
 import { modelHistory } from '../../support/etcd-revisions.ts';
 import { scaled } from '../../support/tiers.ts';
 
@@ -100,4 +102,22 @@ it('accepts the compactions of others if a request failed before the client coul
   const [call, end] = history.filter(({ f }) => f === 'compact');
   const failed = [call, { ...end, error: { code: 'unreachable' } }];
   expect(idsOf([...failed, ...history].map((op, index) => ({ ...op, index })))).toEqual([]);
+});
+
+it('ends with a watch from the last change on every client', () => {
+  const work = revisions.create({ random: createRandom(1), keys: 3, systemOptions: {} });
+  const context = { time: 0, free: [0, 1, 2], processes: [0, 1, 2] };
+  for (const [revision, changes] of [
+    [7, { k1: null }],
+    [6, { k1: 1 }],
+    [9, {}],
+  ])
+    work.generator.update(context, { type: 'ok', f: 'write', value: { revision, changes } });
+  const watches = new Set<string>();
+  for (let step = work.final().next(context); step.kind === 'op'; ) {
+    const { op, rest } = step;
+    if (op.f === 'final-watch') watches.add(`${op.process} from ${op.value.at}`);
+    step = rest.update(context, { ...op, type: 'ok' }).next(context);
+  }
+  expect([...watches].sort()).toEqual(['0 from 7', '1 from 7', '2 from 7']);
 });
