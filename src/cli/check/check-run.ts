@@ -4,8 +4,8 @@ import { workloads } from '../../../workloads/index.ts';
 import { InputError } from '../../base/errors.ts';
 import { inconclusiveResults } from '../../check/history-results.ts';
 import { rejudgeRun, storeFirstVerdict } from '../../check/rejudge.ts';
-import { registryFor } from '../../registry/open.ts';
-import { bundled, type Registry } from '../../registry/registry.ts';
+import { openRegistry, registryFor } from '../../registry/open.ts';
+import { bundled, type Registry, sourceOf } from '../../registry/registry.ts';
 import { shellQuote } from '../../report/repeat-command.ts';
 import { readShownEvents } from '../../report/stored/shown-events.ts';
 import { summaryLine } from '../../report/terminal.ts';
@@ -91,19 +91,26 @@ async function checkRun(
 }
 
 /** A config is code, so the path that a run recorded is only suggested, and never loaded. */
-async function registryOfWorkload(
+export async function registryOfWorkload(
   { spec, source }: StoredTest,
   config: string | null,
 ): Promise<Registry> {
   const { system, workload } = spec;
   if (config === null && bundled.workloads.has(workload)) return bundled;
   const registry = await registryFor([system], config, { areJudged: true });
-  if (source === undefined) return registry;
+  // A suite and a config may each define a workload of this name. Neither checks the other's runs.
+  const ofSuite = [...registry.suites.values()]
+    .flatMap(({ optInWorkloads = [] }) => optInWorkloads)
+    .find(({ name }) => name === workload);
+  if (source === undefined)
+    return ofSuite ? openRegistry({ ...sourceOf(registry), config: null }) : registry;
+  const found = registry.workloads.get(workload);
+  const isListed = registry.systems.get(system)?.workloads.includes(workload);
+  const isInConfig = found !== undefined && (found !== ofSuite || isListed);
   // The nearest config may define other checks under the same name.
   const isOtherFile =
     config === null && source.config !== undefined && registry.config?.sha256 !== source.sha256;
-  // Without a config, a workload of this name is that of a bundled suite.
-  if (registry.config !== null && registry.workloads.has(workload) && !isOtherFile) return registry;
+  if (isInConfig && !isOtherFile) return registry;
   throw new InputError({
     message: `the run's workload '${workload}' was defined in ${source.file}`,
     hint: `pass that file, as in --config ${shellQuote(source.config ?? source.file)}`,

@@ -6,11 +6,15 @@ import { expect, it } from 'vitest';
 import { planCampaign } from '../../../src/campaign/plan.ts';
 import { readCampaignFile } from '../../../src/campaign/read-file.ts';
 import { planContext } from '../../../src/cli/campaign/spec.ts';
+import { registryOfWorkload } from '../../../src/cli/check/check-run.ts';
+import { command } from '../../../src/config/define.ts';
 import { registryOf, withSuites } from '../../../src/config/load-config.ts';
 import { systemNamed, workloadNamed } from '../../../src/registry/named.ts';
-import { offeredWorkloads } from '../../../src/registry/registry.ts';
+import { bundled, offeredWorkloads } from '../../../src/registry/registry.ts';
+import { loadSuite, suiteNames } from '../../../src/registry/suites.ts';
 import etcd from '../../../suites/etcd/ordeal.config.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { slowTest } from '../../support/tiers.ts';
 
 const suites = await withSuites(['etcd', 'nats']);
 
@@ -49,4 +53,42 @@ it.each(cases)("%s does not take over a user's workload named %s", (suite, name)
     `mine ${name}`,
     `${suite} set`,
   ]);
+});
+
+slowTest('no suite replaces a bundled workload, or that of another suite', async () => {
+  const loaded = await Promise.all(suiteNames.map(loadSuite));
+  const added = loaded.flatMap(({ config }) => config.workloads ?? []);
+  const names = [...bundled.workloads.values(), ...added].map(({ name }) => name);
+  expect(names).toEqual([...new Set(names)]);
+});
+
+function configWith(system: string, workload: string, isDefined = true): string {
+  const path = join(temporaryFolder('opt-in'), 'ordeal.config.mjs');
+  const definition = `{
+    name: '${workload}', summary: 'my own', promise: 'it responds', create() {},
+    operations: { ping: { summary: 'pings', key: false, takes: null, gives: null } },
+  }`;
+  const node = JSON.stringify({ run: command('server'), ports: { client: 80 } });
+  writeFileSync(
+    path,
+    `export default {
+      systems: [{ name: '${system}', node: () => (${node}), client() {}, workloads: ['${workload}'] }],
+      workloads: [${isDefined ? definition : ''}],
+    };`,
+  );
+  return path;
+}
+
+it.each(cases)('a stored run of %s is checked by the %s that it ran', async (system, workload) => {
+  const checkedBy = async (source: object | undefined, config: string | null) => {
+    const registry = await registryOfWorkload({ spec: { system, workload }, source }, config);
+    return registry.workloads.get(workload);
+  };
+  const source = { file: 'ordeal.config.mjs', sha256: '' };
+  const ofSuite = suites.workloads.get(workload);
+  expect((await checkedBy(source, configWith(system, workload))).summary).toBe('my own');
+  expect(await checkedBy(source, configWith(system, workload, false))).toBe(ofSuite);
+  expect(await checkedBy(undefined, configWith('mine', workload))).toBe(ofSuite);
+  for (const config of [null, configWith(system, 'other'), configWith('mine', 'other')])
+    await expect(checkedBy(source, config)).rejects.toThrow('was defined in ordeal.config.mjs');
 });
