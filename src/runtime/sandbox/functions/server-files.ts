@@ -5,7 +5,12 @@ import { messageOf } from '../../../base/errors.ts';
 import { HEADER_BYTES } from '../clock/elf.ts';
 import { findMappings, isEmulator, readMemory } from '../clock/mappings.ts';
 import { LIMITS } from './problems.ts';
-import { isSystemLibrary, managedRuntimeOf, UnsupportedProgram } from './symbols/program.ts';
+import {
+  isManagedRuntime,
+  isSystemLibrary,
+  managedRuntimeOf,
+  UnsupportedProgram,
+} from './symbols/program.ts';
 import { TracedFile } from './traced-file.ts';
 
 export interface Inspection {
@@ -16,6 +21,8 @@ export interface Inspection {
 export class ServerFiles {
   /** By version of a file. A string is the reason why it cannot be traced. */
   readonly #versions = new Map<string, TracedFile | string>();
+  /** By version of an executable. */
+  readonly #isRuntime = new Map<string, boolean>();
   readonly #files: TracedFile[] = [];
 
   byId(id: number): TracedFile | undefined {
@@ -42,7 +49,11 @@ export class ServerFiles {
     const executable = readlinkSync(`/proc/${pid}/exe`);
     const maps = readFileSync(`/proc/${pid}/maps`, 'utf8');
     const code = findMappings(maps, ' r-xp ').filter(({ name }) => name.startsWith('/'));
-    const runtime = managedRuntimeOf(code.map(({ name }) => name));
+    const runtime = managedRuntimeOf(
+      code
+        .filter(({ name, fileId }) => name !== executable || this.#runsRuntime(pid, name, fileId))
+        .map(({ name }) => name),
+    );
     if (runtime !== null) {
       const limit = `the server runs on ${runtime}, whose functions cannot be delayed; use a native build, if there is one`;
       return { files: [], limit };
@@ -62,9 +73,16 @@ export class ServerFiles {
     return { files: [...files], limit };
   }
 
+  #runsRuntime(pid: number, name: string, fileId: string): boolean {
+    const path = `/proc/${pid}/exe`;
+    const version = versionOf(path, fileId);
+    const isRuntime = this.#isRuntime.get(version) ?? isManagedRuntime(path, name);
+    this.#isRuntime.set(version, isRuntime);
+    return isRuntime;
+  }
+
   #open(path: string, fileId: string): TracedFile | string {
-    const { size, mtimeMs } = statSync(path);
-    const version = `${fileId} ${size} ${mtimeMs}`;
+    const version = versionOf(path, fileId);
     const file = this.#versions.get(version) ?? this.#read(path, fileId);
     this.#versions.set(version, file);
     return file;
@@ -80,6 +98,11 @@ export class ServerFiles {
       return error.message;
     }
   }
+}
+
+function versionOf(path: string, fileId: string): string {
+  const { size, mtimeMs } = statSync(path);
+  return `${fileId} ${size} ${mtimeMs}`;
 }
 
 function isEmulated(pid: number, maps: string): boolean {

@@ -65,7 +65,8 @@ export function goImage(minor: number, { shift = 0, section = '.gopclntab' } = {
   const text = BASE + TEXT + shift;
   const [fields, first] = minor < 18 ? [longs, text] : [words, 0];
   const magic =
-    { 15: 0xfffffffb, 16: 0xfffffffa, 18: 0xfffffff0, 99: 0xfffffff2 }[minor] ?? 0xfffffff1;
+    { 11: 0xfffffffb, 15: 0xfffffffb, 16: 0xfffffffa, 18: 0xfffffff0, 99: 0xfffffff2 }[minor] ??
+    0xfffffff1;
   const start = minor < 18 ? [] : [minor < 26 ? text : 0];
   const [names, units, paths, values, entries] = [80, 120, 128, 144, 160];
   const table = Buffer.alloc(352);
@@ -83,6 +84,8 @@ export function goImage(minor: number, { shift = 0, section = '.gopclntab' } = {
     table.set(words(paths), units);
     table.set(words(names, 0, 0, 0, values + 1), entries + 72);
     table.set(words(names + 7, 0, 0, 0, values + 1), entries + 136);
+    // The field `nfuncdata` of `main.a`.
+    table[entries + (minor < 12 ? 100 : 103)] = 2;
   }
   return elf({
     '.text': textOf(code),

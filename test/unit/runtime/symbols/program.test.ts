@@ -4,7 +4,9 @@ import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { ServerFiles } from '../../../../src/runtime/sandbox/functions/server-files.ts';
 import {
+  isManagedRuntime,
   type Program,
   readProgram,
   UnsupportedProgram,
@@ -137,11 +139,26 @@ describe('breakpoint sites', () => {
   });
 });
 
+it.each([
+  ['node', 'C', nativeImage([{ name: 'main', hex: 'c3' }]), false],
+  ['node', 'Go', goImage(20), false],
+  ['beam', 'Go', goImage(20), false],
+  ['java', 'C', nativeImage([{ name: 'main', hex: 'c3' }]), true],
+])('decides whether %s, written in %s, is a managed runtime', (name, _, image, expected) => {
+  writeFileSync(path, image);
+  expect(isManagedRuntime(path, `/bin/${name}`)).toBe(expected);
+});
+
+it('recognizes the real Node.js', () => {
+  expect(new ServerFiles().inspect(process.pid).limit).toContain('runs on Node.js');
+});
+
 describe('an unsupported file', () => {
   it.each([
     ['is not an ELF program; use', Buffer.from('#!/bin/sh\n')],
     ['unsupported architecture; use', nativeImage([], 243)],
     ['unknown version; build it with Go', goImage(99)],
+    ['Go 1.11 or older; build it with Go', goImage(11)],
     ['is truncated or malformed', goImage(20).subarray(0, -1)],
     ['lies outside the code', nativeImage([{ name: 'f', hex: 'c3', size: 1 << 20 }])],
   ])('is refused: %s', (message, image) => {

@@ -34,6 +34,7 @@ const LAYOUTS: ReadonlyMap<number, Layout> = new Map([
   [0xfffffff1, { isRelative: true, kindField: 36 }],
 ]);
 const [PCFILE_FIELD, UNIT_FIELD, MODULE_TEXT_FIELD] = [16, 28, 176];
+const REBUILD = 'build it with Go 1.12 to 1.26';
 const SEARCH_BYTES = 1 << 20;
 /** Enough for about a hundred calls. */
 const SAMPLED_FUNCTIONS = 32;
@@ -44,8 +45,7 @@ export function isGoProgram(file: ElfFile): boolean {
 
 export function readGoTable(file: ElfFile, decoder: Decoder): FunctionTable {
   const header =
-    findHeader(file) ??
-    file.refuse('has a Go function table of an unknown version', 'build it with Go 1.12 to 1.26');
+    findHeader(file) ?? file.refuse('has a Go function table of an unknown version', REBUILD);
   const width = header.isRelative ? 4 : 8;
   const field = (at: number): number => (header.isRelative ? file.u32(at) : file.u64(at));
   const text = header.isRelative ? textStartOf(file, header) : 0;
@@ -85,6 +85,7 @@ export function readGoTable(file: ElfFile, decoder: Decoder): FunctionTable {
     const name = nameOf(record);
     if (isOwnGoName(name)) own.push({ name, address, size });
   }
+  if (predatesKinds(file, header, all)) file.refuse('is built with Go 1.11 or older', REBUILD);
   if (!matchesCode(file, decoder, all))
     file.malformed('the Go function table does not match the code');
   const ownNames = new Set(own.map(({ name }) => name));
@@ -99,6 +100,21 @@ export function readGoTable(file: ElfFile, decoder: Decoder): FunctionTable {
     },
     mattersThrough: (): boolean => true,
   };
+}
+
+/**
+ * Go 1.2 to 1.15 share a magic number. Go 1.12 moved the small count `nfuncdata` to the last byte of
+ * its word, and put `funcID` into the first.
+ */
+function predatesKinds(
+  file: ElfFile,
+  { isFlat, kindField }: Header,
+  all: ReadonlyMap<number, Entry>,
+): boolean {
+  return (
+    isFlat === true &&
+    [...all.values()].every(({ record }) => file.u8(record + kindField + 3) === 0)
+  );
 }
 
 /** The file offsets of the table's parts. */

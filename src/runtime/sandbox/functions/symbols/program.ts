@@ -5,6 +5,7 @@ import { isFunctionNamed } from '../../../abilities/function-names.ts';
 import { arm64 } from './arm64.ts';
 import { ElfFile } from './elf-file.ts';
 import { isGoProgram, readGoTable } from './go-table.ts';
+import { managedRuntimeOf } from './libraries.ts';
 import { instructionsOf, selectSites } from './sites.ts';
 import { readSymbolTable } from './symbol-table.ts';
 import { type Architecture, type FunctionSymbol, UnsupportedProgram } from './types.ts';
@@ -53,6 +54,26 @@ export function readProgram(path: string): Program {
     close();
     throw error;
   }
+}
+
+/** Whether the executable at `path` is the runtime that its `name` suggests, and not a server named `node`. */
+export function isManagedRuntime(path: string, name: string): boolean {
+  const runtime = managedRuntimeOf([name]);
+  if (runtime === null) return false;
+  const descriptor = openSync(path, 'r');
+  try {
+    const file = new ElfFile(name, descriptor);
+    return runtime === 'Node.js' ? hasSymbol(file, 'node_module_register') : !isGoProgram(file);
+  } finally {
+    closeSync(descriptor);
+  }
+}
+
+function hasSymbol(file: ElfFile, symbol: string): boolean {
+  return file.sections.some(
+    ({ name, offset, size }) =>
+      ['.dynstr', '.strtab'].includes(name) && file.read(offset, size).includes(`${symbol}\0`),
+  );
 }
 
 function open(path: string): number {
