@@ -633,6 +633,7 @@ export const layers: readonly Layer[] = [
       'src/runtime/lifecycle/error-line.ts',
       'src/runtime/lifecycle/repeated-exits.ts',
       'src/runtime/lifecycle/restart-policy.ts',
+      'src/runtime/sandbox/functions/problems.ts',
       // Scenarios match events and clock faults by the same rules as the runtimes.
       'src/runtime/observation/node-events.ts',
       'src/runtime/clocks/wrong-clocks.ts',

@@ -7,6 +7,7 @@ import { abilityOf } from '../../../faults/vocabulary/ability-of.ts';
 import type { RaceParams, RaceRecord } from '../../../faults/vocabulary/race.ts';
 import type { NodeId } from '../../../node/types.ts';
 import type { FunctionHit } from '../../../runtime/abilities/functions.ts';
+import { LIMITS } from '../../../runtime/sandbox/functions/problems.ts';
 import type { LiveRun } from '../../live-run.ts';
 import type { Scope } from '../scope.ts';
 import { traceAll } from './common-functions.ts';
@@ -72,7 +73,15 @@ export class Tracing {
       ? traceAll(live, this.#nodes, null)
       : controller.heal(this.#id);
     await stopping.finally(() => this.#watch.abort(OVER));
-    const statuses = await Promise.all(this.#nodes.map((node) => functions.traceStatus(node)));
-    [this.#limit] = statuses.flatMap(({ limit, failure }) => failure ?? limit ?? []);
+    const limits = await Promise.all(
+      this.#nodes.map(async (node) => {
+        const { limit, failure } = await functions.traceStatus(node);
+        // A node that was down throughout ran no function, so nothing was left out.
+        const wasDown =
+          limit === LIMITS.absent && (await live.cluster.nodeState(node)).status === 'down';
+        return failure ?? (wasDown ? undefined : limit);
+      }),
+    );
+    this.#limit = limits.find((limit) => limit !== undefined);
   }
 }

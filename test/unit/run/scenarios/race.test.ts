@@ -7,6 +7,7 @@ import { transitions } from '../../../../nemeses/scenario/transitions.ts';
 import { sleep } from '../../../../src/base/clock.ts';
 import { planProblems } from '../../../../src/faults/plan/rules.ts';
 import { scenarioNotes } from '../../../../src/report/scenarios.ts';
+import { LIMITS } from '../../../../src/runtime/sandbox/functions/problems.ts';
 import { raceOperations } from '../../../../src/system/race-operations.ts';
 import { FakeStore } from '../support/fake-store.ts';
 
@@ -221,6 +222,20 @@ describe('a race that learns', () => {
     const steps = LOAD.filter((step) => !('inject' in step));
     const { verdict, doubts } = await new Racer().race(planOf({ learn: true }, steps));
     expect([verdict, doubts]).toEqual(['valid', []]);
+  });
+
+  it.each([
+    ['n2', 'down', undefined],
+    ['n3', 'running', LIMITS.absent],
+  ])('finds no server on %s, which is %s', async (absent, _, limit) => {
+    const servers = new Racer();
+    servers.functions.traceStatus = async (node) =>
+      node === absent
+        ? { functions: 0, unknown: [], limit: LIMITS.absent }
+        : { functions: 1, unknown: [] };
+    const steps = [RESTART[0], { race: 'leader' }, { await: 'writes' }, { await: 'recovery' }];
+    const { record } = await servers.race(planOf({ learn: true }, steps));
+    expect([record.race.nodes, record.race.limit]).toEqual([['n1'], limit]);
   });
 
   it('reports why a server cannot be traced', async () => {
