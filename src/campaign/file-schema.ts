@@ -178,6 +178,10 @@ const knownFields = {
     items: { enum: acceptableCodes },
     description: 'reasons for unknown that this failure causes, such as [no-recovery]',
   },
+  level: {
+    enum: ['races'],
+    description: 'only a sweep with this level can show that the failure is gone',
+  },
   strict: { type: 'boolean', description: 'fail the gate if the failure no longer occurs' },
   reason: {
     type: 'string',

@@ -71,6 +71,7 @@ export interface FileKnown {
   readonly signature?: string;
   readonly actions?: readonly string[];
   readonly faults?: readonly string[];
+  readonly level?: 'races';
   readonly reasons?: readonly string[];
   readonly issue?: string;
   readonly reason?: string;

@@ -28,6 +28,7 @@ export function knownFailureOf(entry: FileKnown): KnownFailure {
     reasons,
     actions,
     faults,
+    level,
     expires,
     signature = null,
     strict = false,
@@ -38,6 +39,7 @@ export function knownFailureOf(entry: FileKnown): KnownFailure {
     ...(reasons !== undefined && { reasons }),
     ...(actions !== undefined && { actions }),
     ...(faults !== undefined && { faults }),
+    ...(level !== undefined && { level }),
     ...{ expires, signature, strict },
   };
 }

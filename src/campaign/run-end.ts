@@ -116,6 +116,7 @@ export function endOfSweep(results: SweepResults): RunEnd & { readonly kind: 'ju
     ...(findings.length === 0 ? {} : { findings }),
     text: first?.summary ?? clip(gap?.text ?? reasons[0] ?? '', TEXT_MAX),
     doubts: sweepCodes(outcome, isResumable(results)),
+    ...(outcome.hasRaces && { hasRaces: true }),
     ...storedGaps(outcome),
     ...(!outcome.isWhole && { isPartial: true }),
     ...(warnings.length === 0 ? {} : { warnings }),
@@ -165,6 +166,7 @@ export function outcomeOfEnd(end: RunEnd & { readonly kind: 'judged' }): Outcome
     limits: warnings,
     // Before version 0.5, only the warning recorded that a level was left out.
     isWhole: !end.isPartial && !warnings.some(({ code }) => code === 'level-not-covered'),
+    ...(end.hasRaces && { hasRaces: end.hasRaces }),
     ending: endingOfCodes(doubts),
   };
   return noBetterThan(verdict, outcome, text);

@@ -132,6 +132,8 @@ export type RunEnd =
       readonly gaps?: readonly Gap[];
       /** Set if a level, a filter or an early end left something out. */
       readonly isPartial?: true;
+      /** Set for a sweep with the level `races`. */
+      readonly hasRaces?: true;
       /** Reasons for `unknown` besides `text`, one for each code. Absent if there are none. */
       readonly otherReasons?: readonly string[];
       /** Absent if there are none. */

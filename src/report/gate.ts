@@ -97,7 +97,7 @@ export function suggestedEntries(
   const shown = failing.length > 0 ? failing : open.slice(0, 1);
   const entries = [...new Set(shown.map(idOf))].flatMap((id) => {
     const reasons = reasonsToList(id, gate.gaps);
-    const { actions = [] } = shown.find((each) => idOf(each) === id) ?? {};
+    const { actions = [], level } = shown.find((each) => idOf(each) === id) ?? {};
     const isBroad = actions.some((action) => !id.endsWith(`:${action}`));
     return [
       ...(acceptsOtherBugs(id, gate.findings)
@@ -105,6 +105,7 @@ export function suggestedEntries(
         : []),
       `  - signature: ${yamlText(id)}`,
       ...(isBroad ? [`    actions: ${JSON.stringify(actions)}`] : []),
+      ...(level ? [`    level: ${level}`] : []),
       '    reason: Not investigated yet',
       `    expires: ${gate.suggestedExpiry}`,
       ...(reasons.length === 0 ? [] : commentedReasons(reasons)),

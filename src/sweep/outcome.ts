@@ -17,6 +17,7 @@ export function outcomeOfSweep(results: SweepResults): Outcome {
     gaps: gapsOf(results),
     limits: coverageLimits(results),
     isWhole: isWhole(results),
+    ...(results.selection.levels?.includes('races') && { hasRaces: true }),
     ending,
   });
 }
@@ -68,6 +69,7 @@ function ofKind(
       ...(signatures && { signatures }),
       ...(alsoFits && { alsoFits }),
       ...(faultKinds && { faultKinds }),
+      ...(faults.some(({ point }) => point.phase === 'race') && { level: 'races' }),
       text,
       ...(damage && { damage, actions: actionsOf(damage, [...faults, ...similar]) }),
     }),

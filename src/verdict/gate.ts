@@ -51,14 +51,17 @@ export interface Gated extends Decided, Matched, Pick<Outcome, 'limits' | 'endin
 }
 
 export function gate(outcome: Outcome, { expect, known, today }: Policy = NOTHING_KNOWN): Gated {
-  const { isWhole, limits, ending } = outcome;
+  const { isWhole, hasRaces, limits, ending } = outcome;
   const entries = expect === 'valid' ? known : [];
   const findings = gateFindings(findingsOf(outcome), entries, today);
   const gaps = outcome.gaps.filter(
     (gap) => !isGapAccepted(gap, outcome.violations, entries, today),
   );
   const unmatched = entries.filter(
-    (entry) => isWhole && !findings.some((finding) => matches(entry, finding)),
+    (entry) =>
+      isWhole &&
+      (entry.level === undefined || hasRaces) &&
+      !findings.some((finding) => matches(entry, finding)),
   );
   const matched = { findings, gaps, unmatched };
   const decided =

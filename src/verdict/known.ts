@@ -21,6 +21,8 @@ export interface KnownFailure {
   readonly actions?: readonly string[];
   /** Accepts only the occurrences during or after a fault of one of these kinds. */
   readonly faults?: readonly string[];
+  /** Only a sweep with this level can show that the failure is gone. */
+  readonly level?: 'races';
 }
 
 export interface GatedFinding extends Finding {

@@ -26,6 +26,8 @@ export interface Finding {
   readonly damage?: Damage;
   /** In a sweep without checks, the actions that have this damage. */
   readonly actions?: readonly string[];
+  /** Set if its trigger belongs to this level of a sweep. */
+  readonly level?: 'races';
 }
 
 export function idOf({ id, signature }: Pick<Finding, 'id' | 'signature'>): string {
@@ -57,6 +59,8 @@ export interface Outcome {
   readonly limits: readonly Limit[];
   /** Whether no level, shard, filter or budget left anything out. */
   readonly isWhole: boolean;
+  /** Set for a sweep with the level `races`. A test can be whole without that level. */
+  readonly hasRaces?: true;
   readonly ending: (typeof endings)[number];
 }
 
@@ -86,6 +90,7 @@ export function merge(outcomes: readonly Outcome[]): Outcome {
     gaps: distinct(({ gaps }) => gaps, gapKey),
     limits: distinct(({ limits }) => limits, limitKey),
     isWhole: outcomes.every(({ isWhole }) => isWhole),
+    ...(outcomes.some(({ hasRaces }) => hasRaces) && { hasRaces: true }),
     ending: endings.find((each) => outcomes.some(({ ending }) => ending === each)) ?? 'complete',
   };
 }

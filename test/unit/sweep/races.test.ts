@@ -3,7 +3,11 @@
 import { describe, expect, it } from 'vitest';
 import { scenarios } from '../../../nemeses/scenario/catalog.ts';
 import { transitions } from '../../../nemeses/scenario/transitions.ts';
+import { applyKnown } from '../../../src/campaign/applied-known.ts';
+import { endOfSweep, outcomeOfEnd } from '../../../src/campaign/run-end.ts';
+import { suggestedEntries } from '../../../src/report/gate.ts';
 import { coverageLimits } from '../../../src/sweep/coverage-limits.ts';
+import { outcomeOfSweep } from '../../../src/sweep/outcome.ts';
 import { heldRaces } from '../../../src/sweep/races/held-races.ts';
 import { limitsClause } from '../../../src/verdict/limits.ts';
 import { LOST, NAMES, sweepEvents } from './scripted-events.ts';
@@ -43,6 +47,35 @@ function sweepRaces({
 }
 
 const limitsOf = (results) => limitsClause(coverageLimits(results));
+
+describe('the known entry of a race', () => {
+  const gated = (outcome, ...known) =>
+    applyKnown(outcome, { file: 'known.yaml', known, today: '2026-01-01' });
+
+  it('is printed with its level', async () => {
+    const results = await sweepRaces({ fails: (race) => delays(race, 7) });
+    expect(suggestedEntries(gated(outcomeOfSweep(results))).lines).toContain('    level: races');
+  });
+
+  it.each([
+    ['valid', [], () => sweepEvents({ selection: { levels: ['core', 'more-events'] } })],
+    [
+      'fixed',
+      ['races'],
+      () => sweepRaces({ selection: { levels: ['core', 'more-events', 'races'] } }),
+    ],
+  ])('makes a passing sweep %s with the extra levels %j', async (status, levels, sweep) => {
+    const results = await sweep();
+    const entry = { signature: 'lost-write', strict: true, expires: '2099-01-01' };
+    for (const outcome of [outcomeOfSweep(results), outcomeOfEnd(endOfSweep(results))]) {
+      expect(gated(outcome, entry).status).toBe('fixed');
+      expect(gated(outcome, { ...entry, level: 'races' })).toMatchObject({
+        status,
+        unmatched: levels.map((level) => ({ level })),
+      });
+    }
+  });
+});
 
 describe('a correct system', () => {
   it('gets each operation in each transition, at each file and with each function', async () => {
