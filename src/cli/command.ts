@@ -32,6 +32,8 @@ export interface ValueRow<T> extends RowBase {
   readonly combine?: (before: T, next: T) => T;
   /** The default in words, where there is one to show. */
   readonly shown?: string;
+  /** The key of another row, under which the action receives this flag's value. */
+  readonly sets?: string;
   /** Words that completion may offer. */
   readonly choices?: () => readonly string[];
   /** Fewer words, where the first operand (a system) is one of these. */
@@ -82,6 +84,8 @@ export interface Command<T extends OptionTable = OptionTable> {
   /** Describes the words after `--`, which are then not operands. */
   readonly trailing?: Pick<Operand, 'name' | 'summary'>;
   readonly options: T;
+  /** The options that the help shows without `--all`, in this order. Default: all of them. */
+  readonly mainOptions?: readonly string[];
   /** Flags of the tool that this command replaces which it does not support, with the reason. */
   readonly refusedFlags?: Readonly<Record<string, string>>;
   readonly examples: readonly Example[];
@@ -89,7 +93,7 @@ export interface Command<T extends OptionTable = OptionTable> {
   load(): Promise<{ readonly run: Action<NoInfer<T>> }>;
 }
 
-/** Commands that `ordeal --help` lists under one heading. */
+/** Commands that `ordeal --help --all` lists under one heading. */
 export interface CommandGroup {
   readonly heading: string;
   readonly commands: readonly Command[];
@@ -144,6 +148,17 @@ export function readOptions<T extends OptionTable>(table: T, texts: OptionTexts)
     else if (typeof text === 'object' && row.combine !== undefined) {
       values[key] = text.map((each) => readValue(key, row, each)).reduce(row.combine);
     } else values[key] = typeof text === 'string' ? readValue(key, row, text) : row.initial;
+  }
+  for (const [key, row] of Object.entries(table)) {
+    if (row.kind === 'flag' || row.sets === undefined) continue;
+    if (texts[key] !== undefined && texts[row.sets] !== undefined) {
+      throw new UsageError({
+        message: `${flagName(row.sets)} is an alias of ${flagName(key)}, and both are given`,
+        hint: `pass only ${flagName(key)}`,
+      });
+    }
+    if (texts[key] !== undefined) values[row.sets] = values[key];
+    delete values[key];
   }
   return values as OptionValues<T>;
 }

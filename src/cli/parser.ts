@@ -1,13 +1,13 @@
-// Parses the command line and prints help: commander, set up from the records of commands.
+// Parses the command line: commander, set up from the records of commands.
 
-import { type CommanderError, Help, Option, Command as Program } from 'commander';
+import { type CommanderError, Option, Command as Program } from 'commander';
 import { UsageError } from '../base/errors.ts';
+import { hintFor } from '../base/suggest.ts';
 import { sanitize } from '../base/text.ts';
-import { plainText } from '../report/line.ts';
-import { wrapLine } from '../report/wrap.ts';
 import type { Command, CommandContext, CommandGroup, OptionTexts } from './command.ts';
 import { flagUsage, readOptions } from './command.ts';
-import { type ExitCode, exitCodeMeanings, exitCodes } from './exit-codes.ts';
+import type { ExitCode } from './exit-codes.ts';
+import { commandHelp, helpColumns, programHelp } from './help.ts';
 
 /** Builds the program. `onDone` is told the exit code of the command that ran. */
 export function createParser(
@@ -19,51 +19,57 @@ export function createParser(
     .description('Jepsen-style fault-injection testing with deterministic simulation.')
     .version(context.version, '-V, --version', 'print the version')
     .helpOption('-h, --help', 'print help')
-    .configureHelp({
-      formatItem: narrowItem,
-      sortSubcommands: false,
-      subcommandTerm: (command) => command.name(),
-    })
     .configureOutput({
       // Errors are thrown, and printed in one place for all commands (main.ts).
       outputError: () => undefined,
       getOutHelpWidth: helpColumns,
       getErrHelpWidth: helpColumns,
     })
-    .exitOverride()
-    .addHelpText('after', () => `\n${exitCodeHelp()}`);
+    .exitOverride();
+  program.configureHelp(programHelp(() => hasAllFlag(program)));
   for (const { heading, commands } of groups) {
     program.commandsGroup(`${heading}:`);
     for (const command of commands) addCommand(program, command, context, onDone);
   }
   // Added last, so that it is listed in the last group.
-  return program.helpCommand('help [command]', 'print the options and examples of a command');
+  addHelpCommand(program);
+  return program;
 }
 
-const HELP_COLUMNS_MAX = 100;
-/** A description beside its flag needs as much room to be read with ease. */
-const BESIDE_COLUMNS_MIN = 40;
-
-/** The terminal's width; the maximum for a pipe, or a terminal that reports 0 columns. */
-function helpColumns(): number {
-  const columns = process.stdout.columns || process.stderr.columns || HELP_COLUMNS_MAX;
-  return Math.min(HELP_COLUMNS_MAX, Math.max(30, columns));
+/** Replaces commander's own, which ignores a name after `--all`, and suggests no names. */
+function addHelpCommand(program: Program): void {
+  const examples = [{ line: 'help run --all', what: 'every option of run' }];
+  program
+    .command('help')
+    .description('print the options and examples of a command')
+    .argument('[command]', 'the command to describe')
+    .option('--all', 'list every command or option')
+    .allowUnknownOption()
+    .allowExcessArguments()
+    .configureHelp(commandHelp({ name: 'help', examples }, () => true))
+    .action((_name, _options, { args }: Program) => {
+      const name = args.find((word) => !word.startsWith('-'));
+      if (name === undefined) return program.help();
+      const command = program.commands.find((each) => each.name() === name);
+      if (command !== undefined) return command.help();
+      const names = program.commands.map((each) => each.name());
+      throw new UsageError({
+        message: sanitize(`unknown command '${name}'`),
+        hint: hintFor(name, names),
+      });
+    });
 }
 
-/** On a narrow terminal the description goes below its flag, and is broken between words. */
-function narrowItem(
-  this: Help,
-  term: string,
-  termWidth: number,
-  description: string,
-  helper: Help,
-): string {
-  const columns = helper.helpWidth ?? HELP_COLUMNS_MAX;
-  if (description === '' || columns - termWidth - 4 >= BESIDE_COLUMNS_MIN) {
-    return Help.prototype.formatItem.call(helper, term, termWidth, description, helper);
-  }
-  const below = helper.boxWrap(description, columns - 6).replace(/^/gm, ' '.repeat(6));
-  return `  ${term}\n${below}`;
+/**
+ * `--all` is not declared as a global option: it would be taken from `clean`, which has its own,
+ * and accepted without `--help`.
+ */
+function hasAllFlag(program: Program): boolean {
+  return wordsOf(program).find((word) => word === '--all' || word === '--') === '--all';
+}
+
+function wordsOf(program: Program): readonly string[] {
+  return (program as Program & { readonly rawArgs: readonly string[] }).rawArgs;
 }
 
 function addCommand(
@@ -78,7 +84,7 @@ function addCommand(
     .description(command.description ?? `${command.summary}.`.replace(/^./, (c) => c.toUpperCase()))
     .helpOption('-h, --help', 'print help')
     .allowExcessArguments(false)
-    .addHelpText('after', () => `\n${examplesHelp(command)}`);
+    .configureHelp(commandHelp(command, () => hasAllFlag(program)));
   for (const { name, summary, required, variadic } of command.operands) {
     const words = variadic === true ? `${name}...` : name;
     sub.argument(required ? `<${words}>` : `[${words}]`, summary);
@@ -119,7 +125,7 @@ function trailingWords(
   args: readonly string[],
 ): readonly string[] {
   if (trailing === undefined) return [];
-  const { rawArgs } = program as Program & { readonly rawArgs: readonly string[] };
+  const rawArgs = wordsOf(program);
   const separator = rawArgs.indexOf('--', -args.length - 1);
   const words = separator < 0 ? [] : rawArgs.slice(separator + 1);
   if (args.length - words.length <= operands.length) return words;
@@ -144,25 +150,7 @@ function onlyOnce(usage: string): (text: string, before: string | undefined) => 
   };
 }
 
-function examplesHelp(command: Command): string {
-  const width = Math.max(...command.examples.map(({ line }) => line.length));
-  const isWide = width > helpColumns() - BESIDE_COLUMNS_MIN;
-  const lines = command.examples.flatMap(({ line, what }) => {
-    if (!isWide) return [`  ordeal ${line.padEnd(width)}  ${what}`];
-    // What is there to be copied stays in one piece.
-    const below = wrapLine([`      ${what}`], helpColumns()).map(plainText);
-    return [`  ordeal ${line}`, ...below];
-  });
-  return ['Examples:', ...lines].join('\n');
-}
-
-function exitCodeHelp(): string {
-  const lines = Object.entries(exitCodes).flatMap(([name, code]) => {
-    const meaning = exitCodeMeanings[name as keyof typeof exitCodes];
-    return wrapLine([`  ${String(code).padStart(3)}  ${meaning}`], helpColumns());
-  });
-  return ['Exit codes:', ...lines.map(plainText)].join('\n');
-}
+const HELP_HINT = 'ordeal help --all lists the commands, and ordeal help COMMAND --all the options';
 
 /** What commander objects to, in our form: one line, and its suggestion as the hint. */
 export function usageErrorOf(error: CommanderError): UsageError {
@@ -170,7 +158,7 @@ export function usageErrorOf(error: CommanderError): UsageError {
   const suggestion = rest.join(' ').replace(/^\((.*)\)$/, '$1');
   return new UsageError({
     message: sanitize(first.replace(/^error: /, '')),
-    hint: suggestion === '' ? 'ordeal --help lists commands and options' : lowerFirst(suggestion),
+    hint: suggestion === '' ? HELP_HINT : lowerFirst(suggestion),
   });
 }
 

@@ -62,7 +62,7 @@ export async function runTestCommand(
   if (!wasStopped) return failure;
   throw new InputError({
     message: `the command '${program}' did not end within ${formatDuration(timeoutMs)}, half of the time limit`,
-    hint: 'turn off its watch mode, run fewer tests, or raise --time-limit',
+    hint: 'turn off its watch mode, run fewer tests, or raise --budget',
   });
 }
 

@@ -62,7 +62,7 @@ export function findingNamed(name: string, { name: system, findings = [] }: Syst
   return (
     found ??
     unknown(
-      `${system} finding`,
+      `${system} recipe`,
       name,
       findings.map((finding) => finding.name),
     )

@@ -146,7 +146,7 @@ const outcomeWords: Readonly<Record<OpType, string>> = {
   info: 'unknown',
 };
 
-/** `ok`, `7`, `absent`, `did not happen (not-found)`, `unknown (timeout)`. */
+/** `ok`, `7`, `absent`, `failed (not-found)`, `unknown (timeout)`. */
 export function outcomeText(
   { invoke, completion }: Operation,
   lengthMax = VALUE_LENGTH_MAX,

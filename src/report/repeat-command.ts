@@ -70,7 +70,7 @@ export function huntCommand(
   );
   const words = [...settingArguments(Object.fromEntries(fixed)), ...configArguments(config)];
   return (
-    needsPrefix(spec) + commandLine(['hunt', system, '--time', formatDuration(timeMs), ...words])
+    needsPrefix(spec) + commandLine(['hunt', system, '--budget', formatDuration(timeMs), ...words])
   );
 }
 

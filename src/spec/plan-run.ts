@@ -53,7 +53,7 @@ function fixedPlan(
     const source = typeof request.plan === 'string' ? request.plan : '--plan';
     return { plan: readPlan(request.plan, { ...spec, system }), source };
   }
-  if (spec.plan !== null) return { plan: spec.plan, source: `finding ${finding?.name}` };
+  if (spec.plan !== null) return { plan: spec.plan, source: `recipe ${finding?.name}` };
   if (request.nemesisIntervalMs === undefined) return null;
   const plan = regularPlan({
     random: createRandom(spec.seed).fork('nemesis'),

@@ -35,12 +35,12 @@ export async function discover(state: SweepState): Promise<void> {
     sweep.kinds.includes('calls') &&
     (sweep.hasFootprints || !levels.required.includes('startup'));
   if (defers && (state.learned === undefined || sweep.stored?.resume?.usesSnapshot)) {
-    state.report('preparing the volumes: starting the cluster');
+    state.report('preparing the volumes: starting the stack');
     await runs.prepareSnapshot();
   }
   if (state.learned !== undefined) return;
   const kinds: readonly StepKind[] = defers ? ['calls'] : sweep.kinds;
-  state.report('finding the points: starting the cluster');
+  state.report('finding the points: starting the system');
   const run = (await searchSnapshot(state, kinds)) ?? (await search(state, kinds, false));
   if (run === null) return;
   if (kinds.length < sweep.kinds.length) levels.unsearched = ['startup', 'files'];
@@ -67,7 +67,7 @@ async function searchSnapshot(
     );
   } else
     state.notes.add(
-      `each cluster starts on empty volumes, because a run on a snapshot did not pass: ${problemOf(run)}`,
+      `each stack starts on empty volumes, because a run on a snapshot did not pass: ${problemOf(run)}`,
     );
   return null;
 }

@@ -59,7 +59,7 @@ export class FootprintFindings {
       const fault = ledger.chainOf(key).at(-1) as PointFault;
       const known = review.get(signature);
       if (known === undefined) {
-        const doubt = fails ? '; a fresh cluster did not confirm this' : '';
+        const doubt = fails ? '; a fresh stack did not confirm this' : '';
         const text = `${claim} if ${ledger.labels.faults(fault)}${doubt}`;
         review.set(signature, {
           signature,

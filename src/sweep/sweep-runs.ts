@@ -124,7 +124,7 @@ export class SweepRuns {
       if (limit.signal.aborted) return;
       if (!(error instanceof HarnessError)) throw error;
       onWarning(
-        `each cluster starts on empty volumes, because the snapshot failed: ${error.message}`,
+        `each stack starts on empty volumes, because the snapshot failed: ${error.message}`,
       );
     } finally {
       limit.close();
@@ -272,7 +272,7 @@ export class SweepRuns {
         this.#hasAbandonedStart = true;
         this.#halveJobs();
       }
-      const text = `${basename(directory)} was abandoned before its first fault, and repeated on a new cluster: ${error.message}`;
+      const text = `${basename(directory)} was abandoned before its first fault, and repeated in a fresh run: ${error.message}`;
       onWarning(text);
       this.#parts.onAbandoned(text, basename(directory));
       return 'stuck';

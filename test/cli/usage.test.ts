@@ -64,7 +64,7 @@ describe('bad usage', () => {
       'no operand',
       ['hunt'],
       "missing required argument 'system'",
-      'ordeal --help lists commands and options',
+      'ordeal help --all lists the commands, and ordeal help COMMAND --all the options',
     ],
     ['system', ['run', 'raft-kw'], "unknown system 'raft-kw'", 'did you mean raft-kv?'],
     [

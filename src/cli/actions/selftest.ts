@@ -39,8 +39,8 @@ export async function run(
   const chosen = names.map((each) => systemNamed(each, registry));
   if (suites || chosen.some(({ findings = [] }) => findings.length > 0)) {
     if (quick) {
-      const hint = 'use --seeds 1 to run each finding once';
-      throw new UsageError({ message: '--quick applies to planted bugs, not to findings', hint });
+      const hint = 'use --seeds 1 to run each recipe once';
+      throw new UsageError({ message: '--quick applies to planted bugs, not to recipes', hint });
     }
     return testFindings(context, registry, chosen, options);
   }

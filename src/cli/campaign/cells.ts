@@ -1,5 +1,5 @@
-// How a campaign does what is in a cell: simulations and hunts in threads of their own, anything
-// else right here, by the code of `ordeal run`.
+// Executes the cells of a campaign. Simulated runs and hunts use worker threads. Sweeps, regression
+// tests and runs of real nodes start in this thread.
 
 import pLimit from 'p-limit';
 import { InterruptedError } from '../../base/errors.ts';

@@ -2,6 +2,7 @@
 
 import { campaignOptions } from '../campaign/options.ts';
 import { defineCommand } from '../command.ts';
+import { withBudget } from '../options/budget.ts';
 
 export const campaignCommand = defineCommand({
   name: 'campaign',
@@ -11,7 +12,21 @@ export const campaignCommand = defineCommand({
     'interruption, --resume skips the cells that finished. A cell that did not run counts as ' +
     'unknown, never as a pass.',
   operands: [{ name: 'file', summary: 'the campaign file, YAML or JSON', required: true }],
-  options: campaignOptions,
+  options: withBudget(campaignOptions, 'timeBudget'),
+  mainOptions: [
+    'dryRun',
+    'resume',
+    'budget',
+    'jobs',
+    'clusterJobs',
+    'bail',
+    'shard',
+    'config',
+    'known',
+    'reporter',
+    'out',
+    'json',
+  ],
   examples: [
     {
       line: 'campaign ordeal.campaign.yaml --dry-run',

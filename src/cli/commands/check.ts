@@ -18,6 +18,18 @@ export const checkCommand = defineCommand({
     },
   ],
   options: checkOptions,
+  mainOptions: [
+    'workload',
+    'model',
+    'consistency',
+    'format',
+    'initial',
+    'budget',
+    'explain',
+    'report',
+    'out',
+    'json',
+  ],
   examples: [
     { line: 'check latest', what: 'the most recent run' },
     { line: 'check runs/raft-kv/20260102T030405.678Z-7', what: 'a run, by directory' },

@@ -3,6 +3,7 @@
 
 import { defineCommand, valueRow } from '../command.ts';
 import { duration, wholeNumber } from '../option-values.ts';
+import { withBudget } from '../options/budget.ts';
 import { outRow } from '../options/common.ts';
 import { podOptions } from '../options/kubernetes.ts';
 
@@ -18,31 +19,35 @@ export const exportCommand = defineCommand({
     },
     { name: 'file', summary: 'the campaign file, or a run for traces', required: true },
   ],
-  options: {
-    shards: valueRow({
-      placeholder: 'n',
-      summary: 'number of shards, one task each',
-      parse: wholeNumber(1, 10_000),
-      initial: 8,
-      shown: '8',
-    }),
-    attempts: valueRow({
-      placeholder: 'n',
-      summary: 'kubernetes: maximum attempts per shard',
-      parse: wholeNumber(1, 100),
-      initial: 3,
-      shown: '3',
-    }),
-    deadline: valueRow({
-      placeholder: 'duration',
-      summary: 'time limit of the job',
-      parse: duration,
-      initial: 3_600_000,
-      shown: '1h',
-    }),
-    out: outRow,
-    ...podOptions,
-  },
+  options: withBudget(
+    {
+      shards: valueRow({
+        placeholder: 'n',
+        summary: 'number of shards, one task each',
+        parse: wholeNumber(1, 10_000),
+        initial: 8,
+        shown: '8',
+      }),
+      attempts: valueRow({
+        placeholder: 'n',
+        summary: 'kubernetes: maximum attempts per shard',
+        parse: wholeNumber(1, 100),
+        initial: 3,
+        shown: '3',
+      }),
+      deadline: valueRow({
+        placeholder: 'duration',
+        summary: 'time limit of the job',
+        parse: duration,
+        initial: 3_600_000,
+        shown: '1h',
+      }),
+      out: outRow,
+      ...podOptions,
+    },
+    'deadline',
+  ),
+  mainOptions: ['shards', 'budget', 'image', 'secret', 'config', 'out'],
   examples: [
     {
       line: 'export kubernetes ordeal.campaign.yaml --shards 8 --image registry.example.org/ordeal:1',

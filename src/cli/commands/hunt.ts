@@ -1,6 +1,7 @@
 // `ordeal hunt SYSTEM`: look for what nobody has thought of, for as long as there is time.
 
 import { defineCommand } from '../command.ts';
+import { withBudget } from '../options/budget.ts';
 import { huntOptions } from '../options/hunt.ts';
 import { systemNames } from '../registry.ts';
 
@@ -14,9 +15,23 @@ export const huntCommand = defineCommand({
   operands: [
     { name: 'system', summary: 'the system to test', required: true, choices: systemNames },
   ],
-  options: huntOptions,
+  options: withBudget(huntOptions, 'time'),
+  mainOptions: [
+    'budget',
+    'corpus',
+    'jobs',
+    'bail',
+    'workload',
+    'nemesis',
+    'seed',
+    'option',
+    'config',
+    'known',
+    'out',
+    'json',
+  ],
   examples: [
-    { line: 'hunt raft-kv --time 10m --jobs 2', what: 'search for ten minutes on two cores' },
+    { line: 'hunt raft-kv --budget 10m --jobs 2', what: 'search for ten minutes in two threads' },
     {
       line: 'hunt raft-kv --corpus hunted',
       what: 'resume from a saved corpus',

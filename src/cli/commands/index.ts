@@ -39,7 +39,7 @@ const completedCheckCommand: Command = {
   options: { ...checkOptions, workload: { ...checkOptions.workload, choices: judgedNames } },
 };
 
-/** In the order of `ordeal --help`. */
+/** In the order of `ordeal --help --all`. */
 export const commandGroups: readonly CommandGroup[] = [
   {
     heading: 'Getting started',

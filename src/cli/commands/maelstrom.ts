@@ -40,6 +40,20 @@ export const maelstromCommand = defineCommand({
       "there is no jepsen.log; use --json, or the JSON files in the run's directory",
     '-b, --host <address>': 'serve listens on 127.0.0.1 only, because runs may hold private data',
   },
+  mainOptions: [
+    'workload',
+    'bin',
+    'nodeCount',
+    'timeLimit',
+    'rate',
+    'concurrency',
+    'latency',
+    'nemesis',
+    'runtime',
+    'seed',
+    'out',
+    'json',
+  ],
   examples: [
     { line: 'maelstrom test -w echo --bin ./echo --time-limit 5', what: 'test an echo server' },
     {

@@ -29,7 +29,7 @@ export const replayCommand = defineCommand({
     }),
     jobs: valueRow({
       placeholder: 'n',
-      summary: 'with --times: parallel clusters',
+      summary: 'with --times: parallel runs',
       parse: wholeNumber(1, 64),
       initial: 1,
       shown: '1',
@@ -54,6 +54,7 @@ export const replayCommand = defineCommand({
     verbose: verboseRow,
     json: flagRow('print the result as JSON; a matching simulation then exits 0, even if invalid'),
   },
+  mainOptions: ['times', 'jobs', 'config', 'out', 'json'],
   examples: [
     { line: 'replay latest', what: 'reproduce the most recent run' },
     { line: 'replay latest --times 10', what: 'measure the failure rate' },

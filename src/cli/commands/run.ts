@@ -11,6 +11,18 @@ const dryRun = flagRow(
   helpGroups.CLUSTER,
 );
 
+const common = [
+  'timeLimit',
+  'nemesis',
+  'seed',
+  'workload',
+  'rate',
+  'nodes',
+  'runtime',
+  'config',
+  'json',
+] as const;
+
 export const runCommand = defineCommand({
   name: 'run',
   summary: 'start a system, inject faults and check its guarantees',
@@ -22,17 +34,8 @@ export const runCommand = defineCommand({
       choices: systemNames,
     },
   ],
-  options: withCommonFirst({ ...runOptions, ...gateOptions, dryRun }, [
-    'timeLimit',
-    'nemesis',
-    'seed',
-    'workload',
-    'rate',
-    'nodes',
-    'runtime',
-    'config',
-    'json',
-  ]),
+  options: withCommonFirst({ ...runOptions, ...gateOptions, dryRun }, common),
+  mainOptions: [...common, 'plan', 'option', 'out'],
   examples: [
     { line: 'run raft-kv', what: 'run with the defaults' },
     { line: 'run raft-kv --bug stale-read', what: 'enable a planted bug; exits 1' },

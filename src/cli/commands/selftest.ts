@@ -10,7 +10,7 @@ export const selftestCommand = defineCommand({
   description:
     'Simulates each planted bug with its declared workload and nemeses, and with other fault ' +
     'profiles. Runs the correct system under the same faults, and checks that it recovers once ' +
-    'a core set of nodes is healthy. Exits 1 if a bug is not found within its declared number ' +
+    'only some nodes are healthy. Exits 1 if a bug is not found within its declared number ' +
     'of seeds, or on a false positive.',
   operands: [
     {

@@ -10,7 +10,7 @@ export const shrinkCommand = defineCommand({
   description:
     'Removes faults, keys, clients, operations and nodes, and shortens the rest. Keeps a ' +
     'smaller run only if it has a finding with the same id. For Docker and process runs, it ' +
-    'starts with the faults around the violation, tries each candidate on several clusters, and ' +
+    'starts with the faults around the violation, tries each candidate in several runs, and ' +
     'reduces only faults, scenario steps, time, clients and keys. Ctrl-C keeps the smallest run so far.',
   operands: [
     { ...runOperand, summary: 'a run or sweep directory, the end of a run name, or latest' },

@@ -1,6 +1,7 @@
 // `ordeal submit swarm|kubernetes FILE`: a campaign on the nodes of a cluster.
 
 import { defineCommand } from '../command.ts';
+import { withBudget } from '../options/budget.ts';
 import { submitOptions, submitTargets } from '../options/submit.ts';
 
 export const submitCommand = defineCommand({
@@ -14,7 +15,21 @@ export const submitCommand = defineCommand({
     { name: 'where', summary: 'swarm or kubernetes', required: true, choices: () => submitTargets },
     { name: 'file', summary: 'the campaign file', required: true },
   ],
-  options: submitOptions,
+  options: withBudget(submitOptions, 'deadline'),
+  mainOptions: [
+    'shards',
+    'budget',
+    'image',
+    'namespace',
+    'context',
+    'secret',
+    'engines',
+    'config',
+    'known',
+    'reporter',
+    'out',
+    'json',
+  ],
   examples: [
     {
       line: 'submit kubernetes ordeal.campaign.yaml --shards 8 --namespace tests --image registry.example.org/ordeal:1',

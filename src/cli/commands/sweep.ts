@@ -1,6 +1,7 @@
 // `ordeal sweep SYSTEM`: fail every step once, and name the step that broke.
 
 import { defineCommand } from '../command.ts';
+import { withBudget } from '../options/budget.ts';
 import { sweepOptions } from '../options/sweep.ts';
 import { runCommand } from './run.ts';
 
@@ -9,18 +10,38 @@ export const sweepCommand = defineCommand({
   summary: 'inject faults at each step or cluster event, and name the one that broke',
   description:
     'Observes the calls and file operations of a system, or the events of a cluster, and ' +
-    'injects faults at each of these points. A violation is confirmed with its fault alone on a fresh cluster.',
+    'injects faults at each of these points. A violation is confirmed with its fault alone in a fresh run.',
   operands: runCommand.operands,
   trailing: {
     name: 'command',
     summary: 'your API or browser tests, whose writes are recorded and swept',
   },
-  options: sweepOptions,
+  options: withBudget(sweepOptions, 'timeLimit'),
   refusedFlags: {
     '--plan <file>': 'a sweep chooses its own faults; execute a plan with `ordeal run --plan`',
   },
+  mainOptions: [
+    'level',
+    'budget',
+    'only',
+    'bail',
+    'resume',
+    'jobs',
+    'shard',
+    'seed',
+    'workload',
+    'option',
+    'runtime',
+    'config',
+    'known',
+    'reporter',
+    'out',
+    'json',
+  ],
   examples: [
     { line: 'sweep', what: 'sweep the system in your config' },
+    { line: 'sweep --level scenarios', what: 'gate the pull requests of a cluster' },
+    { line: 'sweep --level all --budget 2h', what: 'sweep more levels, as in a nightly job' },
     { line: 'sweep -- npm test', what: 'sweep the writes that your tests send to $BASE_URL' },
     { line: 'sweep raft-kv --runtime sim', what: 'sweep a bundled cluster by its events' },
     { line: 'sweep --only COMMIT --bail', what: 'only commits, until the first violation' },

@@ -18,6 +18,7 @@ export const verifyCommand = defineCommand({
     },
   ],
   options: verifyOptions,
+  mainOptions: ['id', 'budget', 'option', 'image', 'binary', 'save', 'config', 'out', 'json'],
   examples: [
     { line: 'verify latest', what: 'repeat the last failure after a fix' },
     { line: 'verify latest --id lost-write', what: 'choose one of several findings' },

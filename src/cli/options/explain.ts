@@ -10,7 +10,7 @@ export const explainOptions = {
     summary: 'sim: worker threads; does not affect the result',
     parse: wholeNumber(1, 256),
     initial: null,
-    shown: 'one per core',
+    shown: 'one per CPU',
   }),
   quick: flagRow('sim: skip counterfactual runs; show the cause only if cached'),
   thorough: flagRow('sim: sample branches even if a replay without one fault finds the cause'),

@@ -4,7 +4,7 @@ import { formatDuration } from '../../base/duration.ts';
 import { type OptionValues, valueRow } from '../command.ts';
 import { gateOptions } from '../gate/options.ts';
 import { anyText, duration } from '../option-values.ts';
-import { runOptions } from '../run/options.ts';
+import { runOptions, UNSCALED_TIME_LIMIT } from '../run/options.ts';
 import { acceptChangesRow } from './accept-changes.ts';
 
 const TIME_MS = 10 * 60_000;
@@ -35,7 +35,11 @@ export const huntOptions = {
   acceptChanges: acceptChangesRow,
   nodes: { ...nodes, shown },
   workload: { ...workload, shown },
-  timeLimit: { ...timeLimit, summary: 'simulated duration of the main phase of each run' },
+  timeLimit: {
+    ...timeLimit,
+    summary: 'simulated duration of the main phase of each run',
+    shown: UNSCALED_TIME_LIMIT,
+  },
   rate: { ...rate, shown },
   concurrency: { ...concurrency, shown },
   keys: { ...keys, shown },

@@ -49,14 +49,14 @@ export const maelstromOptions = {
     choices: () => workloadChoices,
   }),
   bin: valueRow<string | null>({
-    group: 'Cluster',
+    group: 'System',
     placeholder: 'file',
     summary: 'executable that each node runs',
     parse: anyText,
     initial: null,
   }),
   runtime: valueRow<(typeof runtimeChoices)[number]>({
-    group: 'Cluster',
+    group: 'System',
     placeholder: 'name',
     summary: 'process, or sim (deterministic simulation of a JavaScript program)',
     parse: oneOf(runtimeChoices),
@@ -65,7 +65,7 @@ export const maelstromOptions = {
     choices: () => runtimeChoices,
   }),
   nodeCount: valueRow<number | null>({
-    group: 'Cluster',
+    group: 'System',
     placeholder: 'n',
     summary: 'number of nodes, named n0, n1, …',
     parse: wholeNumber(1, 99),
@@ -73,7 +73,7 @@ export const maelstromOptions = {
     shown: '5',
   }),
   nodes: valueRow<readonly string[] | null>({
-    group: 'Cluster',
+    group: 'System',
     placeholder: 'a,b',
     summary: 'node names',
     parse: names,
@@ -106,7 +106,7 @@ export const maelstromOptions = {
   }),
   recoveryTime: { ...runOptions.recoveryTime, placeholder: 'seconds', parse: seconds, shown: '10' },
   latency: valueRow<number>({
-    group: 'Cluster',
+    group: 'System',
     placeholder: 'ms',
     summary: 'mean message latency between nodes',
     parse: wholeNumber(0, 60_000),
@@ -114,7 +114,7 @@ export const maelstromOptions = {
     shown: '0',
   }),
   latencyDist: valueRow<(typeof latencyKinds)[number]>({
-    group: 'Cluster',
+    group: 'System',
     placeholder: 'name',
     summary: 'latency distribution',
     parse: oneOf(latencyKinds),
@@ -132,7 +132,7 @@ export const maelstromOptions = {
     shown: '10',
   }),
   topology: valueRow<string>({
-    group: 'Cluster',
+    group: 'System',
     placeholder: 'name',
     summary: 'broadcast: neighbour topology',
     parse: oneOf(topologyNames),

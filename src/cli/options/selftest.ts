@@ -27,7 +27,7 @@ export const selftestOptions = {
   }),
   finding: valueRow<readonly string[]>({
     placeholder: 'a,b',
-    summary: 'test only these findings',
+    summary: 'test only these recipes',
     parse: names,
     initial: [],
   }),
@@ -42,15 +42,15 @@ export const selftestOptions = {
   seeds: valueRow<number | null>({
     placeholder: 'n',
     summary:
-      "seeds per row, or runs per finding; a bug's declared faults use its declared seed count",
+      "seeds per row, or runs per recipe; a bug's declared faults use its declared seed count",
     parse: wholeNumber(1, 10_000_000),
     initial: null,
-    shown: `${SEEDS_MIN}; findings run until reproduced`,
+    shown: `${SEEDS_MIN}; recipes run until reproduced`,
   }),
   quick: flagRow(
     `run each bug with its declared faults until found, and the correct system for ${QUICK_SEEDS} seeds`,
   ),
-  suites: flagRow('reproduce the findings of the database suites instead'),
+  suites: flagRow('run the recipes of the database suites instead'),
   seed: valueRow({
     placeholder: 'n',
     summary: 'first seed',
@@ -76,7 +76,7 @@ export const selftestOptions = {
   }),
   record: valueRow<string | null>({
     placeholder: 'file',
-    summary: 'save results to this file, and resume findings from it',
+    summary: 'save results to this file, and resume recipes from it',
     parse: anyText,
     initial: null,
     shown: 'not saved',

@@ -37,7 +37,7 @@ export const shrinkOptions = {
   }),
   jobs: valueRow<number | null>({
     placeholder: 'n',
-    summary: 'parallel clusters; sim: worker threads',
+    summary: 'parallel runs; sim: worker threads',
     parse: wholeNumber(1, 256),
     initial: null,
     shown: `by free memory; sim: ${shrinkDefaults.jobs}`,

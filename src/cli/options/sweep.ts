@@ -91,7 +91,7 @@ export const sweepOptions = {
   jobs: valueRow<number | undefined>({
     group,
     placeholder: 'n',
-    summary: 'parallel clusters',
+    summary: 'parallel runs',
     parse: wholeNumber(1, 64),
     initial: undefined,
     shown: 'up to 4 (events: 8), as memory allows; always 1 in a simulation',

@@ -57,7 +57,7 @@ export const verifyOptions = {
   jobs: valueRow<number | null>({
     group: CLUSTER,
     placeholder: 'n',
-    summary: 'docker, process: parallel clusters',
+    summary: 'docker, process: parallel runs',
     parse: wholeNumber(1, 64),
     initial: null,
     shown: '4, or 8 for scenarios, if memory allows',

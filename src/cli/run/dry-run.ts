@@ -21,7 +21,7 @@ export async function dryRun(output: Output, chosen: Chosen, json: boolean): Pro
   if (request.runtime !== 'attach') {
     throw new UsageError({
       message: `--dry-run: expected --runtime attach, got ${request.runtime}`,
-      hint: 'other runtimes change only the clusters that they start',
+      hint: 'other runtimes change only the nodes that they start',
     });
   }
   for (const text of system.notes ?? []) output.progress([span('dim', 'note  '), ` ${text}`]);

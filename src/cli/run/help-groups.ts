@@ -1,11 +1,11 @@
-// The headings of `ordeal run --help`, and the order of its options.
+// The headings of `ordeal run --help --all`, and the order of its options.
 
 import type { OptionRow, OptionTable } from '../command.ts';
 
 /** In the order of the help. */
 export const helpGroups = {
   COMMON: 'Common',
-  CLUSTER: 'Cluster',
+  CLUSTER: 'System',
   LOAD: 'Load',
   FAULTS: 'Faults',
   CHECKS: 'Checks',

@@ -31,6 +31,9 @@ const { CLUSTER, LOAD, FAULTS, CHECKS, SIMULATION, OUTPUT, MAELSTROM, COMPATIBIL
 
 const switchChoices = ['on', 'off'] as const;
 
+/** The default of `--time-limit` where no failover is measured. */
+export const UNSCALED_TIME_LIMIT = `${formatDuration(runDefaults.timeLimitMs)}; ${formatDuration(runDefaults.applicationTimeLimitMs)} or more for an application's default faults`;
+
 const livenessChoices = ['core', 'none'] as const;
 
 export const worldChoices = ['calm', 'swarm'] as const;
@@ -103,7 +106,7 @@ export const runOptions = {
   finding: valueRow<string | null>({
     group: CLUSTER,
     placeholder: 'name',
-    summary: 'finding to reproduce (see `ordeal list findings`); its settings become the defaults',
+    summary: 'recipe to run (see `ordeal list findings`); its settings become the defaults',
     parse: anyText,
     initial: null,
   }),
@@ -131,7 +134,7 @@ export const runOptions = {
     summary: 'duration of the main phase',
     parse: duration,
     initial: null,
-    shown: `${formatDuration(runDefaults.timeLimitMs)}; ${formatDuration(runDefaults.applicationTimeLimitMs)} or more for an application's default faults; scaled to the failover of your cluster`,
+    shown: `${UNSCALED_TIME_LIMIT}; scaled to the failover of your cluster`,
   }),
   rate: valueRow<number | null | undefined>({
     group: LOAD,
@@ -303,7 +306,7 @@ export const runOptions = {
     group: CHECKS,
     placeholder: 'name',
     summary:
-      'liveness check: core heals a core set of nodes, which must make progress; none heals all nodes',
+      'liveness check: core heals only some nodes, and these healthy nodes must make progress; none heals all nodes',
     parse: oneOf(livenessChoices),
     initial: null,
     shown: 'core in sim with faults; none elsewhere',

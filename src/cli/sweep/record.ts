@@ -69,7 +69,7 @@ export async function record(
       if (!signal.aborted) throw error;
       throw new UsageError({
         message: `the time limit of ${formatDuration(limitMs)} ended before the first fault`,
-        hint: 'raise --time-limit, which includes recording and replaying the command',
+        hint: 'raise --budget, which includes recording and replaying the command',
       });
     }
   };

@@ -90,7 +90,7 @@ export function confirmationText(violation: SweepViolation): string {
   }
   const alone = faults.length === 1 ? 'this fault alone' : `these ${faults.length} faults alone`;
   return isConfirmed
-    ? `confirmed with ${alone} on a fresh cluster`
+    ? `confirmed with ${alone} in a fresh run`
     : 'observed, but not confirmed with a single fault';
 }
 

@@ -158,11 +158,7 @@ async function livenessPhase(
   if (dependencies.system.recovery?.isApplication && live.recovery?.failure) return;
   // A cluster that never served may be misconfigured, which is not a lack of progress.
   if (live.nodes !== null && live.recovery?.hasServed === false) return;
-  phases.enter(
-    'liveness',
-    'keeping a core set of nodes healthy; the rest stay faulty',
-    live.cluster.clock,
-  );
+  phases.enter('liveness', 'keeping some nodes healthy; the rest stay faulty', live.cluster.clock);
   run.liveness = await leaveCoreAlone(live, faults, {
     core: coreOf(dependencies.system, spec),
     work,

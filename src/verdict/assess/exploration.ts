@@ -10,7 +10,7 @@ import { isReplaceable, requireRetest } from './replacement.ts';
 import { type Decision, type ExploringRun, type FaultHistory, INCONCLUSIVE } from './types.ts';
 import { whyInconclusive } from './unanswered.ts';
 
-const SUSPECT_MISSED = 'a check did not pass after it, but a fresh cluster did not reach its point';
+const SUSPECT_MISSED = 'a check did not pass after it, but a fresh run did not reach its point';
 
 export function assessExploration(
   run: ExploringRun,

@@ -28,7 +28,7 @@ describe('a hunt in a campaign file', () => {
     expect(cell?.id).toBe('raft-kv/register/kill+pause/sim/1/hunt');
     const { spec, hunt } = cell ?? {};
     expect(spec && hunt && huntCommand(spec, hunt)).toBe(
-      'npx --no ordeal hunt raft-kv --time 10m --nodes 3 --workload register --nemesis kill,pause',
+      'npx --no ordeal hunt raft-kv --budget 10m --nodes 3 --workload register --nemesis kill,pause',
     );
   });
 

@@ -101,10 +101,12 @@ describe.each(pages)('%s', (page) => {
   });
 
   it('types commands and flags that exist', () => {
+    const help = { name: 'help', options: {} };
     for (const [name, ...words] of typedIn(page)) {
-      const command = commands.find((each) => each.name === name);
+      const command = [...commands, help].find((each) => each.name === name);
       expect(command, name).toBeDefined();
       const known = Object.keys(command?.options ?? {}).map(flagName);
+      if (command === help || words.includes('--help')) known.push('--help', '--all');
       const flags = words.filter((word) => /^--[a-z]/.test(word));
       expect(flags.filter((flag) => !known.includes(flag))).toEqual([]);
     }

@@ -239,7 +239,7 @@ it('prints the findings', () => {
        Expected  1 new row in orders
                  1 new row in items
        Actual    1 new row in orders
-       confirmed with this fault alone on a fresh cluster (run-2)
+       confirmed with this fault alone in a fresh run (run-2)
        also if app is killed on completing \`COMMIT\` after \`INSERT INTO charges\` (app → db, in the action \`order\`)
        Repeat  REPEAT
 

@@ -27,7 +27,7 @@ it('names the violations and the gaps in coverage', () => {
     1. \`charged-once\` fails if the reply to \`COMMIT\` after \`INSERT INTO charges\` is lost (app → db, in the action \`order\`)
        order 7 has 2 rows
        Id  charged-once/duplicate-effect
-       confirmed with this fault alone on a fresh cluster (run-2)
+       confirmed with this fault alone in a fresh run (run-2)
        also if app is killed on completing \`COMMIT\` after \`INSERT INTO charges\` (app → db, in the action \`order\`)
        Repeat  REPEAT
 
@@ -75,7 +75,7 @@ it('names unfinished levels, opaque links, suspects and equivalent faults', () =
     1. \`charged-once\` fails if the reply to \`COMMIT\` after \`INSERT INTO charges\` is lost (app → db, in the action \`order\`)
        order 7 has 2 rows
        Id  charged-once/duplicate-effect
-       confirmed with this fault alone on a fresh cluster (run-2)
+       confirmed with this fault alone in a fresh run (run-2)
        also if app is killed on completing \`COMMIT\` after \`INSERT INTO charges\` (app → db, in the action \`order\`)
        Repeat  REPEAT
 

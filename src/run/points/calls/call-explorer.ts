@@ -35,7 +35,7 @@ const JOB_MARGIN_MS = 1_000;
 /** The first sample may begin just before a periodic job. The second begins right after it. */
 const LAG_SAMPLES = 2;
 const MULTIPLYING =
-  'new points still appeared when the search for them ended; use fewer values, or a longer --time-limit';
+  'new points still appeared when the search for them ended; use fewer values, or a longer --budget';
 
 interface Attempts {
   count: number;
