@@ -157,7 +157,10 @@ function faultTexts(fault: PlannedFault): readonly string[] {
     return [`${from} to ${to}  ${words.join(' ').trimEnd()}`];
   }
   const { steps = [], ...trigger } = scenario.trigger ?? {};
-  return [...scenario.steps, trigger, ...steps].map(fieldsText).filter((text) => text !== '');
+  const first = scenario.steps.map((step) =>
+    'race' in step ? { ...step, ...scenario.race } : step,
+  );
+  return [...first, trigger, ...steps].map(fieldsText).filter((text) => text !== '');
 }
 
 function fieldsText(fields: object): string {

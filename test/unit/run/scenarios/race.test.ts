@@ -245,6 +245,34 @@ describe('a race that learns', () => {
   });
 });
 
+describe('a race without a single leader', () => {
+  const leaderless = { topology: 'leaderless', status: () => ({ role: 'node' }) };
+  const sharded = {
+    status: ({ home }) => ({
+      role: home === 'n2' ? 'follower' : 'leader',
+      shard: home === 'n3' ? 'b' : 'a',
+    }),
+  };
+  const unreplicated = { status: ({ home }) => ({ role: 'leader', shard: home }) };
+
+  it.each([
+    ['all peers', leaderless, LOAD, ['n1', 'n2', 'n3']],
+    ['one peer', leaderless, RESTART, ['n2']],
+    ['one shard', sharded, LOAD, ['n1', 'n2']],
+    ['the replica of a shard', sharded, RESTART, ['n2']],
+    ['a shard without a replica', unreplicated, LOAD, ['n1']],
+  ])('affects %s', async (_, fields, steps, nodes) => {
+    const servers = new Racer().atRestart((node) => servers.enter(node, 'copy'));
+    servers.compact = (node) => sleep(servers.clock, 10).then(() => servers.enter(node, 'copy'));
+    const { verdict, doubts, record } = await servers.race(
+      planOf({ operation, functions: ['copy'] }, steps),
+      fields,
+    );
+    expect([verdict, doubts, record.outcome]).toEqual(['valid', [], 'performed']);
+    expect([record.race.nodes, servers.compacted.sort()]).toEqual([nodes, nodes]);
+  });
+});
+
 describe('the plan of a race', () => {
   it.each([
     [{ operation: 'compcat' }, RESTART, '/operation'],

@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { scenarioOf } from '../../../../nemeses/index.ts';
 import { createRandom } from '../../../../src/base/random.ts';
-import { realReportOf } from '../../../../src/cli/run/shrink-report.ts';
+import { realReportOf, shrunkLines } from '../../../../src/cli/run/shrink-report.ts';
 import { planProblems } from '../../../../src/faults/plan/rules.ts';
 import type { RunSpec } from '../../../../src/run/types.ts';
 import { type RealShrinkOptions, shrinkReal } from '../../../../src/search/shrink/real/search.ts';
@@ -258,4 +258,18 @@ describe('the witness', () => {
   it('of a write that a final read misses points to the next fault', () => {
     expect(suspectsOf(plan, records, [8e9, 40e9]).near[0]).toEqual([plan[2]]);
   });
+});
+
+it("prints a race's operation and functions in the shrunk plan", () => {
+  const report = {
+    before: { runs: 0, faults: 1, steps: 3, threads: 1, keys: 1 },
+    after: null,
+    notes: [],
+    attempts: 1,
+    wallMs: 0,
+  };
+  const params = { steps: [{ race: 'all' }], race: { operation: 'trim', functions: ['copy'] } };
+  expect(shrunkLines(report, { plan: [{ kind: 'scenario', params }] }).at(-1)).toEqual([
+    '  race=all operation=trim functions=["copy"]',
+  ]);
 });
