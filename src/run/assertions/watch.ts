@@ -15,7 +15,10 @@ import { type Assertion, parseAssertionLine } from './parse.ts';
 
 /** Bounds the memory for a program that puts unique ids into its assertions' messages. */
 const ASSERTIONS_MAX = 10_000;
-/** One failure decides the verdict, so this only bounds the length of the report. */
+/**
+ * Bounds the length of the report. Further failures count as dropped, so that accepting the listed
+ * ones does not make the run pass.
+ */
 const FAILURES_MAX = 20;
 /** Bounds the stored results, because a program may attach its whole state to an assertion. */
 const DETAILS_LENGTH_MAX = 4_096;
@@ -52,9 +55,10 @@ export class AssertionWatch {
 
   #add(node: NodeId, time: number, assertion: Assertion): void {
     const { type, message, hit, condition } = assertion;
-    const isNew = this.#failures.size < FAILURES_MAX && !this.#failures.has(message);
-    if (this.#isChecked && isNew && hasFailed(assertion)) {
-      this.#failures.set(message, anomalyOf(node, time, assertion));
+    if (this.#isChecked && !this.#failures.has(message) && hasFailed(assertion)) {
+      if (this.#failures.size < FAILURES_MAX) {
+        this.#failures.set(message, anomalyOf(node, time, assertion));
+      } else this.#drop(node, `more than ${FAILURES_MAX} different assertions failed`);
     }
     if (type === 'unreachable' || type === 'alwaysOrUnreachable') return;
     const name = `${type}: ${message}`;

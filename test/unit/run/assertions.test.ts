@@ -36,6 +36,12 @@ function watched(lines: readonly string[], isChecked = true): AssertionWatch {
 }
 
 describe('assertion lines', () => {
+  it('count as dropped if they fail but are not listed', () => {
+    const listed = Array.from({ length: 20 }, (_, index) => line({ message: `m${index}` }));
+    expect(watched([...listed, ...listed]).doubts).toEqual([]);
+    expect(watched([...listed, line()]).doubts).toMatchObject([{ code: 'assertions-dropped' }]);
+  });
+
   it.each([
     [{}, true, { 'always: m': true }],
     [{ condition: true }, false, { 'always: m': true }],
