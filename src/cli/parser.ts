@@ -44,6 +44,8 @@ function addHelpCommand(program: Program): void {
     .description('print the options and examples of a command')
     .argument('[command]', 'the command to describe')
     .option('--all', 'list every command or option')
+    // `help run --help` describes `run`.
+    .helpOption(false)
     .allowUnknownOption()
     .allowExcessArguments()
     .configureHelp(commandHelp({ name: 'help', examples }, () => true))

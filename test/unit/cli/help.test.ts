@@ -51,6 +51,10 @@ describe('the short help', () => {
     expect(help).toContain('All commands: ordeal help --all');
   });
 
+  it('describes the command after help, even with --help', async () => {
+    expect(await helpOf('help run --help')).toBe(await helpOf('run --help'));
+  });
+
   it.each(commands)('of $name has its main options and an example', async (command) => {
     const { name, options, mainOptions } = command;
     const help = await helpOf(`${name} --help`);
