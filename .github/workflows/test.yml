@@ -27,7 +27,7 @@ jobs:
     runs-on: ${{ github.event_name != 'pull_request' && vars.CGROUP_V1_RUNNER || 'ubuntu-24.04' }}
     timeout-minutes: ${{ matrix.tests == 'nightly' && 300 || 90 }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
         with:
           fetch-depth: 0
           persist-credentials: false

@@ -33,7 +33,7 @@ runs:
       run: echo "name=ordeal-blob-${ORDEAL_SHARD//\//-of-}" >> "$GITHUB_OUTPUT"
     - name: Blob
       if: always()
-      uses: actions/upload-artifact@v4
+      uses: actions/upload-artifact@v6
       with:
         name: ${{ steps.name.outputs.name }}
         path: |

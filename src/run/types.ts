@@ -97,9 +97,8 @@ export interface RunSpec {
   /** The names of the environment variables that are needed to reproduce the run. */
   readonly variables?: readonly string[];
   /**
-   * What follows the main phase. `core`: a core of nodes is left in peace, the others are broken
-   * for good, and the system must serve; then all is healed. `none`, also where it is absent: all
-   * is healed at once.
+   * What follows the main phase. `core`: some nodes are healed and must serve while the others stay
+   * faulty; then all are healed. `none`, or if absent: all nodes are healed at once.
    */
   readonly liveness?: 'core' | 'none';
   /** Simulations only: moments at which the run branches off; ascending. */

@@ -70,7 +70,7 @@ export interface SpecSettings {
   readonly finding?: string | undefined;
   /** A fault plan to execute instead of a generated one, or the path of a JSON file with one. */
   readonly plan?: FaultPlan | string | undefined;
-  /** `core` checks that a healthy core of nodes serves after the faults. Default in simulation. */
+  /** `core` checks that the healthy nodes serve while others stay faulty. Default in simulation. */
   readonly liveness?: 'core' | 'none' | undefined;
   /** Checks the system's internal invariants. Default: true. */
   readonly invariants?: boolean | undefined;

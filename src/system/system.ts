@@ -144,7 +144,7 @@ export interface Experiment {
     readonly keys?: number;
     readonly timeLimitMs?: number;
     readonly operationTimeoutMs?: number;
-    /** The behavior appears in the liveness phase, while a core set of nodes is kept healthy. */
+    /** The behavior appears in the liveness phase, while only some nodes are kept healthy. */
     readonly liveness?: 'core';
     /** Values for the system's options. */
     readonly options?: JsonObject;
