@@ -38,9 +38,12 @@ export function findingsOfSweep({
   otherViolations,
   footprints,
 }: SweepResults): readonly SweepFinding[] {
+  const main = ofKind('violation', violations);
+  // The other violations have no trigger of their own, so each may need a race too.
+  const level = main.find((each) => each.level)?.level;
   return [
-    ...ofKind('violation', violations),
-    ...ofKind('violation', otherViolations),
+    ...main,
+    ...ofKind('violation', otherViolations).map((each) => ({ ...each, ...(level && { level }) })),
     ...ofKind('review', footprints?.review),
     ...ofKind('untested', footprints?.untested),
   ];

@@ -57,6 +57,13 @@ describe('the known entry of a race', () => {
     expect(suggestedEntries(gated(outcomeOfSweep(results))).lines).toContain('    level: races');
   });
 
+  it('has that level for the other anomalies of its runs too', async () => {
+    const results = await sweepRaces({ fails: (race) => delays(race, 7) });
+    const otherViolations = [{ signature: 'set-full/unexpected', text: 'an unexpected element' }];
+    const { violations } = outcomeOfSweep({ ...results, otherViolations });
+    expect(violations.map(({ level }) => level)).toEqual(['races', 'races']);
+  });
+
   it.each([
     ['valid', [], () => sweepEvents({ selection: { levels: ['core', 'more-events'] } })],
     [
