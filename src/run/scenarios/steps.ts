@@ -109,7 +109,7 @@ export class Steps {
   }
 
   #inject({ inject: name, on, from }: InjectStep): Promise<void> {
-    const { scope, cast, faults, snapshots } = this.#parts;
+    const { scope, cast, faults, snapshots, race } = this.#parts;
     const nodes = cast.nodesOf(on);
     if (scope.hasLeader && !this.#hasTargetedLeader && ['leader', 'leader-side'].includes(on)) {
       this.#hasTargetedLeader = true;
@@ -117,8 +117,11 @@ export class Steps {
     }
     if (!scope.knowsFollowers && !['leader', 'successor', 'all'].includes(on))
       this.#unmet.add('shard');
-    if (stepFaultRecords[name].stops) snapshots.noteStopped(nodes);
-    return faults.inject({ name, on, nodes, peers: from && cast.nodesOf(from) });
+    const { stops } = stepFaultRecords[name];
+    if (stops) snapshots.noteStopped(nodes);
+    const injecting = faults.inject({ name, on, nodes, peers: from && cast.nodesOf(from) });
+    // Nodes that start together may exit until their peers are up, which a race would report as a crash.
+    return race && stops && on === 'all' ? injecting.then(() => race.close()) : injecting;
   }
 
   #heal({ heal, only }: HealStep): Promise<void> {
@@ -254,7 +257,10 @@ export class Steps {
   async #promote(node: NodeId | undefined, signal: AbortSignal): Promise<void> {
     const { live, scope, faults, waits, timing } = this.#parts;
     if (node === undefined || !timing.failsOver) return;
-    if (!scope.knowsFollowers) return void this.#unmet.add('shard');
+    if (!scope.knowsFollowers) {
+      if (!this.#hasRaced) this.#unmet.add('shard');
+      return;
+    }
     const mayGoOn = (): boolean => !signal.aborted && this.obstacle === null && !waits.isFutile();
     for (let attempt = 0; attempt < this.#promotionAttempts && faults.leader !== node; attempt++) {
       if (attempt > 0) await this.perform([], signal);

@@ -3,9 +3,10 @@
 import { describe, expect, it } from 'vitest';
 import { fewerSteps } from '../../../../nemeses/scenario/fewer-steps.ts';
 import { hasTransition } from '../../../../nemeses/scenario/race.ts';
-import { transitions } from '../../../../nemeses/scenario/transitions.ts';
+import { crashUnderLoad, transitions } from '../../../../nemeses/scenario/transitions.ts';
 import { sleep } from '../../../../src/base/clock.ts';
 import { planProblems } from '../../../../src/faults/plan/rules.ts';
+import { fail } from '../../../../src/library/ordeal.ts';
 import { scenarioNotes } from '../../../../src/report/scenarios.ts';
 import { LIMITS } from '../../../../src/runtime/sandbox/functions/problems.ts';
 import { raceOperations } from '../../../../src/system/race-operations.ts';
@@ -205,6 +206,38 @@ describe('the holds of a race', () => {
   });
 });
 
+describe('a race that kills all nodes', () => {
+  const plan = planOf({ functions: ['snapshot'], repeat: true }, crashUnderLoad.steps);
+
+  it('delays until the kill, and tolerates an exit while they start together', async () => {
+    const servers = new Racer();
+    let exits = 1;
+    servers.errorOf = (node) => servers.enter(node, 'snapshot');
+    servers.exitsAtStart = () => exits-- > 0;
+    const { verdict, faults } = await servers.race(plan);
+    const [delay, kill] = ['s1.delay', 's1.1'].map((id) => faults.find((each) => each.id === id));
+    expect(verdict).toBe('valid');
+    expect(delay.healedAt).toBeGreaterThanOrEqual(kill.injectedAt);
+  });
+
+  it('reports a crash before the kill', async () => {
+    const servers = new Racer();
+    let exits = 1;
+    servers.errorOf = (node) => {
+      servers.enter(node, 'snapshot');
+      if (servers.rules.get(node) && exits-- > 0) servers.exit(node);
+    };
+    const { checkers } = await servers.race(plan);
+    expect(checkers.recovery.anomalies).toMatchObject([{ kind: 'crashed' }]);
+  });
+
+  it('misses if its functions run only after the restart', async () => {
+    const servers = new Racer().atRestart((node) => servers.enter(node, 'snapshot'));
+    const { verdict, record } = await servers.race(plan);
+    expect([verdict, record.outcome]).toEqual(['unknown', 'missed']);
+  });
+});
+
 describe('a race that learns', () => {
   it('finds periodic functions, but not those of requests', async () => {
     const servers = new Racer();
@@ -270,6 +303,20 @@ describe('a race without a single leader', () => {
     );
     expect([verdict, doubts, record.outcome]).toEqual(['valid', [], 'performed']);
     expect([record.race.nodes, servers.compacted.sort()]).toEqual([nodes, nodes]);
+  });
+
+  it('needs no promotion in a shard whose replicas are unknown', async () => {
+    const servers = new Racer();
+    const ownerOf = (key) => (String(key).at(-1).charCodeAt(0) % 2 === 1 ? 'n1' : 'n2');
+    servers.errorOf = (node, key) => node !== ownerOf(key) && fail('moved');
+    const plan = planOf({}, [{ race: 'all' }, { await: 'recovery' }, { promote: 'leader' }]);
+    const spec = { plan, keys: 4, rate: 40, timeLimitMs: 100_000 };
+    const [record] = (await servers.test({ topology: 'sharded' }, spec)).scenarios;
+    expect([record.hasLeader, record.outcome, record.unmet]).toEqual([
+      true,
+      'performed',
+      undefined,
+    ]);
   });
 });
 
