@@ -23,6 +23,8 @@ export interface RecoveryFacts {
   readonly limitMs: number;
   /** Whether the system guarantees recovery: it is an application, or sets `recoverWithin`. */
   readonly isGuaranteed: boolean;
+  /** An application's services may exit until their dependencies are up. A cluster's nodes may not. */
+  readonly isApplication?: boolean;
   /** The workload checks nothing but recovery, which also implies the guarantee. */
   readonly isOnlyCheck: boolean;
   /** Why the guarantee does not apply to this run; null if it does. */
@@ -111,11 +113,15 @@ export function withoutExplained(
 }
 
 /** An exit that nothing restarted is already a reason for `unknown`. */
-function crashFinding(crash: Crash, { faults, exemption }: RecoveryFacts): Anomaly | Doubt | null {
+function crashFinding(
+  crash: Crash,
+  { faults, exemption, isApplication }: RecoveryFacts,
+): Anomaly | Doubt | null {
   const { node, time, reason, lastLines, restart } = crash;
   const causes = faults.filter(({ id }) => crash.faults.includes(id));
-  if (restart !== 'forced' || wasStoppedWithOthers(crash, causes)) return null;
-  if (causes.length === 0 || exemption !== null) {
+  const isJointStart = wasStoppedWithOthers(crash, causes);
+  if (restart !== 'forced' || (isJointStart && isApplication)) return null;
+  if (isJointStart || causes.length === 0 || exemption !== null) {
     return { code: 'node-exited', text: `${node} exited unexpectedly: ${reason}` };
   }
   const when = causes.some(({ healedAt }) => healedAt >= time) ? 'during' : 'after';

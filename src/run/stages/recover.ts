@@ -260,6 +260,7 @@ export function recordRecovery(run: PreparedRun, live: LiveRun): void {
     ...{ limitMs, faults: live.faults, crashes: run.crashes },
     failure: failure && isUnstartable ? { ...failure, starvation: null } : failure,
     isGuaranteed: isGuaranteed(run) || isUnstartable,
+    isApplication: dependencies.system.recovery?.isApplication === true,
     isOnlyCheck: dependencies.workload.needsNoClient === true,
     exemption: hasRuntimeFailed(run.doubts) ? 'the runtime failed' : run.exemption,
   });

@@ -209,14 +209,14 @@ describe('the holds of a race', () => {
 describe('a race that kills all nodes', () => {
   const plan = planOf({ functions: ['snapshot'], repeat: true }, crashUnderLoad.steps);
 
-  it('delays until the kill, and tolerates an exit while they start together', async () => {
+  it('delays until the kill, and is unknown after an exit while they start together', async () => {
     const servers = new Racer();
     let exits = 1;
     servers.errorOf = (node) => servers.enter(node, 'snapshot');
     servers.exitsAtStart = () => exits-- > 0;
-    const { verdict, faults } = await servers.race(plan);
+    const { verdict, faults, doubts } = await servers.race(plan);
     const [delay, kill] = ['s1.delay', 's1.1'].map((id) => faults.find((each) => each.id === id));
-    expect(verdict).toBe('valid');
+    expect([verdict, doubts]).toMatchObject(['unknown', [{ code: 'node-exited' }]]);
     expect(delay.healedAt).toBeGreaterThanOrEqual(kill.injectedAt);
   });
 
