@@ -9,7 +9,14 @@ const kill = (...nodes) => ({
   ...{ id: 'f1', kind: 'kill', injectedAt: 5e9, healedAt: 6e9 },
   resolved: { kind: 'kill', nodes },
 });
-const facts = { crashes: [], failure: null, limitMs: 30_000, isGuaranteed: true, exemption: null };
+const facts = {
+  crashes: [],
+  failure: null,
+  limitMs: 30_000,
+  isGuaranteed: true,
+  isApplication: true,
+  exemption: null,
+};
 
 function outcomeOf(more) {
   const { result, doubts } = recoveryResult({ ...facts, faults: [kill('db')], ...more });
