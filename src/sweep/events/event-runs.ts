@@ -23,6 +23,8 @@ import { scenarioPoint } from './scenario-points.ts';
 
 /** Each wait has its own limit, so this one only has to be generous. */
 const LIMIT_FAILOVERS = 10;
+/** Clients must still read a key when the node that a race damaged leads. Keys then last a usual run. */
+const RACE_OPERATIONS_PER_KEY = 1_000;
 
 export interface EventFault extends PointFault {
   readonly point: EventPoint;
@@ -94,7 +96,10 @@ function specOf(state: SweepState, tasks: readonly EventTask[]): Partial<RunSpec
     ...(tasks.length > 1 && { mayMiss: true as const }),
     params: paramsOf(task, state),
   }));
-  return { plan, timeLimitMs, rate: events.rate, options: events.options };
+  const spec = { plan, timeLimitMs, rate: events.rate, options: events.options };
+  if (!tasks.some(({ point }) => point.race)) return spec;
+  const { operationsPerKeyMax = RACE_OPERATIONS_PER_KEY } = state.sweep.chosen.request;
+  return { ...spec, operationsPerKeyMax };
 }
 
 /** Whether the task's cluster needs Ordeal's file system, which slows down all of its tasks. */

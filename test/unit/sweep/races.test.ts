@@ -108,6 +108,20 @@ describe('a correct system', () => {
     expect(new Set(races.flatMap(({ functions }) => functions)).size).toBe(6);
   });
 
+  it.each([
+    [{}, 1_000],
+    [{ operationsPerKeyMax: 50 }, 50],
+  ])(
+    'keeps its keys throughout a race, unless the user limits them: %o',
+    async (request, limit) => {
+      const { specs } = await sweepRaces({ chosen: { system: {}, request } });
+      const races = specs.filter(({ plan }) => plan?.[0].params.race);
+      expect([...new Set(races.map(({ operationsPerKeyMax }) => operationsPerKeyMax))]).toEqual([
+        limit,
+      ]);
+    },
+  );
+
   it.each(['core', 'scenarios'])('gets the races after the level %s', async (level) => {
     const { performed, levels } = await sweepRaces({ selection: { levels: [level, 'races'] } });
     const first = performed.findIndex(({ race }) => race);
