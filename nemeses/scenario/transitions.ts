@@ -14,7 +14,7 @@ const load = [writes, writes, writes];
 
 /**
  * The next snapshot replaces a damaged one, so the nodes crash while their periodic work is still delayed.
- * It has no survey, and delays the functions of the first transition.
+ * It has no survey, and delays the functions of the first transition, or of an operation.
  */
 export const crashUnderLoad: Scenario = {
   name: 'race-before-crash',

@@ -119,9 +119,9 @@ export class Steps {
       this.#unmet.add('shard');
     const { stops } = stepFaultRecords[name];
     if (stops) snapshots.noteStopped(nodes);
-    const injecting = faults.inject({ name, on, nodes, peers: from && cast.nodesOf(from) });
-    // Nodes that start together may exit until their peers are up, which a race would report as a crash.
-    return race && stops && on === 'all' ? injecting.then(() => race.close()) : injecting;
+    const inject = (): Promise<void> =>
+      faults.inject({ name, on, nodes, peers: from && cast.nodesOf(from) });
+    return race?.isOpen && stops && on === 'all' ? race.endWith(inject) : inject();
   }
 
   #heal({ heal, only }: HealStep): Promise<void> {

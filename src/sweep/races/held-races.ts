@@ -12,7 +12,7 @@ const FILES_MAX = 3;
 export interface HoldSettings extends Pick<PointSelection, 'shard'> {
   readonly operations: readonly string[];
   readonly hasLeader: boolean;
-  /** The scenario that repeats the holds in periodic work, if the nodes may be killed. */
+  /** The scenario that ends a race with a crash, if the nodes may be killed. */
   readonly crash?: string | undefined;
 }
 
@@ -20,6 +20,11 @@ export interface HeldRaces {
   readonly points: readonly SeenPoint[];
   /** How many rare functions exceed the bounds. */
   readonly omitted: number;
+}
+
+interface QueuedRace extends RaceParams {
+  /** Default: the scenario of its survey. */
+  readonly scenario?: string | undefined;
 }
 
 interface Share extends Survey {
@@ -38,12 +43,8 @@ export function heldRaces(surveys: readonly Survey[], settings: HoldSettings): H
   );
   const points = ranked
     .sort((a, b) => a.rank - b.rank)
-    .map(({ share, race }) => ({
-      ...racePoint(
-        (share === shares[0] && race.repeat && settings.crash) || share.scenario,
-        race,
-        settings.hasLeader,
-      ),
+    .map(({ share, race: { scenario = share.scenario, ...race } }) => ({
+      ...racePoint(scenario, race, settings.hasLeader),
       // No other shard may have learned this race.
       isUnsharded: true as const,
     }));
@@ -80,16 +81,22 @@ function sharesOf(surveys: readonly Survey[], { shard }: HoldSettings): readonly
 function queuesOf(
   { scenario, operation: own, files = [], rare, fresh }: Share,
   shares: readonly Share[],
-  { operations }: HoldSettings,
-): readonly (readonly RaceParams[])[] {
+  { operations, crash }: HoldSettings,
+): readonly (readonly QueuedRace[])[] {
   const phases = phasesOf(fresh);
   const delays = phases.map((group) => delayOf(group));
   const samples = samplesOf(own === undefined ? affordable(rare) : fresh).map((group) => ({
     ...delayOf(group, HOLD_MS.short),
     repeat: true,
   }));
-  if (own !== undefined)
-    return [[...delays, ...samples].map((delay) => ({ operation: own, ...delay }))];
+  if (own !== undefined) {
+    const beforeCrash =
+      crash && fresh.length > 0
+        ? [{ ...delayOf(affordable(fresh, 1), HOLD_MS.short), scenario: crash }]
+        : [];
+    return [[...beforeCrash, ...delays, ...samples].map((race) => ({ operation: own, ...race }))];
+  }
+  const isPeriodic = scenario === shares[0]?.scenario;
   const withEachOperation = (races: readonly RaceParams[]): readonly RaceParams[] =>
     races.flatMap((race) => operations.map((operation) => ({ operation, ...race })));
   // The hold at the beginning of each phase starts the operation, which the transition then overtakes.
@@ -101,7 +108,12 @@ function queuesOf(
   );
   return [
     withEachOperation(files.slice(0, FILES_MAX).map((holdAt) => ({ holdAt }))),
-    [...delays, ...samples, ...withEachOperation(delays), ...slowOperations],
+    [
+      ...delays,
+      ...samples.map((race) => (isPeriodic ? { ...race, scenario: crash } : race)),
+      ...withEachOperation(delays),
+      ...slowOperations,
+    ],
   ];
 }
 

@@ -122,6 +122,15 @@ describe('a correct system', () => {
     },
   );
 
+  it('crashes after each delayed operation', async () => {
+    const { performed } = await sweepRaces({
+      record: ({ learn, operation }) => learn && operation && { rare: functions(6) },
+    });
+    expect(performed.filter(({ name }) => name === 'race-before-crash')).toMatchObject([
+      { race: { operation: 'defragment', functions: functions(6).map(({ name }) => name) } },
+    ]);
+  });
+
   it.each(['core', 'scenarios'])('gets the races after the level %s', async (level) => {
     const { performed, levels } = await sweepRaces({ selection: { levels: [level, 'races'] } });
     const first = performed.findIndex(({ race }) => race);

@@ -173,6 +173,16 @@ export class Race {
     await this.close();
   }
 
+  /**
+   * `crash` stops all nodes directly after the operation, before later work replaces its result. Their
+   * restart is no part of the race, because a node may exit until its peers are up.
+   */
+  async endWith(crash: () => Promise<void>): Promise<void> {
+    await Promise.all(this.#nodes.map((node) => this.#attempts?.start(node)));
+    await crash();
+    await this.close();
+  }
+
   async close(): Promise<void> {
     if (!this.isOpen) return;
     try {

@@ -220,6 +220,18 @@ describe('a race that kills all nodes', () => {
     expect(delay.healedAt).toBeGreaterThanOrEqual(kill.injectedAt);
   });
 
+  it('completes its operation on each node before the kill', async () => {
+    const servers = new Racer();
+    const { faults } = await servers.race(
+      planOf({ operation, functions: ['compact'] }, crashUnderLoad.steps),
+    );
+    const kill = faults.find(({ id }) => id === 's1.1');
+    const before = faults.filter(
+      ({ id, healedAt }) => id.includes('.op') && healedAt <= kill.injectedAt,
+    );
+    expect(before.flatMap(({ resolved }) => resolved.nodes).sort()).toEqual(['n1', 'n2', 'n3']);
+  });
+
   it('reports a crash before the kill', async () => {
     const servers = new Racer();
     let exits = 1;
