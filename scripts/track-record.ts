@@ -39,7 +39,7 @@ export function findingRecord(databases: readonly System[], areControls: boolean
   const isWanted = ({ violation }: Finding): boolean => (violation === null) === areControls;
   const outcome = areControls ? 'valid' : 'reproduced';
   return {
-    heads: ['system', 'finding', 'workload', 'faults', outcome, 'median', 'version'],
+    heads: ['system', 'recipe', 'workload', 'faults', outcome, 'median', 'version'],
     rows: databases.flatMap(({ name, findings = [] }) =>
       findings.filter(isWanted).map((finding) => rowOf(name, finding)),
     ),
