@@ -52,7 +52,7 @@ it('finds a torn write, and lists a write without a footprint as untested', LONG
 it('passes a transaction, and lists a best-effort write for review', LONG, async () => {
   const { verdict, footprints } = await sweep('correct');
   expect([verdict, footprints.swept]).toEqual(['valid', ['atomic', 'logged']]);
-  expect(idsOf(footprints.review)).toEqual(['partly-stored:audit']);
+  expect(idsOf(footprints.review)).toEqual(['no-timeout:app-to-db', 'partly-stored:audit']);
 });
 
 it('sees work after a 202, a second table, and a write that does not recur', LONG, async () => {
@@ -60,7 +60,11 @@ it('sees work after a 202, a second table, and a write that does not recur', LON
   expect([verdict, footprints.swept]).toEqual(['unknown', ['accepted', 'joined', 'queued']]);
   expect(idsOf(footprints.untested)).toEqual(['untested:once']);
   expect(footprints.skipped.map(({ name }) => name)).toContain('INSERT INTO audit');
-  expect(idsOf(footprints.review)).toEqual(['apparent-success:accepted', 'partly-doubled:notes']);
+  expect(idsOf(footprints.review)).toEqual([
+    'apparent-success:accepted',
+    'no-timeout:app-to-db',
+    'partly-doubled:notes',
+  ]);
 });
 
 nightlyTest(
@@ -69,7 +73,10 @@ nightlyTest(
   async () => {
     const { verdict, footprints } = await sweep('correct --level core --only 11b27ae563');
     expect(verdict).toBe('valid');
-    expect(idsOf(footprints.review)).toEqual(['unconfirmed-retry-refused:logged']);
+    expect(idsOf(footprints.review)).toEqual([
+      'no-timeout:app-to-db',
+      'unconfirmed-retry-refused:logged',
+    ]);
   },
 );
 
@@ -117,7 +124,7 @@ nightlyTest('is not misled by a job, a late retry or refuted damage', LONG, asyn
 nightlyTest('does not count the late work of an earlier request', LONG, async () => {
   const { violations, footprints } = await sweep('lingering --level core');
   expect(violations).toEqual([]);
-  expect(idsOf(footprints.review)).toEqual(['apparent-success:lingering']);
+  expect(idsOf(footprints.review)).toEqual(['apparent-success:lingering', 'no-timeout:app-to-db']);
 });
 
 nightlyTest('finds an outage of an action whose `ok` lists status 500', LONG, async () => {

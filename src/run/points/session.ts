@@ -38,6 +38,13 @@ export interface InjectionWork {
   perform(): Promise<Json>;
 }
 
+/** `subject` names a link, or an HTTP write on it. */
+export interface ReplyDelays {
+  /** How long a late reply is held if its caller does not give up. */
+  limitMs(subject: string, isHttpWrite: boolean): number;
+  noteNoTimeout(subject: string, limitMs: number): void;
+}
+
 /** Keeps the delay before a restart at a few seconds. */
 const BACK_OFFS_MAX = 4;
 
@@ -72,6 +79,8 @@ export class PointSession {
   screen: (seen: SeenPoint) => SeenPoint | null = (seen) => seen;
   /** Replaces the requests during a hold. After `blockedMs`, a request is waiting for a lock. */
   rival: ((blockedMs: number) => Promise<void>) | null = null;
+  /** Replaces the default delays of late replies, which outlast the client's timeout. */
+  replyDelays: ReplyDelays | null = null;
   readonly #waiting: ((faults: FaultController) => void)[] = [];
   readonly #work = new Set<Promise<unknown>>();
   readonly #mayExit = new Map<NodeId, PowerFate | undefined>();

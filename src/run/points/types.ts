@@ -152,6 +152,8 @@ export interface ExploredFootprints {
   readonly swept: readonly string[];
   readonly untested: readonly UntestedWrite[];
   readonly skipped?: readonly SkippedWrite[];
+  /** The stores and services that received writes, but whose state was not read. */
+  readonly unobserved?: readonly string[];
   readonly findings: readonly (Finding & { readonly fault: string })[];
 }
 

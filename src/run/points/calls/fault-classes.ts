@@ -107,6 +107,6 @@ function keysOf(calls: readonly CallName[]): readonly string[] {
 }
 
 /** Replicas, such as `app-1` and `app-2`, run the same code. */
-function serviceName(node: NodeId): string {
+export function serviceName(node: NodeId): string {
   return node.replace(/-\d+$/, '');
 }

@@ -2,11 +2,7 @@
 
 import { type Episode, faultOf, type Model } from '../../../../checkers/footprints/episodes.ts';
 import { type Assessment, assess } from '../../../../checkers/footprints/findings.ts';
-import {
-  FOOTPRINTS,
-  READ_FOOTPRINT,
-  type Reading,
-} from '../../../../checkers/footprints/reading.ts';
+import { FOOTPRINTS } from '../../../../checkers/footprints/reading.ts';
 import type { Probes } from '../../../../workloads/probes.ts';
 import { OVER, sleep } from '../../../base/clock.ts';
 import { hook } from '../../../base/hook.ts';
@@ -21,9 +17,12 @@ import type { Target } from '../targets.ts';
 import type { ExploredFootprints, Learned, SeenPoint, Suspicion } from '../types.ts';
 import { Aftermath } from './aftermath.ts';
 import { FootprintSearch } from './footprint-search.ts';
+import { LateReplies } from './late-replies.ts';
 import { RequestWatch } from './request-watch.ts';
 import { type PreparedRequest, Sampler, type Variant, variantKey } from './sampler.ts';
 import { screen } from './screen.ts';
+import { serviceFindings } from './service-findings.ts';
+import { Unobserved } from './unobserved.ts';
 
 /** Long enough to see a job that runs every five seconds. */
 const IDLE_MS = 6_000;
@@ -35,9 +34,12 @@ export class FootprintExplorer implements Explorer {
   readonly #session: PointSession;
   readonly #calls: CallGate;
   readonly #watch: RequestWatch;
+  readonly #lateReplies: LateReplies;
+  readonly #unobserved = new Unobserved();
   /** The variants that have no footprint in this run, or have used up their resource. */
   readonly #unusable = new Set<string>();
   #variants: readonly Variant[] = [];
+  #sampler: Sampler | null = null;
   #search: FootprintSearch | null = null;
   #assessment: Assessment = { findings: [], undecided: [], optional: [] };
   /** Set while a request may get a fault. */
@@ -51,14 +53,20 @@ export class FootprintExplorer implements Explorer {
     // After damage, a failed read's calls outlast it. As a job, they would hide the same calls of requests.
     this.#calls.tracker.learnsJobs = session.spec.exploration?.group === null;
     this.#watch = new RequestWatch(session, this.#calls);
-    this.gate = { call: (call) => this.#watch.take(call) };
+    this.#lateReplies = new LateReplies(session, this.#calls.tracker);
+    session.replyDelays = this.#lateReplies;
+    this.gate = {
+      call: (call) => {
+        if (session.stage === 'main') this.#unobserved.call(call);
+        this.#watch.take(call);
+      },
+    };
     hook(session, 'screen', (seen) => this.#screen(seen));
   }
 
   op(op: Op): void {
     this.#calls.op(op);
-    for (const service of (op.f === READ_FOOTPRINT && (op.value as Reading | null)?.ignored) || [])
-      this.#session.notes.add(`footprints do not include what requests write to ${service}`);
+    this.#unobserved.op(op);
   }
 
   learned(): Partial<Learned> {
@@ -67,10 +75,13 @@ export class FootprintExplorer implements Explorer {
 
   get results(): ExploredFootprints {
     const { swept = [], untested = [], skipped = [] } = this.#search ?? {};
-    const findings = this.#assessment.findings.flatMap(({ trial, finding }) =>
+    const ofServices = this.#sampler
+      ? serviceFindings(this.#session, this.#sampler, this.#lateReplies.withoutTimeout.keys())
+      : [];
+    const findings = [...this.#assessment.findings, ...ofServices].flatMap(({ trial, finding }) =>
       this.#keysOf(trial).map((fault) => ({ ...finding, fault })),
     );
-    return { swept, untested, skipped, findings };
+    return { swept, untested, skipped, findings, unobserved: [...this.#unobserved.services] };
   }
 
   get suspicions(): readonly Suspicion[] {
@@ -99,7 +110,8 @@ export class FootprintExplorer implements Explorer {
 
   #begin({ stepper }: Driving): Sampler {
     this.#variants = (stepper.work.probes as Probes).variants();
-    return new Sampler(stepper, this.#watch, this.#calls.tracker);
+    this.#sampler = new Sampler(stepper, this.#watch, this.#calls.tracker);
+    return this.#sampler;
   }
 
   async discover(driving: Driving): Promise<void> {
@@ -188,7 +200,7 @@ export class FootprintExplorer implements Explorer {
       return sleep(this.#session.clock, blockedMs, ended.signal);
     });
     this.#isAiming = true;
-    const op = await sampler.sendFirst(request);
+    const op = await this.#lateReplies.outlast(sampler.stepper, () => sampler.sendFirst(request));
     this.#isAiming = false;
     if (this.#session.trial[0]?.effect === 'hold') await this.#session.idle();
     await twin;

@@ -10,7 +10,8 @@ export function screen(seen: SeenPoint): SeenPoint | null {
   const { point } = seen;
   if (point.kind !== 'calls' || point.call.from === CLIENT) return null;
   if (point.phase !== 'action' && point.phase !== 'session') return null;
-  const effects = seen.effects.filter((effect) => !EXTENDED.includes(effect));
+  // The other extended faults outlast their request.
+  const effects = seen.effects.filter((each) => each === 'late-reply' || !EXTENDED.includes(each));
   if (seen.classes === undefined) return { ...seen, effects };
   // Kills follow `core`, which shows which writes the application treats as optional.
   const { kill, ...classes } = seen.classes;

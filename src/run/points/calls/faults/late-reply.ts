@@ -7,7 +7,7 @@ import { type ActiveFault, type CallFault, isFromService, type Reaction } from '
  * `real` and `simulated` are just over the common timeouts of 10 s and 60 s. A caller that has
  * shown no timeout gets a short hold, because another full one would only cost time.
  */
-const LIMIT_MS = { real: 11_000, simulated: 65_000, withoutTimeout: 1_000 };
+export const LATE_REPLY_MS = { real: 11_000, simulated: 65_000, withoutTimeout: 1_000 };
 /** The hold outlasts the client's timeout by this much, so that the timeout occurs first. */
 const MARGIN_MS = 1_000;
 /** A caller that responds this soon was not waiting for the reply. */
@@ -31,18 +31,23 @@ export const lateReply: CallFault = {
     const subject = isSeparate ? `\`${tracked.name.name}\` (${link})` : link;
     const key = `${subject} ${strand.phase}`;
     const known = reactions.get(key);
-    const limitMs = known === 'none' ? LIMIT_MS.withoutTimeout : limitOf(fault);
+    const { replyDelays } = session;
+    const limitMs =
+      replyDelays?.limitMs(subject, isSeparate) ??
+      (known === 'none' ? LATE_REPLY_MS.withoutTimeout : limitOf(fault));
     const elapsedMs = load.stopwatch();
     const reaction = await awaitReaction(fault, limitMs, known === 'cancelled');
     call.release();
     fault.measure({ heldMs: elapsedMs(), reaction });
+    if (reaction === 'none' && !load.isOver) replyDelays?.noteNoTimeout(subject, limitMs);
+    if (replyDelays !== null) return;
     // A written plan gets each fault in full.
     if (known !== undefined || load.isOver || session.table === null) return;
     reactions.set(key, reaction);
     if (reaction !== 'none') return;
     const context = strand.phase === 'action' ? 'in actions' : 'in the background';
     session.notes.add(
-      `${subject} showed no timeout within ${formatDuration(limitMs)} ${context}, so further late replies there are held for only ${formatDuration(LIMIT_MS.withoutTimeout)}`,
+      `${subject} showed no timeout within ${formatDuration(limitMs)} ${context}, so further late replies there are held for only ${formatDuration(LATE_REPLY_MS.withoutTimeout)}`,
     );
   },
 };
@@ -66,6 +71,6 @@ async function awaitReaction(
 }
 
 function limitOf({ session: { spec }, load }: ActiveFault): number {
-  const usualMs = spec.runtime === 'sim' ? LIMIT_MS.simulated : LIMIT_MS.real;
+  const usualMs = spec.runtime === 'sim' ? LATE_REPLY_MS.simulated : LATE_REPLY_MS.real;
   return Math.max(usualMs, load.timeoutMs + MARGIN_MS);
 }
