@@ -18,6 +18,7 @@ export class FootprintFindings {
   readonly #sightings: Sighting[] = [];
   /** By text. */
   readonly #skipped = new Map<string, SkippedWrite>();
+  readonly #unobserved: Set<string>;
   #swept: readonly string[];
 
   constructor(
@@ -28,6 +29,7 @@ export class FootprintFindings {
     this.#ledger = ledger;
     this.#stored = earlier?.review ?? [];
     this.#swept = earlier?.swept ?? [];
+    this.#unobserved = new Set(earlier?.unobserved);
     this.#untested = new Map(
       [...(earlier?.untested ?? []), ...untested].map((each) => [each.signature, each]),
     );
@@ -38,6 +40,7 @@ export class FootprintFindings {
   observe({ name, results: { explored } }: FinishedRun): void {
     const { swept = [], untested = [], skipped = [], findings = [] } = explored?.footprints ?? {};
     this.#sightings.push(...findings.map((each) => ({ ...each, run: name })));
+    for (const service of explored?.footprints?.unobserved ?? []) this.#unobserved.add(service);
     // A search that was cut short lists its last action as untested, and is repeated anyway.
     if (!explored?.isComplete) return;
     const signatureOf = (action: string): string => `${FOOTPRINTS}/untested:${action}`;
@@ -78,6 +81,7 @@ export class FootprintFindings {
       untested: [...this.#untested.values()],
       review: [...review.values()],
       ...(this.#skipped.size > 0 && { skipped: [...this.#skipped.values()] }),
+      ...(this.#unobserved.size > 0 && { unobserved: [...this.#unobserved].sort() }),
     };
   }
 }

@@ -4,9 +4,9 @@ import { FOOTPRINTS } from '../../checkers/footprints/reading.ts';
 import type { FootprintResults } from './types.ts';
 
 export interface FootprintLimit {
-  readonly code: 'write-skipped' | 'duplicate-unchecked';
+  readonly code: 'write-skipped' | 'duplicate-unchecked' | 'state-unobserved';
   readonly text: string;
-  /** The statement, or the tables. */
+  /** The statement, the tables or the service. */
   readonly subject: string;
 }
 
@@ -16,7 +16,7 @@ const PARTLY_DOUBLED = `${FOOTPRINTS}/partly-doubled:`;
 export function footprintLimits(
   footprints: FootprintResults | undefined,
 ): readonly FootprintLimit[] {
-  const { review = [], skipped = [] } = footprints ?? {};
+  const { review = [], skipped = [], unobserved = [] } = footprints ?? {};
   const duplicates = review
     .filter(({ signature }) => signature.startsWith(PARTLY_DOUBLED))
     .map(({ signature }): FootprintLimit => {
@@ -27,5 +27,9 @@ export function footprintLimits(
   const writes = skipped.map(
     ({ name, text }): FootprintLimit => ({ code: 'write-skipped', text, subject: name }),
   );
-  return [...duplicates, ...writes];
+  const services = unobserved.map((subject): FootprintLimit => {
+    const text = `${subject} receives writes, but its state was not observed; add a check that reads it`;
+    return { code: 'state-unobserved', text, subject };
+  });
+  return [...services, ...duplicates, ...writes];
 }

@@ -14,7 +14,7 @@ import type {
 import { isWholeScenario } from './events/scenario-points.ts';
 import { PointLabels } from './point-labels.ts';
 import { includesCore, isScenarioLevel, requiredLevels } from './required-levels.ts';
-import type { SweptPoint, TrialStatus } from './types.ts';
+import type { SweptPoint, TrialCounts, TrialStatus } from './types.ts';
 
 /** One fault at one point. */
 export interface Trial {
@@ -64,6 +64,8 @@ export class Ledger {
         // To continue with `core`, the sweep has yet to learn the events of this scenario.
         const isReopened = levels?.[effect] === 'scenarios' && !isScenarioLevel(selection);
         if (status === 'violated' || (status === 'passed' && !isReopened)) this.settle(key, status);
+        // The results derive this status from the findings, which a resumed sweep keeps.
+        if (status === 'review') this.settle(key, 'passed');
       }
     }
     this.#postponed = new Set([...this.#suspects].filter((key) => !this.#statuses.has(key)));
@@ -301,7 +303,7 @@ export class Ledger {
     return [...points.values()];
   }
 
-  get counts(): Readonly<Record<TrialStatus, number>> {
+  get counts(): TrialCounts {
     const counts = {
       passed: 0,
       violated: 0,
@@ -310,7 +312,7 @@ export class Ledger {
       skipped: 0,
       pending: 0,
     };
-    for (const { status } of this.trials) counts[status]++;
+    for (const { status } of this.trials) counts[status as keyof typeof counts]++;
     return counts;
   }
 }

@@ -23,6 +23,7 @@ import { LevelPlan } from './level-plan.ts';
 import type { PlannedSweep } from './plan-sweep.ts';
 import { RaceLevel } from './races/race-level.ts';
 import { isResumable } from './resumable.ts';
+import { withReviewStatus } from './review-status.ts';
 import { OVERTIME_MS } from './run-limit.ts';
 import { SWEEP_FILE } from './stored-sweep.ts';
 import { type FinishedRun, SweepRuns } from './sweep-runs.ts';
@@ -136,8 +137,8 @@ export class SweepState {
           this.violations.observe(run);
           this.warnings.observe(run, purpose);
           this.races?.observe(run);
-          this.#noteCrashes(run);
-          this.#footprints?.observe(run);
+          if (this.#footprints) this.#footprints.observe(run);
+          else this.#noteCrashes(run);
           if (run.results.explored !== undefined) this.#learn(run.results.explored);
           this.save();
         },
@@ -363,7 +364,7 @@ export class SweepState {
   /** Until `isFinal`, the file describes the sweep as it would be if its process were killed. */
   save(isFinal = false): SweepResults {
     if (isFinal && !this.signal.aborted) this.levels.dropOptional();
-    const results = this.#results(isFinal ? this.#ending : 'interrupted');
+    const results = withReviewStatus(this.#results(isFinal ? this.#ending : 'interrupted'));
     writeRunFile(this.sweep.directory, SWEEP_FILE, results);
     return results;
   }

@@ -34,7 +34,7 @@ const fault = { $ref: '#/definitions/fault' };
 /** Reports are written into these directories, so they must not lead out of the sweep's. */
 const run = { type: 'string', pattern: '^run-[\\w.-]+$', description: 'a name such as run-1' };
 
-const counts: Record<TrialStatus, JsonObject> = {
+const counts: Record<Exclude<TrialStatus, 'review'>, JsonObject> = {
   passed: whole,
   violated: whole,
   inconclusive: whole,
@@ -74,7 +74,7 @@ const footprints = object(
       }),
     ),
   },
-  { skipped: list(object({ name: text, text })) },
+  { skipped: list(object({ name: text, text })), unobserved: list(text) },
 );
 
 const occurrences = {
@@ -207,11 +207,11 @@ export const sweepSchema: JsonObject = {
       violations: list(violation),
       points: list(
         object(
-          { point, trials: record({ enum: Object.keys(counts) }) },
+          { point, trials: record({ enum: [...Object.keys(counts), 'review'] }) },
           { cause: fault, levels: record(level), classes: record(text) },
         ),
       ),
-      counts: object(counts),
+      counts: object(counts, { review: whole }),
       runs: list(
         object({
           directory: run,

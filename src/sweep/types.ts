@@ -46,6 +46,7 @@ export interface SweepSettings {
 
 /**
  * - `passed`: the fault was injected, and the checks held.
+ * - `review`: the checks held, but it caused a finding for review, such as unconfirmed damage.
  * - `violated`: it caused a violation.
  * - `inconclusive`: it was injected, but its run was `unknown`.
  * - `not-reached`: the point did not occur again, even on a fresh cluster, or a scenario lacked its premise.
@@ -56,11 +57,17 @@ export interface SweepSettings {
  */
 export type TrialStatus =
   | 'passed'
+  | 'review'
   | 'violated'
   | 'inconclusive'
   | 'not-reached'
   | 'skipped'
   | 'pending';
+
+/** `review` is absent if no fault has that status. */
+export type TrialCounts = Readonly<Record<Exclude<TrialStatus, 'review'>, number>> & {
+  readonly review?: number;
+};
 
 /** A point that was seen, and the status of each fault that applies to it. */
 export interface SweptPoint {
@@ -130,7 +137,7 @@ export interface SweepViolation extends Occurrences {
 
 export type OtherViolation = Pick<SweepViolation, 'signature' | 'text' | keyof Occurrences>;
 
-/** A difference from a request's footprint that may be intended. It does not affect the verdict. */
+/** Damage that may be intended, a crash or a missing timeout. It does not affect the verdict. */
 export type ReviewFinding = Pick<
   SweepViolation,
   'signature' | 'text' | 'summary' | 'faults' | 'similar' | 'run'
@@ -144,6 +151,8 @@ export interface FootprintResults {
   readonly review: readonly ReviewFinding[];
   /** Absent if there are none. */
   readonly skipped?: readonly SkippedWrite[];
+  /** The stores and services that received writes, but whose state was not read. Absent if none. */
+  readonly unobserved?: readonly string[];
 }
 
 /** One of the ordinary runs that a sweep consists of. */
@@ -240,7 +249,7 @@ export interface SweepResults {
   /** Only in a sweep without checks. */
   readonly footprints?: FootprintResults;
   readonly points: readonly SweptPoint[];
-  readonly counts: Readonly<Record<TrialStatus, number>>;
+  readonly counts: TrialCounts;
   readonly runs: readonly SweepRun[];
   /** Including the parts before a resume. */
   readonly durationMs: number;

@@ -32,6 +32,7 @@ export const limitLabels: Readonly<Record<LimitCode, Label | null>> = {
   'quorum-untested': { general: 'quorums' },
   'action-untested': { general: 'some actions', of: (name) => `action ${name}` },
   'rule-untested': { general: 'part of a check' },
+  'state-unobserved': { general: 'state of some services', of: (name) => `state of ${name}` },
   'duplicate-unchecked': {
     general: 'harm of duplicate changes',
     of: (name) => `harm of duplicate changes in ${name}`,

@@ -24,16 +24,18 @@ export const UNTESTED_TITLE = 'Untested writes';
 export type Field = readonly [string, readonly string[]];
 
 /** Agrees with the exit code, but never calls a sweep with a violation `valid`. */
-export function headlineOf({ results, gate }: ReportedSweep): Headline {
+export function headlineOf(sweep: ReportedSweep): Headline {
+  const { results, gate } = sweep;
   const status = gate?.status ?? results.verdict;
   const verdict = gateOf(status);
-  return (
-    knownHeadline(status, results.system) ?? {
-      word: verdict,
-      style: verdict,
-      text: verdictText({ ...results, verdict }),
-    }
-  );
+  const headline = knownHeadline(status, results.system) ?? {
+    word: verdict,
+    style: verdict,
+    text: verdictText({ ...results, verdict }),
+  };
+  const { length } = openFindings(sweep).review;
+  if (length === 0) return headline;
+  return { ...headline, text: `${headline.text}, ${count(length, 'finding')} for review` };
 }
 
 /** Why the sweep is incomplete, even if all of its findings are accepted. */

@@ -54,7 +54,7 @@ function fixedCases({ status, unmatched, file }: AppliedGate): readonly JunitCas
   });
 }
 
-/** Those with a passed fault, and with no undecided fault and no part in a violation. */
+/** Those with a passed fault, and with no undecided fault and no part in a finding. */
 function cleanActions(results: SweepResults): readonly string[] {
   const { violations, footprints } = results;
   const faults = violations.flatMap(({ faults, similar }) => [...faults, ...similar]);
@@ -63,7 +63,9 @@ function cleanActions(results: SweepResults): readonly string[] {
     const statuses = talliesOf(points).map(({ status }) => status);
     const isClean =
       statuses.includes('passed') &&
-      !statuses.some((status) => ['violated', 'inconclusive', 'pending'].includes(status)) &&
+      !statuses.some((status) =>
+        ['violated', 'inconclusive', 'review', 'pending'].includes(status),
+      ) &&
       !points.some(({ point }) => suspected.has(point.id)) &&
       !footprints?.untested.some(({ signature }) => signature.endsWith(`:${name}`));
     return isClean ? name : [];

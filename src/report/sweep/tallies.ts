@@ -17,6 +17,7 @@ export type ShownStatus = TrialStatus | 'equivalent';
 export const statusTexts: Readonly<Record<ShownStatus, string>> = {
   violated: 'violated',
   inconclusive: 'inconclusive',
+  review: 'for review',
   pending: 'left to try',
   'not-reached': 'not reached',
   passed: 'passed',

@@ -226,7 +226,7 @@ it('shows the other violations of a run', () => {
 
 it('prints the findings', () => {
   expect(terminalSweep(reported(found)).map(plainText).join('\n')).toMatchInlineSnapshot(`
-    "invalid  1 violation found in shop (sweep of calls on sim, 2 runs, 12.0s, seed 1)
+    "invalid  1 violation found in shop, 1 finding for review (sweep of calls on sim, 2 runs, 12.0s, seed 1)
       4 faults at 2 points: 2 violated, 1 not reached, 1 passed
       2 of 3 writes swept
       checkers: charged-once invalid, stats valid
