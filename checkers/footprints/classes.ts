@@ -1,16 +1,21 @@
 // The classes of damage, and the class of one trial.
 
+import { isHalfApplied } from './amounts.ts';
+import { misdeliveryOf } from './deliveries.ts';
 import {
   type Episode,
   faultOf,
   hasSucceeded,
   isBlind,
+  isIdempotent,
   isServed,
+  latestChanges,
   type Model,
   readingsOf,
 } from './episodes.ts';
 import { compare, type Difference, effectsIn, type Footprint, tablesIn } from './facts.ts';
 import type { Facts, Response } from './reading.ts';
+import { staleReads } from './stale-reads.ts';
 
 /** `claim` begins a sentence that continues with "if"; `%` stands for the request. */
 export const damageClasses = {
@@ -23,6 +28,20 @@ export const damageClasses = {
   },
   'broken-read': { fails: true, claim: '% leaves data that makes a read fail' },
   'open-transaction': { fails: true, claim: '% leaves a transaction open' },
+  'half-applied': { fails: true, claim: '% leaves amounts that do not add up' },
+  'delivered-twice': {
+    fails: true,
+    claim: '% delivers an outside write twice, with no key to merge them,',
+  },
+  'stale-read': {
+    fails: true,
+    claim: '% is acknowledged, but a read keeps showing the old value,',
+  },
+  'delivered-again': {
+    fails: false,
+    claim: '% repeats an outside write, which the receiver may not merge,',
+  },
+  'not-delivered': { fails: false, claim: '% is stored without its usual outside write' },
   'partly-stored': { fails: false, claim: '% is stored differently or only in part' },
   'partly-doubled': { fails: false, claim: '% makes some of its changes twice' },
   'follow-up-lost': {
@@ -64,7 +83,9 @@ export function responsesOf(trial: Episode): readonly Response[] {
 
 /** The changes before any retry. */
 export function changesOf(trial: Episode, { once, twice }: Model): Comparison {
-  const { facts } = readingsOf(trial, 'first', 'late').at(-1) ?? {};
+  const readings = readingsOf(trial, 'first', 'late', 'repeat');
+  const retry = readings.findIndex(({ stage }) => stage === 'repeat');
+  const { facts } = readings.at(retry < 0 ? -1 : retry - 1) ?? {};
   const single = comparison(once, facts);
   if (faultOf(trial)?.effect !== 'hold') return single;
   const successes = responsesOf(trial).filter(({ isOk }) => isOk).length;
@@ -96,10 +117,14 @@ function isAcknowledged(response: Response, usual: Response): boolean {
   );
 }
 
-/** Whether a client would retry the request, and has a reason to. */
+/** Whether a client would retry the request. */
+export function hasFailed(trial: Episode, model: Model): boolean {
+  return !responsesOf(trial).some((each) => each.isOk || isEmptySuccess(each, model.response));
+}
+
+/** Whether the request has failed, and is incomplete. */
 export function needsRetry(trial: Episode, model: Model): boolean {
-  const isSuccess = (each: Response): boolean => each.isOk || isEmptySuccess(each, model.response);
-  return !responsesOf(trial).some(isSuccess) && !changesOf(trial, model).difference.isSame;
+  return hasFailed(trial, model) && !changesOf(trial, model).difference.isSame;
 }
 
 /** `optional` are the facts that the application is willing to lose in a success. Null without damage. */
@@ -120,31 +145,53 @@ export function classify(
     ? ofRetry(trial, model, optional)
     : name && { ...changes, name };
   const fails = alarm !== null && alarm !== 'undecided' && damageClasses[alarm.name].fails;
-  if (fails || brokenReads(trial, model).length === 0) return alarm;
-  return end.isServing ? { ...changes, name: 'broken-read' } : 'undecided';
+  if (fails) return alarm;
+  if (brokenReads(trial, model).length > 0)
+    return end.isServing ? { ...changes, name: 'broken-read' } : 'undecided';
+  if (alarm === 'undecided') return alarm;
+  const latest = comparison(changes.expected, latestChanges(trial)?.facts);
+  const lasting = ofFinalState(trial, model, latest);
+  const prevails = lasting !== undefined && (damageClasses[lasting].fails || alarm === null);
+  return prevails ? { ...latest, name: lasting } : alarm;
+}
+
+/** The damage that remains after all retries. */
+function ofFinalState(trial: Episode, model: Model, latest: Comparison): DamageClass | undefined {
+  const isRepeated = hasFailed(trial, model) && isIdempotent(model) && latest.difference.isDoubled;
+  if (isRepeated && !needsRetry(trial, model) && ofDuplicates(model, latest) === 'stored-twice')
+    return 'stored-twice';
+  if (isHalfApplied(trial, model)) return 'half-applied';
+  const delivery = misdeliveryOf(trial, model)?.name;
+  if (delivery === 'delivered-twice') return delivery;
+  if (staleReads(trial, model).length > 0) return 'stale-read';
+  return isRepeated ? 'partly-doubled' : delivery;
+}
+
+/** A number that moves twice beside rows that are inserted once is often only a statistic. */
+function ofDuplicates({ once }: Model, { difference }: Comparison): DamageClass {
+  const inserts = effectsIn(once.stable).filter((effect) => effect.startsWith('+'));
+  return inserts.every((each) => difference.extra.includes(each))
+    ? 'stored-twice'
+    : 'partly-doubled';
 }
 
 function ofTwins(trial: Episode, model: Model, { difference }: Comparison): DamageClass | null {
   if (difference.isSame) return null;
   const havePassed = responsesOf(trial).every(({ isOk }) => isOk);
-  // An idempotent request acknowledges its repetition, but stores nothing more.
-  const isIdempotent = compare(model.once, model.twice.stable).isSame;
   if (!havePassed || !difference.isDoubled) return 'race';
   // If a deletion or an idempotent update happened once, the doubled rows may only be its log.
   const single = model.refusesSecond ? /^-/ : /^[-~]/;
   const mayBeLog = Object.keys(model.once.stable).some((fact) => single.test(fact));
   if (mayBeLog && !difference.hasMovedTwice) return 'race';
-  return model.refusesSecond ? 'twins-pass' : isIdempotent ? 'stored-twice' : 'race';
+  return model.refusesSecond ? 'twins-pass' : isIdempotent(model) ? 'stored-twice' : 'race';
 }
 
-function ofResponse(trial: Episode, model: Model, { difference }: Comparison): DamageClass | null {
+function ofResponse(trial: Episode, model: Model, changes: Comparison): DamageClass | null {
+  const { difference } = changes;
   const response = responsesOf(trial)[0] as Response;
   const isRefusal = !response.isOk && Math.floor((response.status ?? 0) / 100) === 4;
   if (difference.isSame) return isRefusal ? 'refused-but-stored' : null;
-  const inserts = effectsIn(model.once.stable).filter((effect) => effect.startsWith('+'));
-  // A number that moves twice beside rows that are inserted once is often only a statistic.
-  const isWhole = inserts.every((each) => difference.extra.includes(each));
-  if (difference.isDoubled) return isWhole ? 'stored-twice' : 'partly-doubled';
+  if (difference.isDoubled) return ofDuplicates(model, changes);
   if (!difference.isNothing) return 'partly-stored';
   return isAcknowledged(response, model.response) ? 'not-stored' : 'apparent-success';
 }
@@ -158,7 +205,7 @@ function ofRetry(
   const responses = retries.flatMap(({ responses = [] }) => responses);
   const last = responses.at(-1);
   if (last === undefined) return 'undecided';
-  const changes = comparison(model.once, trial.readings.findLast(({ facts }) => facts)?.facts);
+  const changes = comparison(model.once, latestChanges(trial)?.facts);
   const { isSame, isNothing, missing } = changes.difference;
   if (isSame) return null;
   if (hasSucceeded(retries.at(-1))) {

@@ -1,8 +1,15 @@
 // Groups the readings of a history into episodes, and learns from those without a fault.
 
 import type { Op } from '../../src/history/types.ts';
-import { effectsIn, type Footprint, footprintOf } from './facts.ts';
-import { READ_FOOTPRINT, type Reading, type Response, type Stage } from './reading.ts';
+import { compare, effectsIn, type Footprint, footprintOf } from './facts.ts';
+import {
+  type ChangedFields,
+  type Entries,
+  READ_FOOTPRINT,
+  type Reading,
+  type Response,
+  type Stage,
+} from './reading.ts';
 
 /** How many requests without a fault define a footprint. */
 export const SAMPLES = 4;
@@ -30,6 +37,26 @@ export interface Model {
   /** The reads that worked after the request. */
   readonly reads: readonly string[];
   readonly failedReads: readonly string[];
+  readonly samples: readonly Episode[];
+  /** Those that all samples had. */
+  readonly entries: Entries;
+  /** How the reads changed after each request, and where its episode begins in the history. */
+  readonly views: readonly { readonly index: number; readonly changed: ChangedFields }[];
+}
+
+/** Whether a repetition stores nothing more, be it acknowledged or refused. */
+export function isIdempotent({ once, twice }: Model): boolean {
+  return compare(once, twice.stable).isSame;
+}
+
+/** The last reading of changes, which includes those of retries. */
+export function latestChanges({ readings }: Episode): Reading | undefined {
+  return readings.findLast(({ facts }) => facts !== undefined);
+}
+
+/** Those of all sendings that `latestChanges` includes. */
+export function responsesIn({ readings }: Episode): readonly Response[] {
+  return readings.flatMap(({ facts, responses = [] }) => (facts === undefined ? [] : responses));
 }
 
 export function readingsOf({ readings }: Episode, ...stages: readonly Stage[]): readonly Reading[] {
@@ -85,21 +112,28 @@ export class Episodes {
 
   /** Returns the reason if there is no stable footprint. */
   modelOf(action: string, variant: string | undefined): Model | string {
-    const successes = [...this.#all.values()].filter(
+    const faultless = [...this.#all.values()].filter(
       (each) =>
-        each.action === action &&
-        each.begin.variant === variant &&
-        faultOf(each) === undefined &&
-        hasSucceeded(readingsOf(each, 'first')[0]),
+        each.action === action && each.begin.variant === variant && faultOf(each) === undefined,
     );
+    const successes = faultless.filter((each) => hasSucceeded(readingsOf(each, 'first')[0]));
     const samples = successes
       .filter((each) => readingsOf(each, 'repeat', 'end').length === 2)
       .slice(0, SAMPLES);
-    return samples.length < SAMPLES ? 'it does not keep succeeding' : learn(samples, successes);
+    if (samples.length < SAMPLES) return 'it does not keep succeeding';
+    const views = faultless.flatMap((each) => {
+      const { changed } = readingsOf(each, 'reads').at(-1) ?? {};
+      return changed === undefined ? [] : { index: each.ops[0] as number, changed };
+    });
+    return learn(samples, successes, views);
   }
 }
 
-function learn(samples: readonly Episode[], all: readonly Episode[]): Model | string {
+function learn(
+  samples: readonly Episode[],
+  all: readonly Episode[],
+  views: Model['views'],
+): Model | string {
   const at = (stage: Stage, among = samples): readonly Reading[] =>
     among.flatMap((each) => readingsOf(each, stage));
   const factsAt = (stage: Stage, among = samples) =>
@@ -119,7 +153,14 @@ function learn(samples: readonly Episode[], all: readonly Episode[]): Model | st
   const statuses = at('reads').map(({ statuses = {} }) => statuses);
   const reads = Object.keys(statuses[0] ?? {});
   const works = (name: string): boolean => statuses.every((each) => isServed(each[name]));
+  const tables = (kind: keyof Entries): readonly string[] =>
+    at('first')
+      .map(({ entries }) => entries?.[kind] ?? [])
+      .reduce((common, each) => common.filter((table) => each.includes(table)));
   return {
+    samples,
+    views,
+    entries: { withAmount: tables('withAmount'), balanced: tables('balanced') },
     once,
     twice: withoutDrift(footprintOf(factsAt('repeat')), footprintOf(factsAt('first')), once),
     response: { ...usual, fields },

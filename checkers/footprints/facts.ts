@@ -1,6 +1,6 @@
 // Compares the facts of requests, and puts them into words.
 
-import { count } from '../../src/base/text.ts';
+import { count, sentenceList } from '../../src/base/text.ts';
 import { groupBy } from '../group-by.ts';
 import type { Facts } from './reading.ts';
 
@@ -24,6 +24,31 @@ export interface Difference {
   /** A like row was inserted once more, or a number moved twice. */
   readonly isDoubled: boolean;
   readonly hasMovedTwice: boolean;
+}
+
+/** A number that changed by the same step in some rows. */
+export interface Move {
+  readonly effect: string;
+  readonly step: number;
+  readonly rows: number;
+}
+
+/** Rounding hides the errors of binary fractions. */
+export function moveFact(effect: string, step: number): string {
+  return `${effect} by ${Number(step.toFixed(6))}`;
+}
+
+/** Without version columns. */
+export function movesIn(facts: Facts): readonly Move[] {
+  return Object.entries(facts).flatMap(([fact, rows]) => {
+    const [effect = '', word, step] = fact.split(' ');
+    const isMove = effect.startsWith('~') && word === 'by' && !VERSION.test(effect);
+    return isMove ? { effect, step: Number(step), rows } : [];
+  });
+}
+
+export function rowsMoved(facts: Facts, { effect, step }: Move, times: number): number {
+  return facts[moveFact(effect, times * step)] ?? 0;
 }
 
 export function effectOf(fact: string): string {
@@ -63,19 +88,17 @@ export function compare({ stable, seen }: Footprint, facts: Facts): Difference {
     effect.startsWith('+') &&
     effect in stable &&
     traitsOf(stable, effect).every((choices) => choices.some((fact) => surplus(fact) > 0));
-  const hasMovedTwice = (fact: string): boolean => {
-    const [effect = '', word, step] = fact.split(' ');
-    return (
-      word === 'by' && !VERSION.test(effect) && surplus(`${effect} by ${2 * Number(step)}`) > 0
-    );
-  };
+  const hasMovedTwice = movesIn(stable).some(
+    ({ effect, step }) =>
+      missing.includes(moveFact(effect, step)) && surplus(moveFact(effect, 2 * step)) > 0,
+  );
   return {
     missing,
     extra,
     isSame: missing.length + extra.length === 0,
     isNothing: effectsIn(stable).every((effect) => !(effect in facts)),
-    isDoubled: extra.some(isDuplicate) || missing.some(hasMovedTwice),
-    hasMovedTwice: missing.some(hasMovedTwice),
+    isDoubled: extra.some(isDuplicate) || hasMovedTwice,
+    hasMovedTwice,
   };
 }
 
@@ -84,6 +107,13 @@ function traitsOf(stable: Facts, effect: string): readonly (readonly string[])[]
   const details = Object.keys(stable).filter((fact) => fact.startsWith(`${effect} `));
   return [...groupBy(details, (fact) => fact.replace(/=#\d+$/, '')).values()].filter(
     (facts) => facts.reduce((sum, fact) => sum + (stable[fact] as number), 0) === stable[effect],
+  );
+}
+
+/** Whether all rows of this insert are like the usual ones. */
+export function areUsualRows(stable: Facts, facts: Facts, effect: string): boolean {
+  return traitsOf(stable, effect).every(
+    (choices) => choices.reduce((sum, fact) => sum + (facts[fact] ?? 0), 0) === facts[effect],
   );
 }
 
@@ -108,8 +138,13 @@ export function describeFacts(footprint: Footprint, facts: Facts): readonly stri
       const columns = [...new Set(lacking.map((fact) => fact.split(/[ =]/)[1]))].join(', ');
       return `${rows} inserted into ${name}${columns && `, without the usual ${columns}`}`;
     }
-    const step = Object.keys(facts).find((fact) => fact.startsWith(`${effect} by `));
-    const how = step?.slice(effect.length) ?? (lacking.length > 0 ? ' to an unusual value' : '');
-    return `${name} changed${how} in ${rows}`;
+    const moves = movesIn(facts).filter((move) => move.effect === effect);
+    const rest = moves.reduce((left, move) => left - move.rows, facts[effect] as number);
+    const parts = moves
+      .toSorted((a, b) => a.step - b.step)
+      .map((move) => `by ${move.step > 0 ? '+' : ''}${move.step} in ${count(move.rows, 'row')}`);
+    const how = lacking.length > 0 ? 'to an unusual value ' : '';
+    if (rest > 0) parts.push(`${how}in ${count(rest, 'row')}`);
+    return `${name} changed ${sentenceList(parts)}`;
   });
 }

@@ -1,14 +1,17 @@
 // Turns the trials of a run into findings, whose kinds group them by their damage.
 
+import { count } from '../../src/base/text.ts';
 import {
   type Alarm,
   brokenReads,
   changesOf,
   classify,
   damageClasses,
+  hasFailed,
   isEmptySuccess,
   responsesOf,
 } from './classes.ts';
+import { misdeliveryOf } from './deliveries.ts';
 import {
   type Episode,
   type Episodes,
@@ -19,6 +22,7 @@ import {
 } from './episodes.ts';
 import { describeFacts, tablesIn } from './facts.ts';
 import type { Response } from './reading.ts';
+import { staleReads } from './stale-reads.ts';
 import type { Finding } from './types.ts';
 
 export interface Assessment {
@@ -65,12 +69,18 @@ function lostInSuccess(trial: Episode, model: Model): readonly string[] {
 function findingOf(trial: Episode, model: Model, alarm: Alarm): Finding {
   const { name, expected, facts } = alarm;
   const { request = trial.action } = trial.begin;
+  const delivery = misdeliveryOf(trial, model);
+  const stale = name === 'stale-read' ? staleReads(trial, model) : [];
+  const others = (side: 'expected' | 'actual'): readonly string[] => [
+    ...(delivery ? [`${delivery.call} delivered ${count(delivery[side], 'time')}`] : []),
+    ...stale.map((read) => `${read} shows the ${side === 'actual' ? 'old' : 'new'} value`),
+  ];
   const damage = {
     action: trial.action,
     request,
     response: responseText(trial, model),
-    expected: describeFacts(expected, expected.stable),
-    actual: describeFacts(expected, facts),
+    expected: [...describeFacts(expected, expected.stable), ...others('expected')],
+    actual: [...describeFacts(expected, facts), ...others('actual')],
   };
   const { fails, claim } = damageClasses[name];
   // The claim of `race` already says this.
@@ -86,7 +96,11 @@ function findingOf(trial: Episode, model: Model, alarm: Alarm): Finding {
 
 /** A driver or an error handler does the same damage in many actions. */
 function subjectOf(trial: Episode, model: Model, { name, difference }: Alarm): string {
-  if (name === 'stored-twice' && faultOf(trial)?.effect === 'clean-close')
+  if (
+    name === 'stored-twice' &&
+    faultOf(trial)?.effect === 'clean-close' &&
+    !hasFailed(trial, model)
+  )
     return 'after-clean-close';
   if (
     name === 'not-stored' &&

@@ -29,6 +29,32 @@ export type WrittenCall = {
  */
 export type Facts = Readonly<Record<string, number>>;
 
+/** The tables that keep account of a request's amounts. */
+export type Entries = {
+  /** One of their changed rows holds the amount by which a number of another table moved. */
+  readonly withAmount: readonly string[];
+  /** The amounts of their new rows cancel out, as in double-entry bookkeeping. */
+  readonly balanced: readonly string[];
+};
+
+/** A write that another service or a queue has accepted. Numbers stand for fields and values. */
+export type Delivery = {
+  readonly to: string;
+  readonly name: string;
+  /** Whether sending it again is harmless without a key, as for a PUT. */
+  readonly repetition: 'safe' | 'unsafe' | 'unknown';
+  /** Its idempotency key. */
+  readonly key?: number;
+  /** The other ids in the write and in its reply, by field. */
+  readonly sent: Readonly<Record<string, number>>;
+  readonly received: Readonly<Record<string, number>>;
+  /** The receiver writes to a database or a further service, where the effect is visible. */
+  readonly isForwarded?: true;
+};
+
+/** By read, numbers that stand for the fields that differ from those before the request. */
+export type ChangedFields = Readonly<Record<string, readonly string[]>>;
+
 export type Response = {
   /** Whether the step's `ok` matched a status below 400. */
   readonly isOk: boolean;
@@ -41,8 +67,9 @@ export type Response = {
 
 /**
  * - `begin`: starts the episode, before its request.
- * - `first`: follows the request. `late` repeats that after a wait.
+ * - `first`: follows the request.
  * - `repeat`: follows a repetition of the same request.
+ * - `late`: reads the changes again after a wait.
  * - `reads`: performs the action's reads.
  * - `end`: completes the episode.
  */
@@ -56,6 +83,10 @@ export type ReadingRequest = {
   /** With `begin`: the action's values as JSON, and its usual writes. */
   readonly variant?: string;
   readonly writes?: readonly WrittenCall[];
+  /** With `begin`: performs the action's reads first, which fills caches and shows the old values. */
+  readonly readsFirst?: boolean;
+  /** With `first` and `repeat`: those during that request. */
+  readonly deliveries?: readonly Delivery[];
   /** With `first`, in a trial. A sweep confirms the damage of a tentative one in another run. */
   readonly fault?: {
     readonly id: string;
@@ -85,6 +116,9 @@ export type Reading = ReadingRequest & {
   readonly responses?: readonly Response[];
   /** The changes since `begin`. Absent once another episode has begun. */
   readonly facts?: Facts;
+  readonly entries?: Entries;
   /** The status of each read; 0 without a response. */
   readonly statuses?: Readonly<Record<string, number>>;
+  /** Only of the reads that worked both times. */
+  readonly changed?: ChangedFields;
 };

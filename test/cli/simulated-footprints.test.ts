@@ -80,6 +80,31 @@ nightlyTest(
   },
 );
 
+const MONEY = '--config ../money/ordeal.yaml --level core';
+
+it('finds half a transfer, a double charge and a stale cache', LONG, async () => {
+  const { violations } = await sweep(`broken ${MONEY}`);
+  const found = violations.map(({ signature, isConfirmed, damage }) => [
+    signature,
+    isConfirmed,
+    damage.actual.at(-1),
+  ]);
+  expect(found.sort()).toEqual([
+    ['footprints/delivered-twice:gift', true, 'POST /charges to bank delivered 2 times'],
+    [
+      'footprints/half-applied:transfer',
+      true,
+      'accounts.balance changed by -60 in 1 row and by +30 in 1 row',
+    ],
+    ['footprints/stale-read:reset', true, 'GET /balance/{id} shows the old value'],
+  ]);
+});
+
+it('passes a whole transfer, a charge with a key and a checked invalidation', LONG, async () => {
+  const { verdict, footprints } = await sweep(`correct ${MONEY}`);
+  expect([verdict, footprints.swept]).toEqual(['valid', ['transfer', 'gift', 'reset']]);
+});
+
 it.each(['run correct', 'sweep correct --points files'])('refuses %s', async (command) => {
   const { exitCode, stderr } = await ordeal(command);
   expect([exitCode, stderr]).toEqual([254, expect.stringContaining('add checks')]);

@@ -1,25 +1,19 @@
 // Reduces rows and responses to facts. Values are replaced by numbers, so that none is stored.
 
+import { moveFact } from '../../../checkers/footprints/facts.ts';
 import type { Facts, Response } from '../../../checkers/footprints/reading.ts';
 import { groupBy } from '../../../checkers/group-by.ts';
-import { canonicalJson, type Json, type JsonObject, objectIn } from '../../base/json.ts';
+import { canonicalJson, type Json, type JsonObject } from '../../base/json.ts';
 import { shortHash } from '../../base/short-hash.ts';
 import type { RowChange } from '../changes/types.ts';
-import { looksSecret } from '../steps/flow.ts';
 import type { StepResult } from '../steps/step.ts';
+import { isTime, stepOf } from './numbers.ts';
 
 /** A table with more changed rows gets only the details that several rows share. */
 const DETAILED_ROWS_MAX = 20;
 const FIELDS = { depthMax: 3, countMax: 60 };
-const TIMESTAMP = /^\d{4}-\d\d-\d\d[ T]\d\d:/;
-/** Unix times from 2020 to 2049, in seconds. */
-const EPOCH = { minimum: 1.58e9, maximum: 2.5e9 };
 /** Any authenticated request may set these, whatever it does. */
 const ACTIVITY = /^last_?(log_?in|sign_?in|seen|used|activ|access|visit)/i;
-/** These numbers name something, so their differences mean nothing. */
-const LABEL = /(^|_)(id|by|status|state|stage|phase|type|kind|result|code|pin|t?otp)$/i;
-/** A larger difference could reveal a secret. A smaller one belongs to a counter, such as `tokens`. */
-const SECRET_STEP_MAX = 100;
 
 export class FactMaker {
   readonly #numbers = new Map<string, number>();
@@ -41,7 +35,7 @@ export class FactMaker {
     if (after === null) return [`-${table}`];
     if (before !== null) return this.#ofUpdate(table, before, after, id);
     const details = Object.entries(after).flatMap(([column, value]) => [
-      `+${table} ${plain(column)}=${this.#numberOf(value, id)}`,
+      `+${table} ${plain(column)}=${this.numberOf(value, id)}`,
       ...(isEmpty(value) ? [] : [`+${table} ${plain(column)} set`]),
     ]);
     return [`+${table}`, ...details];
@@ -54,8 +48,8 @@ export class FactMaker {
       const hasOnlyAdvanced = step === 0 && isTime(now) && (isTime(old) || ACTIVITY.test(column));
       if (hasOnlyAdvanced || canonicalJson(old) === canonicalJson(now)) return [];
       const effect = `~${table}.${plain(column)}`;
-      const steps = step ? [`${effect} by ${Number(step.toFixed(6))}`] : [];
-      return [effect, `${effect} to ${this.#numberOf(now, id)}`, ...steps];
+      const steps = step ? [moveFact(effect, step)] : [];
+      return [effect, `${effect} to ${this.numberOf(now, id)}`, ...steps];
     });
   }
 
@@ -81,8 +75,8 @@ export class FactMaker {
 
   #fieldsOf(value: Json, path: string, depth: number, id: string): readonly string[] {
     // Many applications report a success as `code: 0`.
-    if (isEmpty(value)) return depth === 1 ? [`${path}=${this.#numberOf(value, id)}`] : [];
-    if (typeof value !== 'object') return [path, `${path}=${this.#numberOf(value, id)}`];
+    if (isEmpty(value)) return depth === 1 ? [`${path}=${this.numberOf(value, id)}`] : [];
+    if (typeof value !== 'object') return [path, `${path}=${this.numberOf(value, id)}`];
     if (Array.isArray(value) || depth === FIELDS.depthMax) return [path];
     // A key may itself be a token.
     return Object.entries(value as JsonObject).flatMap(([key, each]) =>
@@ -90,7 +84,7 @@ export class FactMaker {
     );
   }
 
-  #numberOf(value: Json, id: string): string {
+  numberOf(value: Json, id: string): string {
     const key = isTime(value) ? 'time' : shortHash(canonicalJson(value).replaceAll(id, '{id}'));
     if (!this.#numbers.has(key)) this.#numbers.set(key, this.#numbers.size);
     return `#${this.#numbers.get(key)}`;
@@ -103,29 +97,4 @@ function plain(column: string): string {
 
 function isEmpty(value: Json): boolean {
   return !value || (Array.isArray(value) && value.length === 0);
-}
-
-function isTime(value: Json): boolean {
-  if (typeof value !== 'string' && typeof value !== 'number') return false;
-  const isEpoch = (unit: number): boolean =>
-    Number(value) > EPOCH.minimum * unit && Number(value) < EPOCH.maximum * unit;
-  return TIMESTAMP.test(String(value)) || [1, 1e3, 1e6, 1e9].some(isEpoch);
-}
-
-/** How far a number has moved, or all numbers of a nested document together. */
-function stepOf(name: string, old: Json, now: Json): number {
-  if (LABEL.test(name.replace(/([a-z])([A-Z])/g, '$1_$2'))) return 0;
-  const step = Object.entries(objectIn(now)).reduce(
-    (sum, [key, value]) => sum + stepOf(key, objectIn(old)[key] ?? null, value),
-    sizeOf(now) - sizeOf(old) || 0,
-  );
-  // A stock of two billion looks like a Unix time, but falls.
-  if (isTime(old) !== isTime(now) || (isTime(now) && step > 0)) return 0;
-  return looksSecret(name) && Math.abs(step) > SECRET_STEP_MAX ? 0 : step;
-}
-
-/** A number, or the length of a list. Drivers return decimals as text. */
-function sizeOf(value: Json): number {
-  if (Array.isArray(value)) return value.length;
-  return /^-?\d{1,15}(\.\d+)?$/.test(String(value)) ? Number(value) : Number.NaN;
 }

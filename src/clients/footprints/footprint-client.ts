@@ -1,5 +1,6 @@
 // The client of a footprint sweep. It prepares a request once, and can then send it several times.
 
+import { isServed } from '../../../checkers/footprints/episodes.ts';
 import {
   PREPARE,
   READ_FOOTPRINT,
@@ -17,10 +18,12 @@ import { Cookies } from '../http/cookies.ts';
 import { outcomeOf } from '../rules/perform-action.ts';
 import type { RunState, User } from '../rules/run-state.ts';
 import { Flow } from '../steps/flow.ts';
-import type { Step } from '../steps/step.ts';
+import type { Step, StepResult } from '../steps/step.ts';
 import type { Scope } from '../template.ts';
 import { type AcceptedRequest, AcceptedWork } from './accepted-work.ts';
 import { FactMaker } from './fact-maker.ts';
+import { entriesOf } from './numbers.ts';
+import { changedFields, type View, viewOf } from './views.ts';
 
 /** A trial outlasts only a few other requests. */
 const PREPARED_MAX = 50;
@@ -32,6 +35,8 @@ interface Prepared extends AcceptedRequest {
   readonly cookies: Cookies;
   /** Those that no reading has reported. */
   readonly responses: Response[];
+  /** The action's reads before its request. */
+  views?: ReadonlyMap<string, View>;
 }
 
 /** All clients of a run share one, and its login, because a retry or a twin comes from the same user. */
@@ -179,7 +184,7 @@ export class FootprintClient {
 
   async #read(
     action: ReadAction,
-    { episode: id, stage, writes = [] }: ReadingRequest,
+    { episode: id, stage, writes = [], readsFirst }: ReadingRequest,
     links: ClientLinks,
     call: Call,
   ): Promise<Partial<Reading>> {
@@ -187,8 +192,11 @@ export class FootprintClient {
     const prepared = this.#prepared.get(id);
     if (prepared === undefined) throw new Error('the request is not prepared');
     if (stage === 'end') return {};
-    if (stage === 'reads') return { statuses: await this.#statuses(action, prepared, links, call) };
+    if (stage === 'reads') return this.#readBack(action, prepared, links, call);
     if (stage === 'begin') {
+      prepared.views = viewsOf(
+        await this.#performAll(readsFirst ? action.reads : [], prepared, links, call),
+      );
       const watch = await this.#watch(action, id, writes, links, call);
       this.#watched = { id, watch };
       return {
@@ -200,29 +208,61 @@ export class FootprintClient {
     const responses = prepared.responses.splice(0);
     if (this.#watched?.id !== id) return { responses };
     const { watch } = this.#watched;
-    const facts = this.#facts.ofChanges(await watch.changes(signal), id);
-    return { responses, facts, ...(watch.obstacle !== null && { obstacle: watch.obstacle }) };
+    const changes = await watch.changes(signal);
+    return {
+      responses,
+      facts: this.#facts.ofChanges(changes, id),
+      entries: entriesOf(changes),
+      ...(watch.obstacle !== null && { obstacle: watch.obstacle }),
+    };
   }
 
   /** An action that is a single `get` serves as a read of all others. */
-  async #statuses(
+  async #readBack(
     { reads }: ReadAction,
     prepared: Prepared,
     links: ClientLinks,
     call: Call,
-  ): Promise<Record<string, number>> {
+  ): Promise<Partial<Reading>> {
     const common = this.#actions
       .filter((each) => isRead(each) && each.steps.length === 1)
       .flatMap(({ steps }) => steps)
       .filter(({ uses }) => uses.every((name) => name in prepared.scope));
-    const statuses: Record<string, number> = {};
-    for (const [index, step] of [...reads, ...common].entries()) {
-      const { reply } = await this.#flow(prepared, links, call, READ_MS).perform(step);
-      statuses[step.label in statuses ? `${step.label} (read ${index + 1})` : step.label] =
-        reply?.http?.status ?? 0;
-    }
-    return statuses;
+    const results = await this.#performAll([...reads, ...common], prepared, links, call);
+    const id = String(prepared.scope['id']);
+    const changed = [...viewsOf(results)].flatMap(([name, after]) => {
+      const before = prepared.views?.get(name);
+      if (before === undefined) return [];
+      return [[name, changedFields(before, after).map((path) => this.#facts.numberOf(path, id))]];
+    });
+    return {
+      statuses: Object.fromEntries([...results].map(([name, result]) => [name, statusOf(result)])),
+      changed: Object.fromEntries(changed),
+    };
   }
+
+  async #performAll(
+    reads: readonly Step[],
+    prepared: Prepared,
+    links: ClientLinks,
+    call: Call,
+  ): Promise<ReadonlyMap<string, StepResult>> {
+    const results = new Map<string, StepResult>();
+    for (const [index, step] of reads.entries()) {
+      const name = results.has(step.label) ? `${step.label} (read ${index + 1})` : step.label;
+      results.set(name, await this.#flow(prepared, links, call, READ_MS).perform(step));
+    }
+    return results;
+  }
+}
+
+function statusOf({ reply }: StepResult): number {
+  return reply?.http?.status ?? 0;
+}
+
+function viewsOf(results: ReadonlyMap<string, StepResult>): ReadonlyMap<string, View> {
+  const served = [...results].filter(([, result]) => isServed(statusOf(result)));
+  return new Map(served.map(([name, result]) => [name, viewOf(result)]));
 }
 
 function isRead({ steps }: ReadAction): boolean {

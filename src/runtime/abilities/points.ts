@@ -53,7 +53,16 @@ export type ReplyStatus = 'ok' | 'empty' | 'error';
 export type CallError = 'transient' | 'read-only';
 export type ReplacedStatus = 500 | 504;
 
+/** Hashes of the ids in an HTTP/1 write or its reply. */
+export interface MessageIds {
+  /** The idempotency key. */
+  readonly key?: string;
+  /** The others, by the name of their field. */
+  readonly fields: Readonly<Record<string, string>>;
+}
+
 export interface CallReply {
+  readonly ids?: MessageIds;
   readonly status: ReplyStatus;
   readonly requestIds: readonly string[];
   /** Set for a login that Ordeal has decrypted. */
@@ -69,6 +78,7 @@ export interface HeldCall extends CallRequest {
   readonly connection: number;
   /** Up to 20 results of `requestIdsIn`. They link a call to an action, and are never stored. */
   readonly requestIds: readonly string[];
+  readonly ids?: MessageIds;
   /** Whether the caller sent it before an earlier request on its connection was answered. */
   readonly isPipelined: boolean;
   /** With `tlsOfferBy`: the login may need TLS, and the tap can decrypt it. */

@@ -11,6 +11,7 @@ import type {
 } from '../abilities/points.ts';
 import { errorReply } from '../http/error-reply.ts';
 import type { DecodedCall, Decoder, Piece } from './decoder.ts';
+import { idsInMessage } from './http-ids.ts';
 import { PieceQueue } from './piece-queue.ts';
 import { createDecoder } from './protocols/detect.ts';
 
@@ -286,6 +287,7 @@ export class CallTap {
       canDecrypt: call.decoded.decryptTls && this.#parts.bridgeTls !== undefined,
       writesOthers: call.decoded.writesOthers,
       requestIds: idsIn(`${text}\n${call.decoded.compressedText?.() ?? ''}`),
+      ...idsOfWrite(call, text),
       isPipelined: call.isPipelined,
       isOpen: () => !this.#isOver && !this.#isEnding,
       send: (holdsReply, onReply) => act(() => this.#send(call, holdsReply, onReply)),
@@ -365,7 +367,8 @@ export class CallTap {
     this.#timers.delete(call);
     // Without a reply to release, the end of the stream must not wait behind a part of one.
     if (status === null) call.holdsReply = false;
-    const reply = status === null ? null : { status, requestIds: idsIn(call.replyPrefix) };
+    const text = call.replyPrefix;
+    const reply = status && { status, requestIds: idsIn(text), ...idsOfWrite(call, text) };
     this.#reports.push(() => onReply(reply));
   }
 
@@ -460,6 +463,10 @@ export class CallTap {
 
 function opposite(end: End): End {
   return end === 'caller' ? 'callee' : 'caller';
+}
+
+function idsOfWrite({ decoded: { protocol, role } }: Call, text: string): Pick<HeldCall, 'ids'> {
+  return protocol === 'http' && role === 'write' ? { ids: idsInMessage(text) } : {};
 }
 
 function idsIn(text: string): readonly string[] {

@@ -85,6 +85,8 @@ const CASES = [
     { other: [{ ...first(['ax'], 201), obstacle: 'too large' }] },
   ],
   ['stored-twice', 'a duplicate', [first(DOUBLE, 201)]],
+  ['valid', 'the refused retry of a stored failure', [first(WHOLE, 500), retry(WHOLE, 409)]],
+  ['stored-twice', 'the retry of a stored failure', [first(WHOLE, 500), retry(DOUBLE, 201)]],
   ['partly-doubled', 'one duplicate row', [first([...WHOLE, 'bx'], 201)]],
   [
     'follow-up-lost',
@@ -162,7 +164,9 @@ describe('the footprint checker', () => {
   });
 
   it('has a case for each class', () => {
-    expect(CASES.map(([name]) => name)).toEqual(expect.arrayContaining(Object.keys(damageClasses)));
+    // footprint-final-state.test.ts has the others.
+    const names = Object.keys(damageClasses).filter((name) => !/half|deliver|stale/.test(name));
+    expect(CASES.map(([name]) => name)).toEqual(expect.arrayContaining(names));
   });
 
   it.each([

@@ -461,7 +461,7 @@ export const layers: readonly Layer[] = [
     files: 'src/clients/',
     values: [
       ...base,
-      'checkers/footprints/reading.ts',
+      'checkers/footprints/',
       'checkers/group-by.ts',
       'checkers/rules/',
       'src/history/',

@@ -1,14 +1,21 @@
 // Records what follows a request with a fault: its changes, its retry and the action's reads.
 
+import { isHalfApplied } from '../../../../checkers/footprints/amounts.ts';
 import {
   brokenReads,
   changesOf,
+  hasFailed,
   needsRetry,
   responsesOf,
 } from '../../../../checkers/footprints/classes.ts';
-import { hasSucceeded, type Model } from '../../../../checkers/footprints/episodes.ts';
+import {
+  hasSucceeded,
+  isIdempotent,
+  type Model,
+} from '../../../../checkers/footprints/episodes.ts';
 import { tablesIn } from '../../../../checkers/footprints/facts.ts';
 import type { Reading } from '../../../../checkers/footprints/reading.ts';
+import { staleReads } from '../../../../checkers/footprints/stale-reads.ts';
 import { runDefaults } from '../../defaults.ts';
 import type { Injection, PointSession } from '../session.ts';
 import type { PreparedRequest, Sampler } from './sampler.ts';
@@ -52,13 +59,17 @@ export class Aftermath {
       hasOpenTransaction =
         !model.leavesTransaction && !(await this.#await(() => !watch.hasOpenTransaction));
       if (hasOpenTransaction) return;
-      if (!needsRetry(trial, model)) await this.#awaitChanges();
+      if (!needsRetry(trial, model))
+        await this.#awaitChanges(() => changesOf(trial, model).difference.isSame);
       const mustRead = !changesOf(trial, model).difference.isNothing;
-      const couldRead = mustRead && (await this.#await(() => this.#read(request)));
-      if (!needsRetry(trial, model)) return;
-      isServed = await this.#retry();
-      // A retry may add a duplicate that a read does not expect.
-      if (couldRead && isServed) await this.#await(() => this.#read(request));
+      const couldRead = mustRead && (await this.#awaitReads());
+      // A client cannot know that a failed request was stored, so it retries where that is normally safe.
+      if (!needsRetry(trial, model) && !(hasFailed(trial, model) && isIdempotent(model))) return;
+      isServed = await this.#retry(needsRetry(trial, model) || !model.refusesSecond);
+      if (!isServed) return;
+      await this.#awaitChanges(() => !isHalfApplied(trial, model));
+      // A retry may add a duplicate that a read does not expect, or skip the update of a cache.
+      if (couldRead) await this.#awaitReads();
     });
     if (isServed) stepper.live.recovery?.confirm();
     else await stepper.awaitService(request.variant);
@@ -116,14 +127,22 @@ export class Aftermath {
     return true;
   }
 
-  /** The application may complete an acknowledged request in the background. */
-  async #awaitChanges(): Promise<void> {
-    const trial = this.#sampler.episodeOf(this.#request);
-    const isSame = (): boolean => changesOf(trial, this.#model).difference.isSame;
-    if (isSame()) return;
+  /** The application may complete or undo a request in the background. */
+  async #awaitChanges(areRight: () => boolean): Promise<void> {
+    if (areRight()) return;
     await this.#await(
-      async () => (await this.#sampler.read(this.#request, { stage: 'late' })) !== null && isSame(),
+      async () =>
+        (await this.#sampler.read(this.#request, { stage: 'late' })) !== null && areRight(),
     );
+  }
+
+  /** Waits until the reads work and show the request. Returns whether they work. */
+  async #awaitReads(): Promise<boolean> {
+    const [trial, model] = [this.#sampler.episodeOf(this.#request), this.#model];
+    await this.#await(
+      async () => (await this.#read(this.#request)) && staleReads(trial, model).length === 0,
+    );
+    return brokenReads(trial, model).length === 0;
   }
 
   /** Returns whether all reads work. */
@@ -133,15 +152,15 @@ export class Aftermath {
     return brokenReads(this.#sampler.episodeOf(request), this.#model).length === 0;
   }
 
-  #retry(): Promise<boolean> {
+  /** Returns whether it succeeded. Without `mustSucceed`, any response of the service ends it. */
+  async #retry(mustSucceed: boolean): Promise<boolean> {
     let last: Reading | undefined;
-    return this.#await(
-      async () => {
-        last = await this.#sampler.repeat(this.#request);
-        return hasSucceeded(last);
-      },
-      () => UNAVAILABLE.includes(last?.responses?.[0]?.status),
-    );
+    const isUnavailable = (): boolean => UNAVAILABLE.includes(last?.responses?.[0]?.status);
+    await this.#await(async () => {
+      last = await this.#sampler.repeat(this.#request);
+      return hasSucceeded(last) || !(mustSucceed || isUnavailable());
+    }, isUnavailable);
+    return hasSucceeded(last);
   }
 
   /** Distinguishes damage from an outage, a used-up resource and a value that drifts. */
@@ -151,10 +170,13 @@ export class Aftermath {
     const isRefused = !isServed && needsRetry(trial, model);
     const hasBrokenRead = brokenReads(trial, model).length > 0;
     const { isSame, isNothing } = changesOf(trial, model).difference;
-    if (!isRefused && !hasBrokenRead && (isSame || isNothing)) return;
+    const isStale = staleReads(trial, model).length > 0;
+    const differs = !(isSame || isNothing) || isHalfApplied(trial, model);
+    if (!isRefused && !hasBrokenRead && !isStale && !differs) return;
     const control = await sampler.control(request.variant);
     this.isServing = control !== null;
     if (control === null) return;
+    if (isStale) await this.#read(control);
     if (isRefused) await sampler.repeat(request);
     if ((isRefused || hasBrokenRead) && !(await this.#read(request)))
       this.isSpoiled = !(await this.#read(control));

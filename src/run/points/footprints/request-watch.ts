@@ -5,6 +5,7 @@ import { sleep } from '../../../base/clock.ts';
 import { CLIENT, type HeldCall, mayWrite } from '../../../runtime/abilities/points.ts';
 import type { CallGate } from '../calls/call-gate.ts';
 import type { PointSession } from '../session.ts';
+import { DeliveryLog } from './delivery-log.ts';
 
 /** A response that does not wait for a write overtakes it within this time. */
 const WRITE_DELAY_MS = 40;
@@ -26,6 +27,7 @@ export class RequestWatch {
   readonly statements = new Map<string, Statement>();
   /** The names of those of all requests so far. */
   readonly allWriteNames = new Set<string>();
+  readonly deliveries = new DeliveryLog();
   readonly #session: PointSession;
   readonly #gate: CallGate;
   /** By connection, a call in each open transaction of that request. */
@@ -65,7 +67,8 @@ export class RequestWatch {
     return [...writes.values()];
   }
 
-  take(call: HeldCall): void {
+  take(held: HeldCall): void {
+    const call = this.deliveries.follow(held);
     const { from, to, name, shape, writesOthers } = call;
     const isOwn =
       this.isOpen && from !== CLIENT && this.#gate.tracker.action?.callers.has(from) === true;

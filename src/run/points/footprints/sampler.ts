@@ -55,6 +55,8 @@ export class Sampler {
   readonly #tracker: CallTracker;
   readonly #writes = new Map<string, readonly WrittenCall[]>();
   readonly #constantWrites = new Map<string, readonly [string, Statement][]>();
+  /** The variants whose request fails if their reads precede it, as when a read replaces a token. */
+  readonly #withoutEarlyReads = new Set<string>();
 
   constructor(stepper: Stepper, watch: RequestWatch, tracker: CallTracker) {
     this.stepper = stepper;
@@ -86,16 +88,19 @@ export class Sampler {
       stage: 'begin',
       variant: key,
       writes: this.#writes.get(key) ?? [],
+      readsFirst: !this.#withoutEarlyReads.has(key),
     });
     return reading && request;
   }
 
   /** Only the calls of this sending are points. */
   sendFirst({ op }: PreparedRequest): Promise<Op | null> {
+    this.watch.deliveries.open();
     return this.watch.during(() => this.#perform(op));
   }
 
   async repeat(request: PreparedRequest): Promise<Reading | undefined> {
+    this.watch.deliveries.open();
     await this.stepper.perform(request.op);
     return (await this.read(request, { stage: 'repeat' })) ?? undefined;
   }
@@ -104,8 +109,15 @@ export class Sampler {
     { variant, id }: PreparedRequest,
     fields: Omit<ReadingRequest, 'episode'>,
   ): Promise<Reading | null> {
-    if (fields.stage === 'first' || fields.stage === 'repeat') await this.awaitQuiet();
-    const template = { f: READ_FOOTPRINT, key: variant.action, value: { episode: id, ...fields } };
+    const isSent = fields.stage === 'first' || fields.stage === 'repeat';
+    if (isSent) await this.awaitQuiet();
+    const deliveries = this.watch.deliveries.close();
+    const value = {
+      episode: id,
+      ...fields,
+      ...(isSent && deliveries.length > 0 && { deliveries }),
+    };
+    const template = { f: READ_FOOTPRINT, key: variant.action, value };
     this.episodes.add({ ...template, type: 'invoke', index: 0 });
     const op = await this.#perform(template);
     if (op !== null) this.episodes.add(op);
@@ -138,7 +150,11 @@ export class Sampler {
     const writes = await this.watch.awaitedWrites(async () => {
       op = await this.sendFirst(request);
     });
-    if (op !== null) this.#writes.set(variantKey(variant), writes);
+    if (op !== null) {
+      this.#writes.set(variantKey(variant), writes);
+      // The samples are sent twice, so only this shows how one request changes the reads.
+      await this.read(request, { stage: 'reads' });
+    }
     return this.episodeOf(request).begin;
   }
 
@@ -156,6 +172,14 @@ export class Sampler {
 
   /** Returns the reason if there is no stable footprint. */
   async learn(variant: Variant): Promise<Model | string> {
+    const model = await this.#learn(variant);
+    const key = variantKey(variant);
+    if (this.writesOf(variant) !== undefined || this.#withoutEarlyReads.has(key)) return model;
+    this.#withoutEarlyReads.add(key);
+    return this.#learn(variant);
+  }
+
+  async #learn(variant: Variant): Promise<Model | string> {
     const known = this.modelOf(variant);
     if (typeof known !== 'string') return known;
     for (let [samples, failures] = [0, 0]; samples < SAMPLES; ) {

@@ -1,0 +1,21 @@
+systems:
+  broken:
+    compose: ./compose.yaml
+    clientServices: [app]
+    actions:
+      transfer:
+        steps: [{ post: "/open/{id}" }, { post: "/transfer/{id}" }]
+      gift: { post: "/gift/{id}" }
+      reset:
+        steps: [{ post: "/open/{id}" }, { post: "/reset/{id}" }]
+        reads: [{ get: "/balance/{id}" }]
+  correct:
+    compose: ./compose.yaml
+    clientServices: [app]
+    actions:
+      transfer:
+        steps: [{ post: "/open/{id}" }, { post: "/atomic-transfer/{id}" }]
+      gift: { post: "/keyed-gift/{id}" }
+      reset:
+        steps: [{ post: "/open/{id}" }, { post: "/strict-reset/{id}" }]
+        reads: [{ get: "/balance/{id}" }]
