@@ -81,8 +81,10 @@ async function tryFaults(state: SweepState): Promise<void> {
   skipRepeatedFaults(state);
   state.beginFaults();
   while (true) {
+    // A run that is still being checked may return its faults, which must not wait for optional ones.
+    const isSettled = state.ledger.counts.pending === 0 || tasks.size === 0;
     const isFirstPause =
-      !isExtended && groups.every(({ hasWork, isDriving }) => !hasWork && !isDriving);
+      !isExtended && isSettled && groups.every(({ hasWork, isDriving }) => !hasWork && !isDriving);
     if (isFirstPause) isExtended = true;
     if (isExtended) state.extendLevels();
     skipRepeatedFaults(state);
