@@ -81,7 +81,7 @@ export async function executeRun(
 }
 
 /** A run with a wipe performs its own first start, because a wipe restores the initial volumes. */
-function startingFrom(snapshot: Snapshot, runtime: Runtime): Runtime {
+export function startingFrom(snapshot: Snapshot, runtime: Runtime): Runtime {
   return {
     ...runtime,
     start: (spec, signal) =>

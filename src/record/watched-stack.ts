@@ -23,6 +23,8 @@ import { WriteWatch } from './write-watch.ts';
 export interface WatchedLaunch extends Omit<StackLaunch, 'prepare'> {
   readonly base: BaseSystem;
   readonly progress: (text: string) => void;
+  /** Called when a stack has started, and at each request that it then gets while it is watched. */
+  readonly onEvent?: (event: 'started' | 'request') => void;
 }
 
 interface RunningStack {
@@ -151,6 +153,7 @@ export class WatchedStack implements ProvingStack {
     };
     const stack = await openStack({ ...launch, runtime, signal, prepare: [] });
     this.#running = { stack, reader: launch.base.changes.open() };
+    launch.onEvent?.('started');
     return this.#running;
   }
 
@@ -161,7 +164,10 @@ export class WatchedStack implements ProvingStack {
       gate: {
         attach: () => undefined,
         absorbs: () => false,
-        call: (call) => (call.from !== CLIENT && this.#tls.take(call)) || this.wire.take(call),
+        call: (call) => {
+          if (call.from === CLIENT && this.#running) this.#launch.onEvent?.('request');
+          if (call.from === CLIENT || !this.#tls.take(call)) this.wire.take(call);
+        },
       },
     };
   }

@@ -83,7 +83,7 @@ export async function planSweep(
     chosen: { ...chosen, request: { ...chosen.request, metrics: chosen.request.metrics ?? false } },
     ...{ runtime, signal, planned, kinds, events, unavailable, isApplication },
     ...opened,
-    prepare: canSnapshot({ chosen, planned, runtime }) ? prepareSnapshot : undefined,
+    prepare: snapshotSource(request, planned),
     execute: executeRun,
     hasFootprints: usesFootprints(system, chosen.workload),
     // A sweep that starts again does not record its command again.
@@ -101,6 +101,14 @@ export async function planSweep(
     jobs: runtime.name === 'sim' ? 1 : (settings.jobs ?? affordableJobs(Boolean(events))),
     bail: settings.bail === true,
   };
+}
+
+function snapshotSource(
+  { chosen, runtime, snapshot }: SweepRequest,
+  planned: PlannedRun,
+): PlannedSweep['prepare'] {
+  if (snapshot !== undefined) return () => Promise.resolve(snapshot);
+  return canSnapshot({ chosen, planned, runtime }) ? prepareSnapshot : undefined;
 }
 
 function baseRun(chosen: Chosen, { name }: Runtime, seed: number): PlannedRun {

@@ -1,5 +1,6 @@
 // The argument of a sweep, from the command line, the library or a campaign.
 
+import type { Snapshot } from '../launch/snapshot.ts';
 import type { Runtime } from '../runtime/types.ts';
 import type { Chosen } from '../spec/choose-parts.ts';
 import type { SkippedWrite, SweepSettings, UntestedWrite } from './types.ts';
@@ -15,6 +16,8 @@ export interface SweepRequest {
   readonly directory?: string | undefined;
   /** Set in a campaign, which runs the regression tests as cells of their own. */
   readonly isCell?: boolean | undefined;
+  /** The result of a first start that preceded the sweep. Null if it gave no usable snapshot. */
+  readonly snapshot?: Snapshot | null | undefined;
   /** The recorded write routes for which there is no action. */
   readonly untested?: readonly UntestedWrite[] | undefined;
   /** The writes of recorded reads that count as bookkeeping. */

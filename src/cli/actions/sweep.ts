@@ -13,6 +13,7 @@ import { projectFolder } from '../../registry/registry.ts';
 import { span } from '../../report/line.ts';
 import { chooseRuntime } from '../../runtime/choose-runtime.ts';
 import { chooseParts } from '../../spec/choose-parts.ts';
+import type { SweepRequest } from '../../sweep/request.ts';
 import { runSweep } from '../../sweep/sweep.ts';
 import type { SweepSettings } from '../../sweep/types.ts';
 import type { CommandContext } from '../command.ts';
@@ -46,7 +47,17 @@ export async function run(
   const { level, points, bail, only, shard, resume, acceptChanges, jobs, ...forStack } = options;
   const { system, seed, remainingMs, ...recorded } = await record(output, operands, forStack);
   const config = recordedConfigIn(recorded.directory);
-  return sweep(output, system, { ...options, config, seed, timeLimit: remainingMs }, recorded);
+  try {
+    return await sweep(
+      output,
+      system,
+      { ...options, config, seed, timeLimit: remainingMs },
+      recorded,
+    );
+  } finally {
+    // A sweep that has begun removes the snapshot itself, and reports what is left.
+    await recorded.snapshot?.remove().catch(() => undefined);
+  }
 }
 
 function recordedConfigIn(directory: string): string | null {
@@ -58,7 +69,7 @@ async function sweep(
   output: Output,
   named: string | undefined,
   { known, junit, reporter, urlVariable: _, ...given }: SweepOptions,
-  recorded?: RecordedSweep,
+  recorded?: RecordedSweep & Pick<SweepRequest, 'snapshot'>,
 ): Promise<ExitCode> {
   const { level, points, timeLimit, bail, only, shard, resume, acceptChanges, jobs, ...options } =
     given;

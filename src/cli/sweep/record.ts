@@ -5,7 +5,14 @@ import { formatDuration } from '../../base/duration.ts';
 import { InterruptedError, UsageError } from '../../base/errors.ts';
 import { randomSeed } from '../../base/random.ts';
 import { findConfig } from '../../config/find-config.ts';
-import { chooseStack, type RecordedSweep, recordSweep } from '../../record/record-sweep.ts';
+import type { Snapshot } from '../../launch/snapshot.ts';
+import { recordFrom, snapshotOf } from '../../record/first-start.ts';
+import {
+  chooseStack,
+  type RecordedSweep,
+  type RecordingRequest,
+  recordSweep,
+} from '../../record/record-sweep.ts';
 import { readBaseSystem } from '../../record/recorded-config.ts';
 import { requireProgram } from '../../record/test-command.ts';
 import { systemNamed } from '../../registry/named.ts';
@@ -32,6 +39,8 @@ export interface Recording extends RecordedSweep {
   readonly seed: number;
   /** The part of the time limit that is left for the sweep. */
   readonly remainingMs: number;
+  /** The caller must remove it. */
+  readonly snapshot: Snapshot | null;
 }
 
 export async function record(
@@ -57,24 +66,35 @@ export async function record(
   const kinds = [nodeKindOf(chosen.system, chosen)];
   const { runtime } = await chooseRuntime(wanted, kinds, { progress, continueInside });
   const seed = options.seed ?? randomSeed();
+  const work = async (signal: AbortSignal): Promise<Omit<Recording, 'system' | 'seed'>> => {
+    const launch = { base, chosen, runtime, signal, progress, warn };
+    return recordFrom(await snapshotOf(launch, seed), launch, (each) =>
+      recordWithin(limitMs, { ...each, command, seed }),
+    );
+  };
+  const doing = 'ending the command and removing the stack';
+  return { ...(await interruptible(output, work, { doing })), system: base.name, seed };
+}
+
+async function recordWithin(
+  limitMs: number,
+  request: RecordingRequest,
+): Promise<RecordedSweep & Pick<Recording, 'remainingMs'>> {
   const clock = createRealClock();
   const deadline = new AbortController();
   const timer = clock.setTimer(limitMs, () => deadline.abort());
-  const work = async (interruption: AbortSignal): Promise<RecordedSweep> => {
-    const signal = AbortSignal.any([interruption, deadline.signal]);
-    try {
-      return await recordSweep({ base, chosen, runtime, command, seed, signal, progress, warn });
-    } catch (error) {
-      if (interruption.aborted) throw new InterruptedError({ message: 'interrupted' });
-      if (!signal.aborted) throw error;
-      throw new UsageError({
-        message: `the time limit of ${formatDuration(limitMs)} ended before the first fault`,
-        hint: 'raise --budget, which includes recording and replaying the command',
-      });
-    }
-  };
-  const doing = 'ending the command and removing the stack';
-  const recorded = await interruptible(output, work, { doing }).finally(() => timer.cancel());
-  const remainingMs = Math.max(1, Math.round(limitMs - clock.now() / 1e6));
-  return { ...recorded, system: base.name, seed, remainingMs };
+  const signal = AbortSignal.any([request.signal, deadline.signal]);
+  try {
+    const recorded = await recordSweep({ ...request, signal });
+    return { ...recorded, remainingMs: Math.max(1, Math.round(limitMs - clock.now() / 1e6)) };
+  } catch (error) {
+    if (request.signal.aborted) throw new InterruptedError({ message: 'interrupted' });
+    if (!signal.aborted) throw error;
+    throw new UsageError({
+      message: `the time limit of ${formatDuration(limitMs)} ended before the first fault`,
+      hint: 'raise --budget, which includes recording and replaying the command',
+    });
+  } finally {
+    timer.cancel();
+  }
 }

@@ -310,6 +310,8 @@ export const layers: readonly Layer[] = [
       ...base,
       'src/clients/',
       'src/config/',
+      'src/launch/',
+      'src/system/variables.ts',
       'src/record/actions/',
       'src/report/repeat-command.ts',
       'src/registry/registry.ts',
