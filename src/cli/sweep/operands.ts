@@ -4,7 +4,12 @@ import { UsageError } from '../../base/errors.ts';
 import { isYaml } from '../../config/find-config.ts';
 import { registryFor } from '../../registry/open.ts';
 import { findSystem } from '../../registry/registry.ts';
+import { storedResumeCommand } from '../../report/stored/resume-command.ts';
+import { DEFAULT_RUNS_DIRECTORY } from '../../run/runs-directory.ts';
+import { findResumable } from '../../sweep/find-sweep.ts';
+import { readSweep } from '../../sweep/stored-sweep.ts';
 import type { SweepOptions } from '../options/sweep.ts';
+import { shownPath } from '../shown-path.ts';
 
 export interface SweepOperands {
   readonly named: string | undefined;
@@ -15,7 +20,7 @@ export interface SweepOperands {
 export async function readOperands(
   named: string | undefined,
   trailing: readonly string[],
-  { config, resume, runtime, urlVariable }: SweepOptions,
+  { config, out, resume, runtime, urlVariable }: SweepOptions,
 ): Promise<SweepOperands> {
   const [first = ''] = trailing;
   const namesSystem =
@@ -26,7 +31,7 @@ export async function readOperands(
     throw new UsageError({ message: '--url-variable needs a command', hint });
   }
   if (resume !== undefined) {
-    const hint = 'omit the command: the sweep has stored its actions';
+    const hint = resumeHint(findResumable(out ?? DEFAULT_RUNS_DIRECTORY, resume));
     throw new UsageError({ message: '--resume cannot be combined with a command', hint });
   }
   if (runtime === 'sim') {
@@ -34,6 +39,14 @@ export async function readOperands(
     throw new UsageError({ message, hint: 'omit --runtime sim' });
   }
   return { named, words: trailing };
+}
+
+/** Omitting the command is not enough if the recording had a `--config` or a `--url-variable`. */
+function resumeHint(directory: string | null): string {
+  const command =
+    directory &&
+    storedResumeCommand({ directory, results: readSweep(directory) }, shownPath(directory));
+  return `the sweep has stored its actions, so ${command ? `use \`${command}\`` : 'omit the command'}`;
 }
 
 async function isSystem(word: string, config: string | null): Promise<boolean> {

@@ -2,7 +2,7 @@
 
 import { applyKnown, storeApplied } from '../../campaign/applied-known.ts';
 import { SWEEP } from '../../campaign/drafts.ts';
-import { commandLine } from '../../report/repeat-command.ts';
+import { resumeCommand, storeResumeArguments } from '../../report/stored/resume-command.ts';
 import {
   repeatCommands,
   scenarioPlans,
@@ -39,17 +39,18 @@ export function printSweep(
   const { results } = outcome;
   const { verdict, durationMs, violations, system, runtime, seed } = results;
   const directory = shownPath(outcome.directory);
-  const { flags } = reporting;
+  const words = resumeArguments(request, jobs, reporting.flags);
   const gate = applyKnown(outcomeOfSweep(results), reporting);
   const path = tryReport(output, () => {
     storeApplied(outcome.directory, reporting);
+    storeResumeArguments(outcome.directory, words);
     return writeSweepReport(outcome, directory, gate);
   });
   const repeats = repeatCommands(outcome, directory);
   const plans = scenarioPlans(outcome, directory);
   // A resumed sweep also tries the inconclusive faults again.
   const hasWork = isResumable(results) || results.counts.inconclusive > 0;
-  const command = resumeCommand(request, directory, jobs, flags);
+  const command = resumeCommand(outcome, directory, words);
   const resume = hasWork ? command : null;
   const levelFlags = missingLevelFlags(results);
   const extend = levelFlags.length === 0 ? null : [command, ...levelFlags].join(' ');
@@ -72,12 +73,11 @@ export function printSweep(
   return reportCommand(output, result, { json, reporting });
 }
 
-function resumeCommand(
+function resumeArguments(
   request: TestRequest,
-  directory: string,
   jobs: number | undefined,
   flags: readonly string[],
-): string {
+): readonly string[] {
   const words = settingArguments({
     ...request,
     runtime: undefined,
@@ -87,13 +87,5 @@ function resumeCommand(
   });
   // A stack that uses something outside its project must not get parallel clusters.
   const limit = jobs === undefined ? [] : ['--jobs', String(jobs)];
-  return commandLine([
-    'sweep',
-    request.system,
-    ...words,
-    ...limit,
-    ...flags,
-    '--resume',
-    directory,
-  ]);
+  return [request.system, ...words, ...limit, ...flags];
 }

@@ -3,12 +3,13 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { scenarioOf } from '../../../nemeses/index.ts';
-import { InputError } from '../../base/errors.ts';
 import type { AppliedGate } from '../../campaign/types.ts';
 import { RunFile, readStoredPlan, readStoredTest, writeWholeFile } from '../../run/stored-run.ts';
 import type { SweepOutcome } from '../../sweep/types.ts';
 import { sweepPage } from '../sweep/html.ts';
 import type { ScenarioPlan } from '../sweep/words.ts';
+import { ifReadable } from './if-readable.ts';
+import { storedResumeCommand } from './resume-command.ts';
 import { storedRepeat } from './stored-repeat.ts';
 import { readSweepAssets, writeReport } from './write-report.ts';
 
@@ -35,11 +36,12 @@ export function writeSweepReport(
       : null;
   const repeats = repeatCommands(outcome, shownDirectory);
   const plans = scenarioPlans(outcome, shownDirectory);
+  const resumeCommand = storedResumeCommand(outcome, shownDirectory);
   const path = join(directory, RunFile.report);
   writeWholeFile(
     path,
     sweepPage(
-      { results, directory: shownDirectory, repeats, plans, linkOf, gate },
+      { results, directory: shownDirectory, repeats, plans, linkOf, gate, resumeCommand },
       readSweepAssets(),
     ),
   );
@@ -71,13 +73,4 @@ export function scenarioPlans(
     const url = `${encodeURIComponent(run)}/${RunFile.plan}`;
     return { path: join(shownDirectory, run, RunFile.plan), url, scenarios };
   });
-}
-
-function ifReadable<T>(read: () => T): T | null {
-  try {
-    return read();
-  } catch (error) {
-    if (error instanceof InputError) return null;
-    throw error;
-  }
 }

@@ -47,6 +47,8 @@ import {
 export interface LinkedSweep extends ReportedSweep {
   /** The relative URL of a run's report; null if it has none. */
   readonly linkOf: (run: string) => string | null;
+  /** Absent or null if the sweep has not stored its arguments. */
+  readonly resumeCommand?: string | null;
 }
 
 export function sweepPage(sweep: LinkedSweep, assets: PageAssets): string {
@@ -83,7 +85,7 @@ ${runsSection(sweep)}
 }
 
 function summarySection(sweep: LinkedSweep): Markup {
-  const { results, directory } = sweep;
+  const { results, directory, resumeCommand } = sweep;
   const { checkers, violations } = results;
   const verdicts = Object.entries(checkers).map(
     ([name, verdict], index) =>
@@ -97,7 +99,9 @@ function summarySection(sweep: LinkedSweep): Markup {
   const delayed = delayedText(results);
   const levelFlags = missingLevelFlags(results);
   const resume = (flags: readonly string[]): Markup =>
-    markup`Add <code>${['--resume', shellQuote(directory), ...flags].join(' ')}</code> to the command that started this sweep.`;
+    resumeCommand
+      ? markup`<code>${[resumeCommand, ...flags].join(' ')}</code>`
+      : markup`If <code>ordeal sweep</code> started this sweep, add <code>${['--resume', shellQuote(directory), ...flags].join(' ')}</code> to that command. ${flags.length === 0 && markup`For a campaign, add only <code>--resume</code>.`}`;
   return markup`<section class="story" aria-label="Summary">
 <p class="lead">${coverageText(results)}.</p>
 <dl class="account">${[

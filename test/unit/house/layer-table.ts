@@ -869,6 +869,8 @@ export const layers: readonly Layer[] = [
       'src/history/op-shape.ts',
       'src/history/text-lines.ts',
       'src/run/scenarios/log-template.ts',
+      'src/record/file-names.ts',
+      'src/run/stored-json.ts',
       'src/run/stored-run.ts',
       'systems/index.ts',
     ],

@@ -9,6 +9,7 @@ import type { FileKnown } from '../../../src/campaign/file-types.ts';
 import { readKnownFile } from '../../../src/campaign/read-file.ts';
 import { endOfSweep } from '../../../src/campaign/run-end.ts';
 import type { Output } from '../../../src/cli/output.ts';
+import { writeStoredReport } from '../../../src/cli/stored-report.ts';
 import { printSweep } from '../../../src/cli/sweep/report.ts';
 import { prepareReporting } from '../../../src/cli/sweep/reporting.ts';
 import { junitCampaign } from '../../../src/report/campaign/junit.ts';
@@ -18,7 +19,9 @@ import { sweepPage } from '../../../src/report/sweep/html.ts';
 import { junitSweep } from '../../../src/report/sweep/junit.ts';
 import { terminalSweep } from '../../../src/report/sweep/terminal.ts';
 import { SoftwareFiles } from '../../../src/software/files.ts';
+import { Ledger } from '../../../src/sweep/ledger.ts';
 import { outcomeOfSweep } from '../../../src/sweep/outcome.ts';
+import { readSweep } from '../../../src/sweep/stored-sweep.ts';
 import type { SweepResults } from '../../../src/sweep/types.ts';
 import { footprintSweep, sampleSweep } from '../../support/sweep-results.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -319,4 +322,46 @@ describe('JUnit', () => {
     for (const junit of [known, dirname(known), join(known, 'junit.xml')])
       expect(() => prepareReporting({ known, junit })).toThrow('--junit: cannot write');
   });
+});
+
+function stored(results: SweepResults): string {
+  const directory = temporaryFolder('stored');
+  writeFileSync(join(directory, 'sweep.json'), JSON.stringify(results));
+  return directory;
+}
+
+it('never shows a fault with a finding for review as passed, even if a release stored it so', () => {
+  const similar = found.points.slice(-1).map(({ point }) => ({ point, effect: 'error' as const }));
+  const findings = footprints.review.map((each) => ({ ...each, similar }));
+  const results = readSweep(
+    stored({ ...onlyReview, footprints: { ...footprints, untested: [], review: findings } }),
+  );
+  expect(results.counts).toMatchObject({ passed: 0, review: 1, violated: 2 });
+  expect(readSweep(stored(results))).toEqual(results);
+  expect(new Ledger({}, results.points).pending('calls')).not.toContain('beef:error');
+
+  const sweep = reported(results);
+  const terminal = terminalSweep(sweep, true).map(plainText).join('\n');
+  const page = sweepPage({ ...sweep, linkOf: () => null }, { script: '', style: '' });
+  const xml = junitSweep(sweep, STARTED);
+  for (const text of [terminal, page]) expect(text).toContain('in shop, 1 finding for review');
+  for (const text of [terminal, page, xml]) expect(text).not.toContain('passed');
+  expect(xml).not.toContain('name="refund"');
+  expect(terminalSweep(reported(results, [review])).map(plainText)[0]).not.toContain('review');
+});
+
+it('gives the whole command that resumes a recorded sweep, also in a later report', () => {
+  const results: SweepResults = { ...found, ending: 'time-limit' };
+  const directory = stored(results);
+  const page = (): string => readFileSync(writeStoredReport(directory), 'utf8');
+  writeFileSync(join(directory, 'recorded.yaml'), '');
+  expect(page()).toContain('<code>npx --no ordeal sweep --resume ');
+  const output = { result: () => undefined, progress: () => undefined } as unknown as Output;
+  printSweep(
+    output,
+    { results, directory },
+    { system: 'shop' },
+    { json: false, verbose: false, jobs: 1 },
+  );
+  expect(page()).toContain('<code>npx --no ordeal sweep shop --jobs 1 --resume ');
 });
