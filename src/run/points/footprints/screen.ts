@@ -16,6 +16,8 @@ export function screen(seen: SeenPoint): SeenPoint | null {
   // Kills follow `core`, which shows which writes the application treats as optional.
   const { kill, ...classes } = seen.classes;
   const isChosen = (effect: PointEffect): boolean =>
-    (effect === 'kill' ? 'lost-reply' : effect) in classes;
+    (effect === 'kill' ? 'lost-reply' : effect) in classes ||
+    // After a swallowed error at a later write, PostgreSQL turns the commit into a rollback.
+    (!seen.isMinor && (effect === 'error' || effect === 'hold'));
   return { ...seen, classes, effects: effects.filter(isChosen) };
 }
