@@ -1,5 +1,7 @@
 // Tries suspected faults alone, each on a fresh cluster.
 
+import { Episodes } from '../../checkers/footprints/episodes.ts';
+import { assess as assessFootprints } from '../../checkers/footprints/findings.ts';
 import { POINT } from '../../nemeses/index.ts';
 import type { Point, PointFault } from '../faults/vocabulary/point.ts';
 import { keyOf } from '../run/points/selection.ts';
@@ -171,13 +173,15 @@ export class Confirmer {
     const state = this.#state;
     const faults = state.ledger.chainOf(key);
     const isQuiet = state.ledger.needsPatience(key);
+    const episodes = new Episodes();
+    const observer = state.footprints ? { op: episodes.add.bind(episodes) } : {};
     const run = await state.runs.run(
       'confirm',
       () => {
         state.report(`confirming: ${state.ledger.labels.faults(...faults)}`);
         return this.#specOf(faults, isQuiet);
       },
-      { isRestored: state.mayRestore([key]) },
+      { isRestored: state.mayRestore([key]), observer },
     );
     if (run === null || run.results.faults.length < faults.length) return null;
     const {
@@ -190,6 +194,8 @@ export class Confirmer {
       STEP_POLICY,
     );
     if (verdict === 'valid') {
+      const findings = assessFootprints(episodes).findings.map(({ finding }) => finding);
+      state.footprints?.observeConfirmation(run.name, key, findings);
       if (!isQuiet) this.#hurried.add(key);
       return [];
     }

@@ -1,6 +1,7 @@
 // What a sweep without checks reports besides its violations: findings for review, and untested writes.
 
 import { FOOTPRINTS } from '../../checkers/footprints/reading.ts';
+import type { Finding } from '../../checkers/footprints/types.ts';
 import type { PointFault } from '../faults/vocabulary/point.ts';
 import { keyOf } from '../run/points/selection.ts';
 import type { ExploredFootprints } from '../run/points/types.ts';
@@ -16,6 +17,7 @@ export class FootprintFindings {
   readonly #stored: readonly ReviewFinding[];
   readonly #untested: Map<string, UntestedWrite>;
   readonly #sightings: Sighting[] = [];
+  readonly #ofConfirmations: Sighting[] = [];
   /** By text. */
   readonly #skipped = new Map<string, SkippedWrite>();
   readonly #unobserved: Set<string>;
@@ -52,10 +54,20 @@ export class FootprintFindings {
     );
   }
 
+  /** A trial that was undecided in its exploring run may show its damage only when it is tried alone. */
+  observeConfirmation(run: string, fault: string, findings: readonly Finding[]): void {
+    this.#ofConfirmations.push(...findings.map((each) => ({ ...each, fault, run })));
+  }
+
   get results(): FootprintResults {
     const ledger = this.#ledger;
     const review = new Map(this.#stored.map((each) => [each.signature, each]));
-    for (const { kind, fails, claim, summary, damage, fault: key, run } of this.#sightings) {
+    const seen = new Set(this.#sightings.map(({ fault }) => fault));
+    const sightings = [
+      ...this.#sightings,
+      ...this.#ofConfirmations.filter(({ fault }) => !seen.has(fault)),
+    ];
+    for (const { kind, fails, claim, summary, damage, fault: key, run } of sightings) {
       if (fails && ledger.statusOf(key) !== 'passed') continue;
       // Accepting an unconfirmed finding must not accept the violation.
       const signature = `${FOOTPRINTS}/${fails ? 'unconfirmed-' : ''}${kind}`;

@@ -280,6 +280,10 @@ export class SweepState {
     if (!this.signal.aborted && this.levels.extend(this.#leftMs)) this.announceLevels();
   }
 
+  get footprints(): FootprintFindings | undefined {
+    return this.#footprints;
+  }
+
   announceLevels(): void {
     this.#observer.levels?.(this.levels.results);
   }

@@ -12,7 +12,7 @@ const write = (action) => ({ signature: `footprints/untested:${action}` });
 const finding = (id, kind, fails) => ({ kind, fails, claim: 'it differs', fault: `${id}:error` });
 
 /** Each point is named after the status of its fault. */
-function resultsOf(footprints, { earlier, untested, skipped, isComplete = true } = {}) {
+function resultsOf(footprints, { earlier, untested, skipped, alone = [], isComplete = true } = {}) {
   const points = ['passed', 'violated', 'pending'].map((id) => ({
     point: {
       kind: 'calls',
@@ -29,6 +29,7 @@ function resultsOf(footprints, { earlier, untested, skipped, isComplete = true }
     skipped,
   });
   findings.observe({ name: 'run', results: { explored: { footprints, isComplete } } });
+  findings.observeConfirmation('run-2', 'passed:error', alone);
   return findings.results;
 }
 
@@ -89,5 +90,19 @@ it('names the skipped writes of the recording and the search once, also after a 
   expect(coverageLimits({ counts, points: [], footprints })).toMatchObject([
     { code: 'write-skipped', subject: 'UPDATE sessions' },
     { code: 'write-skipped', subject: 'POST /mail' },
+  ]);
+});
+
+it('names the services whose state was not observed, also after a resume', () => {
+  const earlier = resultsOf({ unobserved: ['cache'] });
+  const footprints = resultsOf({ unobserved: ['bank'] }, { earlier, isComplete: false });
+  expect(limitsClause(coverageLimits({ counts, points: [], footprints }))).toBe(
+    'not tested: state of bank, state of cache',
+  );
+});
+
+it('lists damage that only the confirmation of a fault has shown', () => {
+  expect(resultsOf({}, { alone: [finding('passed', 'race:a', false)] }).review).toMatchObject([
+    { signature: 'footprints/race:a', run: 'run-2' },
   ]);
 });
