@@ -160,3 +160,11 @@ nightlyTest('finds an outage of an action whose `ok` lists status 500', LONG, as
   ]);
   expect(idsOf(footprints.untested)).toEqual(['untested:unimplemented']);
 });
+
+nightlyTest('finds a write that is repeated after a timeout, and lists a crash', LONG, async () => {
+  const { violations, footprints } = await sweep('impatient --level core');
+  expect(violations).toMatchObject([
+    { signature: 'footprints/stored-twice:impatient', faults: [{ effect: 'late-reply' }] },
+  ]);
+  expect(idsOf(footprints.review)).toEqual(['crash:app']);
+});

@@ -41,6 +41,11 @@ const routes = {
     await insert('profiles', name);
   },
   repeated: (name) => insert('notes', name).catch(() => insert('notes', name)),
+  // Repeats its write after a timeout of 10 s, which is also the usual timeout of Ordeal's client.
+  async impatient(name) {
+    if (!(await Promise.race([insert('notes', name), sleep(10_000)]))) await insert('notes', name);
+  },
+  crashing: (name) => insert('events', name).catch(() => process.exit(1)),
   swallowed: (name) => insert('notes', name).catch(() => undefined),
   racy: async (name) => ((await has('notes', name)) ? 409 : insert('notes', name)),
   async orphan(name) {

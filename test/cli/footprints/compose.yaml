@@ -4,6 +4,7 @@ services:
     working_dir: /app
     volumes: [".:/app"]
     command: [node, app.mjs]
+    restart: always
     expose: [3000]
     depends_on: [db]
   db:

@@ -52,3 +52,8 @@ systems:
       deferred: { post: "/deferred/{id}", ok: [201, 500] }
       fragile: { post: "/fragile/{id}" }
       unimplemented: { post: /unimplemented, ok: [500] }
+  impatient:
+    compose: ./compose.yaml
+    actions:
+      impatient: { post: "/impatient/{id}" }
+      crashing: { post: "/crashing/{id}" }
