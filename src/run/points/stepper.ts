@@ -208,6 +208,7 @@ export class Stepper {
     if (watch !== null && this.#isExhausted) watch.hasLoad = false;
     watch?.reconsider();
     const from = this.now;
+    const failed = new Set<string>();
     let polledAt = Number.NEGATIVE_INFINITY;
     while (watch?.isWaiting && !this.live.signals.work.aborted) {
       if (this.now - polledAt >= POLL_NS) {
@@ -215,9 +216,19 @@ export class Stepper {
         polledAt = this.now;
       }
       if (this.work.probes === undefined) await this.next();
-      else await this.#one((context) => this.#probe(context));
+      else await this.#sendProbe(failed);
       await this.sleep(this.#pauseMs(from));
     }
+  }
+
+  /** One turn of all recorded actions may outlast the limit, so it counts from the latest prompt success. */
+  async #sendProbe(failed: Set<string>): Promise<void> {
+    const round = READ_FOOTPRINT in this.#operations ? this.live.recovery?.round : null;
+    const unserved = round?.unserved(this.now);
+    const op = await this.#one((context) => this.#probe(context));
+    if (op === null || !unserved?.includes(op.f)) return;
+    if (op.type !== 'ok') failed.add(op.f);
+    else if (!failed.has(op.f)) round?.postpone(this.now);
   }
 
   #probe({ time, free, processes }: GeneratorContext): Step {
