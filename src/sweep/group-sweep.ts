@@ -1,7 +1,7 @@
 // Tries the faults of one group, run after run. If a run fails and no single fault explains it, the
 // following runs get half as many faults.
 
-import { createRealClock, sleep } from '../base/clock.ts';
+import { sleep } from '../base/clock.ts';
 import type { PointFault } from '../faults/vocabulary/point.ts';
 import { keyOf } from '../run/points/selection.ts';
 import {
@@ -105,7 +105,7 @@ export class GroupSweep {
       if (this.#state.jobs === 1 || own.length > 0) return;
       own = Object.values(tried);
       for (const key of own) claimed.add(key);
-      if (own.length > 0) void sleep(createRealClock(), OVERLAP_MS, assessed.signal).then(release);
+      if (own.length > 0) void sleep(this.#state.clock, OVERLAP_MS, assessed.signal).then(release);
     };
     this.isDriving = true;
     const running = this.#run(onEnd).finally(() => {
@@ -124,6 +124,7 @@ export class GroupSweep {
     const explored = run?.results.explored;
     this.#fruitless++;
     if (run === null || explored === undefined) return;
+    state.provisional.withdraw(explored);
     await this.#settle(run, explored, positions);
     const keys = [...Object.values(explored.tried), ...explored.missed];
     if (keys.some((key) => state.ledger.statusOf(key) !== undefined)) this.#fruitless = 0;
@@ -138,6 +139,8 @@ export class GroupSweep {
     const busy = faultGroups.filter((each) => state.ledger.pending(each).length > 0);
     const isParallel = state.jobs > busy.length && state.sweep.isApplication;
     const runMs = Math.max(
+      // A further run would have to learn the footprints again.
+      isParallel && state.sweep.hasFootprints ? state.leftMs : 0,
       isParallel ? RUN_MS.inParallel : RUN_MS.minimum,
       RUN_MS.starts * (state.learned?.startMs ?? 0),
     );
@@ -164,6 +167,7 @@ export class GroupSweep {
       },
       explored: (explored) => {
         state.ledger.add(explored);
+        state.provisional.update(explored);
         this.#confirmer.anticipate(explored.suspicions);
         if (!explored.hasEnded) return;
         remaining = explored.suspicions;

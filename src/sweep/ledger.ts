@@ -51,6 +51,7 @@ export class Ledger {
     selection: PointSelection,
     stored: readonly SweptPoint[] = [],
     suspects: readonly string[] = [],
+    provisional: readonly string[] = [],
   ) {
     this.#suspects = new Set(suspects);
     this.#selection = selection;
@@ -60,6 +61,7 @@ export class Ledger {
       // A resumed sweep tries the inconclusive faults again, and those that it did not reach.
       for (const [effect, status] of entries) {
         const key = keyOf({ point: seen.point, effect });
+        if (provisional.includes(key)) continue;
         if (status === 'inconclusive') this.#suspects.add(key);
         // To continue with `core`, the sweep has yet to learn the events of this scenario.
         const isReopened = levels?.[effect] === 'scenarios' && !isScenarioLevel(selection);

@@ -1,7 +1,7 @@
 // Ends one run of a sweep after Ctrl-C or the time limit. A run that has injected faults first gets
 // time for its final checks, without which those faults would have to be tried again.
 
-import { createRealClock, sleep, TIMER_MS_MAX } from '../base/clock.ts';
+import { type Clock, createRealClock, sleep, TIMER_MS_MAX } from '../base/clock.ts';
 import type { RunObserver } from '../run/types.ts';
 import type { Runtime } from '../runtime/types.ts';
 
@@ -14,8 +14,15 @@ const PATIENCE_MS = 15_000;
 const WIND_DOWN_MS = 20_000;
 /** How long a run may outlast the time limit. */
 export const OVERTIME_MS = PATIENCE_MS + WIND_DOWN_MS;
+/**
+ * The further time for a footprint sweep's last test, which performs each action twice. Recorded
+ * actions have many steps, so that can take longer than `WIND_DOWN_MS`.
+ */
+const LAST_TEST_MS = 60_000;
 
 export interface Ending {
+  readonly clock?: Clock;
+  readonly hasFootprints?: boolean;
   readonly runtime: Runtime;
   /** Aborted when the sweep ends early, for any reason. */
   readonly signal: AbortSignal;
@@ -41,7 +48,10 @@ export class RunLimit {
     if (signal.aborted) end();
     signal.addEventListener('abort', end);
     this.#closed.signal.addEventListener('abort', () => signal.removeEventListener('abort', end));
-    this.#abortAfter(leftMs() + OVERTIME_MS);
+    this.#after(leftMs() + OVERTIME_MS, () => {
+      if (ending.hasFootprints && this.#hasProgress) this.#abortAfter(LAST_TEST_MS);
+      else this.#abort.abort();
+    });
   }
 
   get signal(): AbortSignal {
@@ -64,9 +74,17 @@ export class RunLimit {
   }
 
   #abortAfter(delayMs: number): void {
+    this.#after(delayMs, () => this.#abort.abort());
+  }
+
+  #after(delayMs: number, act: () => void): void {
     const { signal } = this.#closed;
-    void sleep(createRealClock(), Math.min(Math.max(0, delayMs), TIMER_MS_MAX), signal).then(() => {
-      if (!signal.aborted) this.#abort.abort();
+    void sleep(
+      this.#ending.clock ?? createRealClock(),
+      Math.min(Math.max(0, delayMs), TIMER_MS_MAX),
+      signal,
+    ).then(() => {
+      if (!signal.aborted) act();
     });
   }
 

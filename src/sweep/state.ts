@@ -1,7 +1,7 @@
 // The state that the parts of a sweep share, and its results so far.
 
 import { setMaxListeners } from 'node:events';
-import { hostMonotonicMs } from '../base/clock.ts';
+import { type Clock, createRealClock, hostMonotonicMs } from '../base/clock.ts';
 import { count } from '../base/text.ts';
 import type { EventPoint, PointFault } from '../faults/vocabulary/point.ts';
 import { levelOfPoint } from '../run/points/levels.ts';
@@ -21,6 +21,7 @@ import { Gaps, reasonsOf } from './gaps.ts';
 import { Ledger, type Trial, wasInjected } from './ledger.ts';
 import { LevelPlan } from './level-plan.ts';
 import type { PlannedSweep } from './plan-sweep.ts';
+import { ProvisionalPasses } from './provisional.ts';
 import { RaceLevel } from './races/race-level.ts';
 import { isResumable } from './resumable.ts';
 import { withReviewStatus } from './review-status.ts';
@@ -45,6 +46,7 @@ const SLOW_JOB_MS = 1_000;
 
 export class SweepState {
   readonly ledger: Ledger;
+  readonly provisional: ProvisionalPasses;
   readonly levels: LevelPlan;
   readonly checkers: CheckerVerdicts;
   readonly runs: SweepRuns;
@@ -56,6 +58,7 @@ export class SweepState {
   readonly warnings: Warnings;
   /** Set if the sweep includes that level. */
   readonly races: RaceLevel | undefined;
+  readonly clock: Clock;
   readonly jobs: number;
   /** Aborted by the user, by `bail` and by an error. */
   readonly signal: AbortSignal;
@@ -78,10 +81,11 @@ export class SweepState {
   readonly #crashed = new Set<string>();
   readonly #injected = new Set<string>();
 
-  constructor(sweep: PlannedSweep, observer: SweepObserver) {
+  constructor(sweep: PlannedSweep, observer: SweepObserver, clock: Clock = createRealClock()) {
     const { stored, selection, notes, jobs } = sweep;
     const warnings = new Set<string>();
     this.sweep = sweep;
+    this.clock = clock;
     this.#observer = observer;
     this.jobs = jobs;
     this.signal = AbortSignal.any([sweep.signal, this.#end.signal]);
@@ -94,7 +98,13 @@ export class SweepState {
     this.notes = new Set([...notes, ...(stored?.notes ?? [])]);
     this.warnings = new Warnings(stored, this.notes);
     for (const warning of unsweptParts(sweep)) this.warnings.add(warning);
-    this.ledger = new Ledger(selection, stored?.points, stored?.resume?.suspects);
+    this.ledger = new Ledger(
+      selection,
+      stored?.points,
+      stored?.resume?.suspects,
+      stored?.resume?.provisional,
+    );
+    this.provisional = new ProvisionalPasses(this.ledger);
     this.ledger.configure({
       isApplication: sweep.isApplication,
       ...(sweep.events && { hasEvents: true }),
@@ -122,6 +132,7 @@ export class SweepState {
       {
         ...sweep,
         costs,
+        clock,
         signal: this.signal,
         interruption: sweep.signal,
         leftMs: () => this.#leftMs,
@@ -414,10 +425,9 @@ export class SweepState {
       opaqueLinks: learned?.opaque ?? [],
       suspects: [...this.#suspects].flatMap(([key, text]) => (ledger.statusOf(key) ? [] : text)),
       checkers: this.checkers.all,
-      counts: ledger.counts,
       runs: [...runs.finished],
       durationMs: this.#elapsedMs,
-      points: ledger.swept,
+      ...this.provisional.results,
       resume: {
         fingerprint,
         software: this.sweep.software,
@@ -429,6 +439,7 @@ export class SweepState {
         gaps: this.gaps.lasting,
         undecided: this.checkers.undecided,
         suspects: [...ledger.suspects],
+        ...(this.sweep.hasFootprints && { provisional: this.provisional.keys }),
       },
     };
   }
@@ -466,7 +477,13 @@ export class SweepState {
           : `; ${begun} of the remaining scenarios already passed on a first cluster`;
       if (!this.hasPoints || this.levels.lacksRequiredPoints || lacksEvents)
         return [`${text} before it had found all points${progress}`];
-      return [pending === 0 ? text : `${text} with ${count(pending, 'fault')} left to try`];
+      const { length } = this.provisional.keys;
+      return [
+        pending === length ? text : `${text} with ${count(pending - length, 'fault')} left to try`,
+        ...(length === 0
+          ? []
+          : [`the final recovery was not checked after ${count(length, 'passed fault')}`]),
+      ];
     }
     const { only = [] } = this.sweep.selection;
     const lacksPremises = only.length > 0 && passed + violated + inconclusive === 0;

@@ -273,6 +273,7 @@ export const sweepSchema: JsonObject = {
             gaps: list(gap),
             undecided: record(list(text)),
             suspects: list(text),
+            provisional: list(text),
           },
         ),
       },

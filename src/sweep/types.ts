@@ -266,6 +266,8 @@ export interface SweepResults {
     readonly gaps?: readonly SweepGap[];
     readonly undecided?: Readonly<Record<string, readonly string[]>>;
     readonly suspects?: readonly string[];
+    /** The passed faults whose stack did not finish its final recovery test. */
+    readonly provisional?: readonly string[];
   };
 }
 

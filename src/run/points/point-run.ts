@@ -83,6 +83,7 @@ export class PointRun {
   #announcedPoints = 0;
   #isComplete = false;
   #hasEnded = false;
+  #hasRecovered = false;
   #stepper: Stepper | null = null;
 
   constructor(session: PointSession, kinds: readonly StepKind[]) {
@@ -156,6 +157,7 @@ export class PointRun {
     this.#announce();
     if (session.injections.length > 0) await stepper.awaitRecovery();
     else live.recovery?.cancel();
+    this.#hasRecovered = !stepper.isStopped;
     if (session.spec.exploration?.group !== null || session.spec.exploration.learned) return;
     this.#scarce = work.probes?.usedUp() ?? [];
     if (this.#footprints === undefined) await this.#compete(stepper);
@@ -223,7 +225,11 @@ export class PointRun {
         ...(symptoms?.suspicions(isFinal) ?? unstarted),
         ...(this.#footprints?.suspicions ?? []),
       ],
-      ...(this.#footprints && { footprints: this.#footprints.results }),
+      ...(this.#footprints && {
+        footprints: this.#footprints.results,
+        decided: this.#footprints.decided,
+        hasRecovered: this.#hasRecovered,
+      }),
       isComplete: this.#isComplete,
       hasEnded: this.#hasEnded,
       learned: Object.assign(

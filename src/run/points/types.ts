@@ -167,6 +167,10 @@ export interface Explored {
   readonly missed: readonly string[];
   /** Faults that were checked before the next one, so that a later violation is not theirs. */
   readonly cleared?: readonly string[];
+  /** In a sweep of footprints: the faults whose own trial is complete, without failing damage. */
+  readonly decided?: readonly string[];
+  /** Set with `decided`: whether all actions were served after the last fault. */
+  readonly hasRecovered?: boolean;
   /** Faults whose outcome another fault may have hidden. */
   readonly hidden: readonly string[];
   readonly suspicions: readonly Suspicion[];

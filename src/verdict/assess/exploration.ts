@@ -1,6 +1,8 @@
 // Assesses a run that tried many faults at calls or file operations. The faults that were followed by
 // a symptom have already been tried alone.
 
+import { FOOTPRINTS } from '../../../checkers/footprints/reading.ts';
+import type { Doubt } from '../../run/types.ts';
 import { reasonOf } from '../reasons.ts';
 import { afterInconclusiveStep, afterMiss } from './attempts.ts';
 import { hasCause, isDeferred, wasHurried, wasOverloaded } from './causes.ts';
@@ -24,7 +26,18 @@ export function assessExploration(
   if (wasHurried(run.results) && (open.length > 0 || explained.size === 0))
     return [...suspects, ...ofHurriedRun(run, policy)];
   if (isConclusive(run)) return [...suspects, ...ofConclusiveRun(run, earlier)];
-  return [...suspects, ...ofFailedRun(run, earlier, policy)];
+  const decisions = [...suspects, ...ofFailedRun(run, earlier, policy)];
+  if (decisions.some(({ kind }) => kind === 'find-cause')) return decisions;
+  return [...decisions, ...decide('pass', decidedAlone(run))];
+}
+
+/** Each trial of a footprint has its own data, so one that is undecided does not affect the others. */
+function decidedAlone(run: ExploringRun): readonly string[] {
+  const { decided = [], hasRecovered, hidden } = run.explored;
+  const isOfTrial = (doubt: Doubt): boolean =>
+    doubt.code === 'checker-undecided' && doubt.check === FOOTPRINTS;
+  if (!hasRecovered || !isExplained(run) || !run.results.doubts.every(isOfTrial)) return [];
+  return without(decided, [...hidden, ...run.symptoms.open.flatMap(({ faults }) => faults)]);
 }
 
 /** The violations of the run, and those that its faults gave alone. */
@@ -57,7 +70,12 @@ function ofConclusiveRun(run: ExploringRun, earlier: FaultHistory): readonly Dec
     symptoms.open.flatMap(({ faults }) => faults),
     symptoms.cleared,
   );
-  const passed = without(tried, [...explored.hidden, ...suspected]);
+  // Damage that spoils a stack ends its run without the final test, and may then not be confirmed.
+  const lacksFinalTest = explored.hasRecovered === false && symptoms.explained.size === 0;
+  const passed = without(lacksFinalTest ? symptoms.cleared : tried, [
+    ...explored.hidden,
+    ...suspected,
+  ]);
   const decisions: readonly Decision[] = [
     ...decide('pass', passed),
     { kind: passed.length > 0 ? 'more-faults' : 'fewer-faults' },

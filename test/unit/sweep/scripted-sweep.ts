@@ -43,6 +43,7 @@ export async function sweep({
   outcome = () => ({}),
   traits = {},
   executeEvents,
+  clock,
   ...settings
 } = {}) {
   let number = 0;
@@ -53,14 +54,16 @@ export async function sweep({
       ? explore(spec.exploration, reached(number), traits)
       : spec;
     const ids = plan.map(({ params }) => params.point.id);
+    const announce = (changes) => observer.explored({ ...explored, suspicions: [], ...changes });
     const {
       suspicions = [],
       early = [],
       withdrawn = [],
+      explored: reported,
       tlsServer,
       wasDecrypting,
       ...changes
-    } = (await outcome(ids, { number, isAlone: !explored, spec, snapshot })) || {};
+    } = (await outcome(ids, { number, isAlone: !explored, spec, snapshot, announce })) || {};
     if (explored) observer.explored?.({ ...explored, suspicions: early, tlsServer, wasDecrypting });
     for (const { id, params } of plan)
       if (withdrawn.includes(keyOf(params))) delete explored.tried[id];
@@ -74,7 +77,11 @@ export async function sweep({
     const checkers = { list: { verdict: 'valid' }, recovery: { verdict: 'valid' } };
     const results = { verdict: 'valid', checkers, doubts: [], phasesNs: { main: 0 }, faults };
     return {
-      results: { ...results, explored: explored && { ...explored, suspicions }, ...changes },
+      results: {
+        ...results,
+        explored: explored && { ...explored, suspicions, ...reported },
+        ...changes,
+      },
     };
   };
   const directory = temporaryFolder('sweep');
@@ -97,6 +104,7 @@ export async function sweep({
         progress.push(`${tried}/${total} ${activity}`);
       },
     },
+    clock,
   );
   await performRuns(state);
   if (state.failure !== null) throw state.failure.error;

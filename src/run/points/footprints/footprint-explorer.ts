@@ -18,6 +18,7 @@ import type { ExploredFootprints, Learned, SeenPoint, Suspicion } from '../types
 import { Aftermath } from './aftermath.ts';
 import { FootprintSearch } from './footprint-search.ts';
 import { LateReplies } from './late-replies.ts';
+import { actionOf, nextTarget } from './order.ts';
 import { RequestWatch } from './request-watch.ts';
 import { type PreparedRequest, Sampler, type Variant, variantKey } from './sampler.ts';
 import { screen } from './screen.ts';
@@ -42,6 +43,7 @@ export class FootprintExplorer implements Explorer {
   #sampler: Sampler | null = null;
   #search: FootprintSearch | null = null;
   #assessment: Assessment = { findings: [], undecided: [], optional: [] };
+  #assessed: readonly Episode[] = [];
   /** Set while a request may get a fault. */
   #isAiming = false;
   /** Set if new requests inherit the damage of the last trial. */
@@ -96,6 +98,13 @@ export class FootprintExplorer implements Explorer {
     ];
   }
 
+  get decided(): readonly string[] {
+    const suspects = new Set(this.suspicions.flatMap(({ faults }) => faults));
+    return this.#assessed
+      .flatMap((trial) => this.#keysOf(trial))
+      .filter((key) => !suspects.has(key));
+  }
+
   #keysOf(trial: Episode): readonly string[] {
     return [this.#session.table?.tried.get(faultOf(trial)?.id ?? '') ?? []].flat();
   }
@@ -129,16 +138,16 @@ export class FootprintExplorer implements Explorer {
     const { targets, table } = this.#session;
     const sampler = this.#begin(driving);
     const misses = new Map<string, number>();
-    const actionOf = ({ point }: Target): string | undefined => (point as CallPoint).action;
     let action: string | undefined;
     this.#calls.drive(stepper);
     while (!stepper.isOver) {
-      const wanted = targets.wanted('calls');
-      const target = wanted.find((each) => actionOf(each) === action) ?? wanted[0];
+      const target = nextTarget(targets.wanted('calls'), action);
       if (target === undefined) break;
       // Only all trials of an action show which of its writes are optional.
       if (actionOf(target) !== action) this.#assess(sampler, driving);
       action = actionOf(target);
+      // Otherwise the reads that precede a write would get their faults first.
+      targets.aim(target);
       if (await this.#attempt(sampler, driving, target)) continue;
       // Each request could have reached any point of its action that has the same values.
       const key =
@@ -159,6 +168,7 @@ export class FootprintExplorer implements Explorer {
 
   #assess({ episodes }: Sampler, { announce }: Driving): void {
     this.#assessment = assess(episodes);
+    this.#assessed = episodes.trials;
     announce?.();
   }
 
