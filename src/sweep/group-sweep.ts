@@ -3,6 +3,7 @@
 
 import { sleep } from '../base/clock.ts';
 import type { PointFault } from '../faults/vocabulary/point.ts';
+import { classOf } from '../run/points/levels.ts';
 import { keyOf } from '../run/points/selection.ts';
 import {
   type Explored,
@@ -84,10 +85,19 @@ export class GroupSweep {
   /** Includes the lane's own points, where they could stand in for a fault of another lane. */
   get #withheld(): readonly string[] {
     if (this.#lane === undefined) return [];
-    const own = new Set(this.#pending.map(({ key }) => key));
-    return this.#state.ledger.points
-      .flatMap(({ point, effects }) => effects.map((effect) => keyOf({ point, effect })))
-      .filter((key) => !own.has(key));
+    const pending = this.#pending;
+    const own = new Set(pending.map(({ key }) => key));
+    const classes = new Set(
+      pending.map(({ seen, effect, level }) => (level === 'core' && classOf(seen, effect)) || ''),
+    );
+    return this.#state.ledger.points.flatMap((seen) =>
+      seen.effects.flatMap((effect) => {
+        const key = keyOf({ point: seen.point, effect });
+        const name = classOf(seen, effect);
+        const mayStandIn = name !== null && classes.has(name) && this.#lane?.(seen);
+        return own.has(key) || mayStandIn ? [] : key;
+      }),
+    );
   }
 
   /** Starts a run. The promises resolve when the next one may start, and when it has been assessed. */

@@ -87,6 +87,13 @@ export class Ledger {
     return this.#suspects;
   }
 
+  get suspectedActions(): readonly string[] {
+    return this.#faults.flatMap(
+      ({ key, seen: { point } }) =>
+        (this.#suspects.has(key) && point.kind === 'calls' && point.action) || [],
+    );
+  }
+
   /** A suspect stays pending until it is settled, whatever its level. */
   suspect(key: string): void {
     this.#suspects.add(key);

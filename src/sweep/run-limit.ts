@@ -38,7 +38,7 @@ export class RunLimit {
   readonly #closed = new AbortController();
   #hasProgress = false;
 
-  constructor(ending: Ending) {
+  constructor(ending: Ending, isConfirmation = false) {
     const { signal, interruption, leftMs } = ending;
     this.#ending = ending;
     const end = (): void => {
@@ -49,7 +49,8 @@ export class RunLimit {
     signal.addEventListener('abort', end);
     this.#closed.signal.addEventListener('abort', () => signal.removeEventListener('abort', end));
     this.#after(leftMs() + OVERTIME_MS, () => {
-      if (ending.hasFootprints && this.#hasProgress) this.#abortAfter(LAST_TEST_MS);
+      if (ending.hasFootprints && (isConfirmation || this.#hasProgress))
+        this.#abortAfter(LAST_TEST_MS);
       else this.#abort.abort();
     });
   }

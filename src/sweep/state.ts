@@ -43,6 +43,11 @@ import { Warnings } from './warnings.ts';
 const SIMULATED_FAULTS_MAX = 100;
 /** Waiting this long for a job would hold up the faults of the actions. */
 const SLOW_JOB_MS = 1_000;
+/**
+ * A run performs all actions three times, in its rehearsal and its last test. If one turn takes this
+ * long, that costs more than the late replies of a link.
+ */
+const SLOW_REHEARSAL_MS = 5_000;
 
 export class SweepState {
   readonly ledger: Ledger;
@@ -182,7 +187,7 @@ export class SweepState {
 
   /** How long a new run may inject faults, if it must also start and end within the time limit. */
   get spareMs(): number {
-    return this.#leftMs - this.#startMs - OVERTIME_MS;
+    return this.#leftMs - this.#startMs - (this.learned?.rehearsalMs ?? 0) - OVERTIME_MS;
   }
 
   get leftMs(): number {
@@ -264,6 +269,7 @@ export class SweepState {
         faultsMax: runtime.name === 'sim' ? Math.min(faultsMax, SIMULATED_FAULTS_MAX) : faultsMax,
         settled: [...ledger.withheld(group), ...withheld],
         reported: violations.signatures,
+        ...(this.sweep.hasFootprints && { damaged: ledger.suspectedActions }),
       },
     };
   }
@@ -281,14 +287,20 @@ export class SweepState {
   }
 
   beginFaults(): void {
-    const { periodMs = 0, lagsMs = {} } = this.learned ?? {};
+    const { periodMs = 0, lagsMs = {}, rehearsalMs = 0 } = this.learned ?? {};
     const isSlow = Math.max(periodMs, ...Object.values(lagsMs)) >= SLOW_JOB_MS;
-    this.ledger.configure({ hasSlowJobs: isSlow && this.jobs > 1 });
+    this.ledger.configure({
+      hasSlowJobs: isSlow && this.jobs > 1,
+      ...(rehearsalMs >= SLOW_REHEARSAL_MS && { hasCostlyRuns: true }),
+    });
     this.announceLevels();
   }
 
   extendLevels(): void {
-    if (!this.signal.aborted && this.levels.extend(this.#leftMs)) this.announceLevels();
+    // Each trial of a footprint stands alone, so any part of a level is worth the time that is left.
+    const leftMs =
+      this.sweep.hasFootprints && this.spareMs > 0 ? Number.POSITIVE_INFINITY : this.#leftMs;
+    if (!this.signal.aborted && this.levels.extend(leftMs)) this.announceLevels();
   }
 
   get footprints(): FootprintFindings | undefined {

@@ -239,7 +239,7 @@ export class SweepRuns {
     const spec = { ...planned.spec, seed: (planned.spec.seed + this.#number) >>> 0, ...changes };
     const group = spec.exploration?.group;
     const snapshot = isRestored ? this.#snapshot : undefined;
-    const limit = new RunLimit(this.#parts);
+    const limit = new RunLimit(this.#parts, purpose === 'confirm');
     const signal = discard ? AbortSignal.any([limit.signal, discard]) : limit.signal;
     const watching = group ? limit.watch(observer) : observer;
     const startedMs = hostMonotonicMs();

@@ -129,6 +129,7 @@ const learned = object(
     startMs: time,
   },
   {
+    rehearsalMs: time,
     interleaved: list(text),
     scarce: list(text),
     opaque: list(text),

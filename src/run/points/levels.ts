@@ -51,12 +51,12 @@ export function levelOf(
 export function groupOf(
   { point, cause }: SeenPoint,
   effect: PointEffect,
-  { hasSlowJobs }: Pick<Scope, 'hasSlowJobs'>,
+  { hasSlowJobs, hasCostlyRuns }: Pick<Scope, 'hasSlowJobs' | 'hasCostlyRuns'>,
 ): FaultGroup {
   if (point.kind === 'events') return 'events';
   if (point.kind === 'files') return point.phase === 'start' ? 'first-files' : 'files';
   if (point.phase === 'start' || cause?.point.phase === 'start') return 'first-start';
   if (point.phase === 'restart' || [effect, cause?.effect].includes('kill')) return 'restarts';
-  if (lastingEffects.includes(effect)) return 'waits';
+  if (lastingEffects.includes(effect) && !hasCostlyRuns) return 'waits';
   return hasSlowJobs && point.phase === 'background' ? 'jobs' : 'calls';
 }

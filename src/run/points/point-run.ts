@@ -80,6 +80,7 @@ export class PointRun {
   #discovered: Explored | undefined;
   #scarce: readonly string[] = [];
   #startMs = 0;
+  #rehearsalMs = 0;
   #announcedPoints = 0;
   #isComplete = false;
   #hasEnded = false;
@@ -146,15 +147,17 @@ export class PointRun {
     };
     this.#symptoms = driving.symptoms;
     this.#stepper = stepper;
+    this.#rehearsalMs = Math.ceil(stepper.now / 1e6) - this.#startMs;
     session.beginMain(faults);
     await this.#explore(driving);
     this.#isComplete = !stepper.isCutShort;
     await this.disarm();
+    // The next run need not wait for the confirmation of the damage that ended this one.
+    if (stepper.isFrozen && this.#footprints) this.#announceEnd();
     if (stepper.isFrozen) return live.recovery?.cancel();
     await stepper.next();
     await driving.symptoms.endTrial();
-    this.#hasEnded = true;
-    this.#announce();
+    this.#announceEnd();
     if (session.injections.length > 0) await stepper.awaitRecovery();
     else live.recovery?.cancel();
     this.#hasRecovered = !stepper.isStopped;
@@ -189,6 +192,11 @@ export class PointRun {
     const { observer } = this.session.dependencies;
     const explored = this.#explored(false);
     if (explored !== undefined) observer.explored?.(explored);
+  }
+
+  #announceEnd(): void {
+    this.#hasEnded = true;
+    this.#announce();
   }
 
   #announceRefusal(tlsServer: NodeId, wasDecrypting: boolean): void {
@@ -234,6 +242,7 @@ export class PointRun {
       hasEnded: this.#hasEnded,
       learned: Object.assign(
         { ...NOTHING_LEARNED, startMs: this.#startMs, lagsMs: symptoms?.lagsMs ?? {} },
+        this.#footprints && { rehearsalMs: this.#rehearsalMs },
         this.#scarce.length > 0 && { scarce: this.#scarce },
         this.#tls.plaintext.length > 0 && { plaintext: this.#tls.plaintext },
         spec.exploration?.learned,

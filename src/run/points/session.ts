@@ -77,6 +77,8 @@ export class PointSession {
   faults: FaultController | null = null;
   /** Lets an explorer change a point's faults, or hide it with null. */
   screen: (seen: SeenPoint) => SeenPoint | null = (seen) => seen;
+  /** See `PlacedCall.mergesReads`. */
+  mergesReads = false;
   /** Replaces the requests during a hold. After `blockedMs`, a request is waiting for a lock. */
   rival: ((blockedMs: number) => Promise<void>) | null = null;
   /** Replaces the default delays of late replies, which outlast the client's timeout. */

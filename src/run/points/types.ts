@@ -91,6 +91,8 @@ export interface Learned {
   /** The longest wait for a background job. */
   readonly periodMs: number;
   readonly startMs: number;
+  /** In a sweep of footprints: how long the rehearsal took to perform each action once. */
+  readonly rehearsalMs?: number;
 }
 
 export interface PointSelection {
@@ -109,6 +111,8 @@ export interface Scope {
   readonly hasEvents?: boolean;
   /** Whether background jobs run so rarely that their faults get their own runs. */
   readonly hasSlowJobs: boolean;
+  /** Whether a further run costs more than the waits that it would take over. */
+  readonly hasCostlyRuns?: boolean;
   /** The classes of which a fault has been injected. */
   readonly covered: readonly string[];
   /** The faults that have been injected, and must be tried again. */
@@ -137,6 +141,8 @@ export interface Exploration {
   readonly settled: readonly string[];
   /** The signatures of the violations that have been reported. */
   readonly reported: readonly string[];
+  /** In a sweep of footprints: the actions that have had a suspect. */
+  readonly damaged?: readonly string[];
   readonly learned?: Learned | undefined;
 }
 

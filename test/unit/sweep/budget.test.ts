@@ -3,6 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { sleep } from '../../../src/base/clock.ts';
 import { InterruptedError } from '../../../src/base/errors.ts';
+import { classify } from '../../../src/run/points/calls/fault-classes.ts';
 import { nextTarget } from '../../../src/run/points/footprints/order.ts';
 import { RunLimit } from '../../../src/sweep/run-limit.ts';
 import { createVirtualClock } from '../../support/virtual-clock.ts';
@@ -37,7 +38,44 @@ it("tries the writes of another action before an action's reads", () => {
   ];
   expect(nextTarget([write, read, otherRead], 'order')).toBe(write);
   expect(nextTarget([read, otherRead], 'pay')).toBe(otherRead);
+  expect(nextTarget([write, read], undefined, ['pay'])).toBe(read);
 });
+
+it.each([
+  ['a transaction', { isInTransaction: true }, 1],
+  ['no transaction, before and after a write', {}, 5],
+  ['a cache', { protocol: 'redis' }, 10],
+  ['a sweep with checks', { isInTransaction: true, mergesReads: false }, 10],
+])('chooses among ten reads in %s', (_, traits, expected) => {
+  const calls = [...'abcdeWfghij'].map((name) => ({ from: 'app', to: 'db', name }));
+  const classes = calls.flatMap((call, index) => {
+    const path = calls.slice(0, index);
+    const placed = {
+      ...{ boundary: 'read', protocol: 'postgresql', canFail: true, mergesReads: true, ...traits },
+      point: { phase: 'action', action: 'pay', call, path },
+      writes: path.filter(({ name }) => name === 'W'),
+      transactional: traits.isInTransaction ? path : [],
+    };
+    return call.name === 'W' ? [] : classify(placed).classes.error;
+  });
+  expect(new Set(classes).size).toBe(expected);
+});
+
+it.each([
+  [100, 2],
+  [20_000, 1],
+])(
+  'after a rehearsal of %i ms, errors and late replies take %i runs',
+  async (rehearsalMs, count) => {
+    const learned = { background: [], heads: [], merged: [], lagsMs: {}, periodMs: 0, startMs: 0 };
+    const { verdict, runs } = await sweep({
+      hasFootprints: true,
+      traits: { a: { effects: ['late-reply'] } },
+      outcome: () => ({ explored: { learned: { ...learned, rehearsalMs } } }),
+    });
+    expect([verdict, runs.filter(({ faults }) => faults > 0).length]).toEqual(['valid', count]);
+  },
+);
 
 describe('the decided trials of footprints', () => {
   it('are credited if their run is cut off, but need a final test before `valid`', async () => {

@@ -68,6 +68,8 @@ export class CallPoints {
         ? { classes: known.classes, step: known.step }
         : classify({
             ...{ point, boundary, branch, canFail: held.canFail, protocol: held.protocol },
+            isInTransaction: held.isInTransaction === true,
+            mergesReads: this.#session.mergesReads,
             writes: this.interleaving.writesIn(point.path),
             transactional: point.path.filter((each) => strand.transactional.has(callKey(each))),
           });

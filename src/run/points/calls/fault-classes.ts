@@ -9,7 +9,7 @@ import type { SeenPoint } from '../types.ts';
 import type { Boundary } from './boundaries.ts';
 import { callKey } from './call-names.ts';
 
-export interface PlacedCall extends Pick<HeldCall, 'canFail' | 'protocol'> {
+export interface PlacedCall extends Pick<HeldCall, 'canFail' | 'protocol' | 'isInTransaction'> {
   readonly point: CallPoint;
   readonly boundary: Boundary;
   /** Distinguishes opaque calls that have the same path. */
@@ -18,7 +18,14 @@ export interface PlacedCall extends Pick<HeldCall, 'canFail' | 'protocol'> {
   readonly writes: readonly CallName[];
   /** The calls of its path that were made in a transaction. */
   readonly transactional: readonly CallName[];
+  /** Set in a sweep of footprints, where each trial costs the preparation of a request. */
+  readonly mergesReads?: boolean;
 }
+
+/** The first reads of a request tend to be its guards, each with its own error handling. */
+const GUARDS_MAX = 3;
+const COMMITS = ['COMMIT', 'commitTransaction'];
+export const DATABASES: readonly HeldCall['protocol'][] = ['postgresql', 'mysql', 'mongodb'];
 
 type Classes = Partial<Record<PointEffect, string>>;
 
@@ -40,7 +47,8 @@ export function classify(placed: PlacedCall): Required<Pick<SeenPoint, 'classes'
   return { classes, step: boundary === 'read' ? pointId(keysOf([point.call])) : extents.state };
 }
 
-function extentsOf({ point, boundary, branch, writes, transactional }: PlacedCall): Extents {
+function extentsOf(placed: PlacedCall): Extents {
+  const { point, boundary, branch, writes, transactional } = placed;
   const { phase, call, iteration } = point;
   // Actions share the reads with which they all begin, such as those of a session.
   const isPrefix = boundary === 'read' && writes.length === 0;
@@ -49,11 +57,22 @@ function extentsOf({ point, boundary, branch, writes, transactional }: PlacedCal
   const step = [phase, action, keysOf([call]), boundary, branch ?? iteration];
   const link = [serviceName(call.from), serviceName(call.to)];
   return {
-    path: pointId(step, keysOf(path), keysOf(transactional)),
+    path: mergedRead(placed, link) ?? pointId(step, keysOf(path), keysOf(transactional)),
     state: pointId(step, keysOf(writes)),
     kind: pointId(link, phase, boundary),
     link: pointId(link),
   };
+}
+
+/** An ORM makes dozens of reads between two lasting writes, and their failures leave the same rows. */
+function mergedRead(placed: PlacedCall, link: readonly string[]): string | undefined {
+  const { point, boundary, protocol, isInTransaction = false, writes, transactional } = placed;
+  if (!placed.mergesReads || boundary !== 'read' || !DATABASES.includes(protocol)) return undefined;
+  const earlier = point.path.filter(({ from }) => from !== CLIENT);
+  if (!isInTransaction && earlier.length < GUARDS_MAX) return undefined;
+  const lasting = isInTransaction ? writes.filter((each) => !transactional.includes(each)) : writes;
+  const hasCommitted = earlier.some(({ name }) => COMMITS.includes(name));
+  return pointId(link, point.action, isInTransaction, hasCommitted, keysOf(lasting));
 }
 
 /** A request that never arrives tests only Ordeal's own client. */

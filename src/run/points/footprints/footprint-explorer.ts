@@ -56,6 +56,7 @@ export class FootprintExplorer implements Explorer {
     this.#calls.tracker.learnsJobs = session.spec.exploration?.group === null;
     this.#watch = new RequestWatch(session, this.#calls);
     this.#lateReplies = new LateReplies(session, this.#calls.tracker);
+    session.mergesReads = true;
     session.replyDelays = this.#lateReplies;
     this.gate = {
       call: (call) => {
@@ -135,13 +136,13 @@ export class FootprintExplorer implements Explorer {
 
   async explore(driving: Driving): Promise<void> {
     const { stepper } = driving;
-    const { targets, table } = this.#session;
+    const { targets, table, spec } = this.#session;
     const sampler = this.#begin(driving);
     const misses = new Map<string, number>();
     let action: string | undefined;
     this.#calls.drive(stepper);
     while (!stepper.isOver) {
-      const target = nextTarget(targets.wanted('calls'), action);
+      const target = nextTarget(targets.wanted('calls'), action, spec.exploration?.damaged);
       if (target === undefined) break;
       // Only all trials of an action show which of its writes are optional.
       if (actionOf(target) !== action) this.#assess(sampler, driving);

@@ -7,12 +7,18 @@ export function actionOf({ point }: Target): string | undefined {
   return (point as CallPoint).action;
 }
 
-/** The writes, commits and twins of all actions precede the reads of any. `action` had the last fault. */
+/**
+ * The writes, commits and twins of all actions precede the reads of any. `action` had the last fault.
+ * The actions that an earlier run has `damaged` go last, because each of their faults may spoil a stack.
+ */
 export function nextTarget(
   wanted: readonly Target[],
   action: string | undefined,
+  damaged: readonly string[] = [],
 ): Target | undefined {
-  const writes = wanted.filter(({ isMinor }) => !isMinor);
-  const due = writes.length > 0 ? writes : wanted;
-  return due.find((each) => actionOf(each) === action) ?? due[0];
+  const rankOf = (target: Target): number =>
+    (damaged.includes(actionOf(target) ?? '') ? 4 : 0) +
+    (target.isMinor ? 2 : 0) +
+    (actionOf(target) === action ? 0 : 1);
+  return wanted.toSorted((a, b) => rankOf(a) - rankOf(b))[0];
 }

@@ -4,6 +4,7 @@ import type { WrittenCall } from '../../../../checkers/footprints/reading.ts';
 import { sleep } from '../../../base/clock.ts';
 import { CLIENT, type HeldCall, mayWrite } from '../../../runtime/abilities/points.ts';
 import type { CallGate } from '../calls/call-gate.ts';
+import { DATABASES } from '../calls/fault-classes.ts';
 import type { PointSession } from '../session.ts';
 import { DeliveryLog } from './delivery-log.ts';
 
@@ -11,7 +12,6 @@ import { DeliveryLog } from './delivery-log.ts';
 const WRITE_DELAY_MS = 40;
 /** A loop may make thousands of writes. */
 const DELAYS_MAX = 50;
-const DATABASES: readonly HeldCall['protocol'][] = ['postgresql', 'mysql', 'mongodb'];
 
 /** Without a shape, it stands for all statements of that name. */
 export type Statement = Pick<HeldCall, 'name'> & Partial<Pick<HeldCall, 'shape'>>;
