@@ -36,8 +36,12 @@ require('http').createServer((request, response) => {
     const order = { id: JSON.parse(body).id, cart: 'MARKER-cart-' + count };
     orders.push(order);
     if (BUG === 'twice' && orders.length === 9) orders.push(order);
+    // No step captures these, and no client receives the last one.
+    const [inBody, inHeader, unsent] = ['a', 'bb', 'c'].map((kind) => 'MARKER' + 'x7Q'.repeat(8) + kind + (1e4 + count));
+    console.log(inBody, inHeader, unsent);
+    response.setHeader('x-auth-token', inHeader);
     response.setHeader('set-cookie', ['cart=' + order.cart, 'last=' + order.id]);
-    reply(200, order);
+    reply(200, { ...order, accounts: [{ token: inBody }] });
   });
 }).listen(3000);`;
 

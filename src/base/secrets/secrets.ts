@@ -6,6 +6,8 @@ import { LENGTH_MIN, TextIndex } from './text-index.ts';
 const NUMBER = /^[-+]?\d{0,20}(\.\d{1,20})?$/;
 const UUID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i;
 const MARKERS = /(\[redacted(?:-[\d.]+)?\])/;
+/** Each action may get new tokens. With their encodings, this many take about 200 MB. */
+const CAPACITY = { values: 100_000, length: 16e6 };
 
 /** What a run knows before it starts. */
 export interface KnownSecrets {
@@ -17,12 +19,15 @@ export interface KnownSecrets {
 export class Secrets {
   /** Called with each new secret. */
   onConceal: (value: string) => void = () => undefined;
+  /** Whether a secret was dropped, because there were too many. */
+  hasOverflowed = false;
   readonly #names: readonly string[];
   readonly #values = new Set<string>();
   readonly #published = new Set<string>();
   /** Each encoding of each secret has its own marker, so different texts stay different. */
   #index: TextIndex<string> | null = null;
   #hasJsonEscapes = false;
+  #length = 0;
 
   constructor({ values, names }: KnownSecrets = { values: [], names: [] }) {
     this.#names = names;
@@ -49,6 +54,13 @@ export class Secrets {
 
   conceal(given: string): void {
     if (this.#values.has(given) || this.obstacle(given) !== null) return;
+    if (this.#values.size >= CAPACITY.values || this.#length + given.length > CAPACITY.length) {
+      // A copy in another thread must overflow too.
+      if (!this.hasOverflowed) this.onConceal(given);
+      this.hasOverflowed = true;
+      return;
+    }
+    this.#length += given.length;
     // A slice of a response would keep all of the response in memory.
     const value = JSON.parse(JSON.stringify(given)) as string;
     const number = this.#values.add(value).size;

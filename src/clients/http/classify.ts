@@ -2,7 +2,6 @@
 // return a response, and HTTP mappings all use this one function.
 
 import { type Json, objectIn } from '../../base/json.ts';
-import { namesCredential } from '../../base/secrets/credential-name.ts';
 import type { RequestStep, ResponseMatch } from '../../config/steps/definition.ts';
 import { redacted } from '../own-links.ts';
 import type { StepInput, StepResult, StepRole } from '../steps/step.ts';
@@ -10,9 +9,7 @@ import { isGraphqlRequest } from './graphql.ts';
 import { detailsOf, fillMatch, matches } from './match.ts';
 import { outlineOf, protocolError, readExactly, responseText } from './responses.ts';
 import { type HttpResponse, TOO_LARGE } from './send.ts';
-
-/** Longer than the `Bearer` of a `token_type`. */
-const TOKEN_LENGTH_MIN = 12;
+import { tokensIn, tokensInHeaders } from './tokens.ts';
 
 /** How specific a match is. The more specific of a success and a refusal decides. */
 const Rank = { none: 0, default: 1, status: 2, details: 3 } as const;
@@ -50,6 +47,7 @@ export function classifier(conditions: Conditions): Classify {
 
   return (http, { scope, links }) => {
     const { status, cut, redirect } = http;
+    for (const token of tokensInHeaders(http.headers)) links.conceal?.(token);
     if (cut === 'too-large') {
       const text = `status ${status}: the response ${TOO_LARGE}`;
       return { kind: 'indeterminate', code: 'too-large', text, hint: 'request less data' };
@@ -60,7 +58,7 @@ export function classifier(conditions: Conditions): Classify {
     const body = cut === null ? parse(http.text) : null;
     // Such a response may hold a token that has not been captured.
     const isSecret = http.ok && (role === 'session' || role === 'setup');
-    if (isSecret) for (const token of tokensIn(body)) links.conceal?.(token);
+    if (role !== 'check') for (const token of tokensIn(body, isSecret)) links.conceal?.(token);
     const shown = isSecret ? `${outlineOf(body)}, which does not match ok` : http.text;
     const result = (
       kind: StepResult['kind'],
@@ -112,13 +110,4 @@ function mayBeOtherPage({ redirect, ok, headers, text }: HttpResponse, body: Jso
   const isHtml = /html/.test(headers.get('content-type') ?? '') && /^\s*</.test(text);
   if (redirect.hasOtherPath && ok && (isHtml || /<(html|form)\b/i.test(text))) return true;
   return redirect.isElsewhere && (!ok || body === text);
-}
-
-/** The long strings in fields that are named like credentials, such as `refresh_token`. */
-function tokensIn(body: Json): readonly string[] {
-  return Object.entries(objectIn(body)).flatMap(([name, value]) =>
-    typeof value === 'string' && value.length >= TOKEN_LENGTH_MIN && namesCredential(name)
-      ? value
-      : tokensIn(value),
-  );
 }

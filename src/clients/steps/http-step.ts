@@ -10,6 +10,7 @@ import { type Endpoint, loginProblem } from '../http/endpoint.ts';
 import { overdueHandler } from '../http/overdue.ts';
 import { fillRequest } from '../http/request.ts';
 import { type FilledRequest, HandshakeError, type HttpResponse, type Send } from '../http/send.ts';
+import { tokensInHeaders } from '../http/tokens.ts';
 import { targetOf } from '../mapping/http-mapping.ts';
 import { stepEndpoint } from './instances.ts';
 import type { Identity, StepInput, StepResult } from './step.ts';
@@ -34,6 +35,9 @@ export function httpStep(
   return async (input) => {
     const { links, node, identity, scope, mapPath = String, signal } = input;
     const request = fillRequest(step, scope, folder);
+    // Whatever its name, a capture is a secret once it is sent as one.
+    for (const token of tokensInHeaders(Object.entries(request.headers ?? {})))
+      links.conceal?.(token);
     const endpoint = stepEndpoint(links, node, step.port);
     const url = endpoint.url + mapPath(request.url);
     const headers = { ...identity?.headers, ...request.headers };

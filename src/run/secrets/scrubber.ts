@@ -10,10 +10,13 @@ import { linesFrom } from '../../history/text-lines.ts';
 import type { Op } from '../../history/types.ts';
 import { RunFile, readStoredTest, replaceFile, writeRunFile } from '../stored-run.ts';
 import type { RunWarning } from '../types.ts';
+import { lookalikeRedactor } from './lookalikes.ts';
 import { redactMessages, redactResults } from './redact-events.ts';
 
 /** Avoids a system call for each line, without holding a whole log in memory. */
 const BLOCK_LENGTH = 1024 * 1024;
+
+type Redact = (line: string) => string;
 
 /** A second Ctrl-C exits without waiting for these runs. */
 const unfinished = new Set<Scrubber>();
@@ -28,10 +31,13 @@ export class Scrubber {
   readonly #secrets: Secrets;
   readonly #directory: string;
   readonly #announce: (text: string) => void;
+  /** The number of secrets from the config. The system issued the later ones. */
+  readonly #configured: number;
   #areLogsDone = false;
 
   constructor(secrets: Secrets, directory: string, warn: (text: string) => void) {
     this.#secrets = secrets;
+    this.#configured = secrets.known.values.length;
     this.#directory = directory;
     this.#announce = warn;
     if (unfinished.size === 0) process.on('exit', finishAll);
@@ -44,9 +50,12 @@ export class Scrubber {
     if (this.#areLogsDone || secrets.isEmpty) return;
     this.#areLogsDone = true;
     this.#attempt(RunFile.history, (path) => this.#publishInvocations(path));
+    if (secrets.hasOverflowed)
+      this.#warn('the run received too many tokens to hide them all; do not share its files');
+    const hideLookalikes = lookalikeRedactor(secrets.known.values.slice(this.#configured));
     this.#attempt('nodes', (folder) => {
       for (const name of readdirSync(folder).filter((each) => each.endsWith('.log'))) {
-        this.#scrubLog(join('nodes', name), (line) => redactLogLine(secrets, line));
+        this.#scrubLog(join('nodes', name), (line) => redactLogLine(secrets, line), hideLookalikes);
       }
     });
     this.#attempt('.', (folder) => {
@@ -93,10 +102,10 @@ export class Scrubber {
     writeRunFile(this.#directory, RunFile.test, test);
   }
 
-  #scrubLog(name: string, redact: (line: string) => string): void {
+  #scrubLog(name: string, redact: Redact, redactAny?: Redact): void {
     this.#attempt(name, (path) => {
       try {
-        this.#rewrite(path, redact);
+        this.#rewrite(path, redact, redactAny);
       } catch (error) {
         rmSync(path);
         this.#warn(
@@ -106,12 +115,14 @@ export class Scrubber {
     });
   }
 
-  #rewrite(path: string, redact: (line: string) => string): void {
-    if (!this.#hasSecrets(path)) return;
+  /** `redact` gets the lines that may have a known secret, and `redactAny` all lines. */
+  #rewrite(path: string, redact: Redact, redactAny?: Redact): void {
+    if (redactAny === undefined && !this.#hasSecrets(path)) return;
     replaceFile(path, (write) => {
       let block = '';
       for (const { text } of linesFrom(path)) {
-        block += `${this.#secrets.mayBeIn(text) ? redact(text) : text}\n`;
+        const line = this.#secrets.mayBeIn(text) ? redact(text) : text;
+        block += `${redactAny?.(line) ?? line}\n`;
         if (block.length < BLOCK_LENGTH) continue;
         write(block);
         block = '';
