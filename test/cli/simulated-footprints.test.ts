@@ -55,6 +55,13 @@ it('passes a transaction, and lists a best-effort write for review', LONG, async
   expect(idsOf(footprints.review)).toEqual(['no-timeout:app-to-db', 'partly-stored:audit']);
 });
 
+it('counts a POST as a read only if it returns data and no write follows', LONG, async () => {
+  const { verdict, footprints } = await sweep('reading --level core');
+  expect(verdict).toBe('unknown');
+  expect(idsOf(footprints.untested)).toEqual(['untested:expired', 'untested:postponed']);
+  expect(footprints.skipped).toMatchObject([{ name: 'POST /search/{id} (no write seen)' }]);
+});
+
 it('sees work after a 202, a second table, and a write that does not recur', LONG, async () => {
   const { verdict, footprints } = await sweep('indirect --level core');
   expect([verdict, footprints.swept]).toEqual(['unknown', ['accepted', 'joined', 'queued']]);

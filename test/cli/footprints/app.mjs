@@ -71,6 +71,12 @@ const routes = {
     client.release();
   },
   unawaited: (name) => void insert('events', name).catch(() => undefined),
+  search: async (name) => JSON.stringify({ found: await has('users', name) }),
+  expired: () => '<form>Please log in</form>',
+  postponed(name) {
+    sleep(600).then(() => insert('audit', name).catch(() => undefined));
+    return '{"ok":true}';
+  },
   accepted(name) {
     sleep(50).then(() => routes.unawaited(name));
     return 202;
@@ -149,7 +155,8 @@ createServer(async (request, response) => {
   const [, route, name] = request.url.split('/');
   try {
     const result = await routes[route](name);
-    response.writeHead(typeof result === 'number' ? result : 201).end();
+    if (typeof result === 'string') response.end(result);
+    else response.writeHead(typeof result === 'number' ? result : 201).end();
   } catch (error) {
     response.writeHead(error.code === '23505' ? 409 : 500).end();
   }

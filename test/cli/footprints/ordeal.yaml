@@ -10,6 +10,12 @@ systems:
     actions:
       torn: { post: "/torn/{id}" }
       unawaited: { post: "/unawaited/{id}" }
+  reading:
+    compose: ./compose.yaml
+    actions:
+      search: { post: "/search/{id}" }
+      expired: { post: "/expired/{id}" }
+      postponed: { post: "/postponed/{id}" }
   indirect:
     compose: ./compose.yaml
     actions:

@@ -8,6 +8,7 @@ import { clip } from '../../../base/text.ts';
 import type { PointTable } from '../point-table.ts';
 import type { PointSession } from '../session.ts';
 import type { SeenPoint } from '../types.ts';
+import { onlyReads } from './only-reads.ts';
 import type { Statement } from './request-watch.ts';
 import type { Sampler, Variant } from './sampler.ts';
 
@@ -46,6 +47,7 @@ export class FootprintSearch {
     const sampler = this.#sampler;
     const failures: Failure[] = [];
     let [request, hasPoints] = [action, false];
+    let reads = 0;
     let missed: string | undefined;
     for (const variant of variants) {
       if (sampler.stepper.isOver) return;
@@ -64,7 +66,16 @@ export class FootprintSearch {
         hasPoints = this.#register() || hasPoints;
         missed ??= this.#missedWrite(variant) ?? (await this.#unwatchedWrite(variant));
       } else if (begin?.isRead && model === NO_CHANGE) return;
-      else failures.push({ reason: model, sightings: writes ? this.sightings : [] });
+      else {
+        const mayRead = model === NO_CHANGE && this.sightings.every(({ isMinor }) => isMinor);
+        if (mayRead && !hasPoints && (await onlyReads(sampler, variant))) reads++;
+        failures.push({ reason: model, sightings: writes ? this.sightings : [] });
+      }
+    }
+    if (reads > 0 && reads === variants.length) {
+      // A write that is refused with status 200 looks the same, so the verdict names this limit.
+      const text = `${request} (${action}) sent no write to any service, so it counts as a read and got no fault; if it should write, check its login and its \`ok\``;
+      return void this.skipped.push({ name: `${request} (no write seen)`, text });
     }
     const failure = failures.find(
       ({ sightings }) => !hasPoints || sightings.some((each) => this.#isNewWrite(each)),

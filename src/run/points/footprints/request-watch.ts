@@ -23,6 +23,8 @@ export class RequestWatch {
   failing: WrittenCall | null = null;
   /** Whether that request has sent the commit of a transaction with several writes. */
   hasCommitted = false;
+  /** How many writes services have sent, at any time and in any protocol. */
+  writeCount = 0;
   /** The database writes during that request, including those of jobs. */
   readonly statements = new Map<string, Statement>();
   /** The names of those of all requests so far. */
@@ -74,6 +76,7 @@ export class RequestWatch {
       this.isOpen && from !== CLIENT && this.#gate.tracker.action?.callers.has(from) === true;
     this.#noteTransaction(call, isOwn);
     const isWrite = mayWrite(call);
+    if (isWrite && from !== CLIENT) this.writeCount++;
     if (isOwn && isWrite && DATABASES.includes(call.protocol)) {
       this.statements.set(name, { name }).set(`${name} ${shape}`, { name, shape });
       this.allWriteNames.add(name);
