@@ -1,7 +1,7 @@
 // Watches the collections that calls may change, in all databases of a MongoDB server.
 
 import type { Document } from 'mongodb';
-import { identifierPattern, NAME_LENGTH_MAX } from '../../runtime/calls/protocols/names.ts';
+import { NAME_LENGTH_MAX, tablePattern } from '../../runtime/calls/protocols/names.ts';
 import { type MongoConnection, mongodb } from '../databases/mongodb.ts';
 import { Connections } from './connections.ts';
 import { diffRows } from './diff-rows.ts';
@@ -17,7 +17,7 @@ import {
 import type { RowChange } from './types.ts';
 
 /** `aggregate` is absent, because it names the collection that it reads. */
-const NAMES_COLLECTION = /^(?:insert|update|delete|findAndModify|drop) (\S+)$/i;
+const NAMES_COLLECTION = /^(?:insert|update|delete|findAndModify|drop) (.+)$/i;
 const CHANGES_NO_DOCUMENTS = /^((commit|abort)Transaction|(create|drop)Indexes|create|collMod)\b/;
 
 export class MongoReader implements ServerReader {
@@ -93,7 +93,7 @@ export class MongoReader implements ServerReader {
 function mayChange(call: string, { name }: Collection): boolean {
   if (call.length >= NAME_LENGTH_MAX) return true;
   const pattern = NAMES_COLLECTION.exec(call)?.[1];
-  return pattern === undefined || pattern === identifierPattern(name);
+  return pattern === undefined || pattern === tablePattern(name);
 }
 
 async function listCollections(connection: MongoConnection): Promise<readonly Collection[]> {

@@ -1,13 +1,17 @@
 // Finds the tables that SQL calls may change, from the calls' names and the catalog.
 
-import { identifierPattern, NAME_LENGTH_MAX } from '../../runtime/calls/protocols/names.ts';
+import {
+  identifierPattern,
+  NAME_LENGTH_MAX,
+  tablePattern,
+} from '../../runtime/calls/protocols/names.ts';
 import type { SqlObject } from './sql-dialect.ts';
 
 /** The name of a statement that may change any table. */
 export const ANY_STATEMENT = 'query';
 
 const NAMES_TABLE =
-  /^(?:(?:INSERT|REPLACE|MERGE) INTO|UPDATE|DELETE FROM|TRUNCATE|COPY|CREATE TABLE) (\S+)$/;
+  /^(?:(?:INSERT|REPLACE|MERGE) INTO|UPDATE|DELETE FROM|TRUNCATE|COPY|CREATE TABLE) (".+"|\S+)$/;
 const NEVER_DELETES = /^(INSERT|UPDATE|COPY|CREATE)/;
 const CHANGES_NO_ROWS =
   /^(BEGIN|COMMIT|ROLLBACK|SAVEPOINT|RELEASE|PREPARE|XA|(UN)?LOCK|NOTIFY|SET|SHOW|VACUUM|ANALYZE|(CREATE|DROP) INDEX)\b/;
@@ -59,9 +63,13 @@ export class Catalog {
     this.#byId = new Map(objects.map((object) => [object.id, object]));
     for (const object of objects) {
       // The wire's name is in lower case unless it was quoted.
-      for (const name of [object.name, object.name.toLowerCase()]) {
-        const pattern = identifierPattern(name).toLowerCase();
-        this.#byPattern.set(pattern, [...new Set([...this.named(pattern), object])]);
+      const names = [object.name, object.name.toLowerCase()];
+      // A client that does not use UTF-8 gets the coarser pattern.
+      for (const pattern of new Set([
+        ...names.map(tablePattern),
+        ...names.map(identifierPattern),
+      ])) {
+        this.#byPattern.set(pattern.toLowerCase(), [...new Set([...this.named(pattern), object])]);
       }
     }
   }

@@ -31,6 +31,8 @@ export interface CallRequest {
   readonly protocol: Protocol;
   /** At most 120 characters: `INSERT INTO charges`, `POST /orders/{id}`, `LPUSH jobs`. */
   readonly name: string;
+  /** Set if earlier versions named its table differently. Saved plans may have this name. */
+  readonly formerName?: string | undefined;
   /** A short hash that distinguishes statements of one name. No value enters it. May be empty. */
   readonly shape: string;
   readonly role: CallRole;

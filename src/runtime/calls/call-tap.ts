@@ -281,6 +281,7 @@ export class CallTap {
     const text = call.bytes.toString('latin1', 0, PREFIX_BYTES);
     const held: HeldCall = {
       ...{ from, to, connection, protocol, name, shape, role, hasReply, canFail },
+      formerName: call.decoded.formerName,
       canTurnReadOnly: call.decoded.canTurnReadOnly,
       isInTransaction: call.decoded.isInTransaction,
       tlsOfferBy: call.decoded.tlsOfferBy,

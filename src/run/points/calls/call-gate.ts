@@ -18,6 +18,7 @@ import { Connections } from './connections.ts';
 import { FaultLoad } from './fault-load.ts';
 import type { FaultSite, Interceptor, Reaction } from './faults/call-fault.ts';
 import { callFault } from './faults/index.ts';
+import { asPlanned } from './former-names.ts';
 import { asNumbered, UNCERTAIN_NUMBER } from './numbered-http2.ts';
 import { EXTENDED, effectsOf, ON_REPLY } from './possible-effects.ts';
 import { StartChain } from './start-chain.ts';
@@ -106,7 +107,8 @@ export class CallGate {
     const held = asNumbered(decoded, this.#planned) ?? decoded;
     const doomed = this.#doomed.get(held.from);
     if (doomed !== undefined) return void doomed.push(held);
-    const tracked = this.tracker.track(held, this.names.nameOf(held));
+    const name = this.names.nameOf(asPlanned(held, this.#planned, this.tracker.background));
+    const tracked = this.tracker.track(held, name);
     const call = this.#connections.watch(held, tracked?.strand);
     if (held !== decoded) this.#numbered.add(call);
     if (this.#interceptor?.(call, tracked)) return;

@@ -94,7 +94,14 @@ export class Aftermath {
       sampler.episodeOf(this.#request),
       this.#model,
     ).difference;
-    const nameOf = (text: string): string | undefined => text.toLowerCase().split(/[ .]/).at(-1);
+    // A call has `"Order Details"` where a fact has `Order_Details`.
+    const nameOf = (text: string): string | undefined =>
+      text
+        .replace(/".*"/, (quoted) => quoted.replace(/\s/g, '_'))
+        .replaceAll('"', '')
+        .toLowerCase()
+        .split(/[ .]/)
+        .at(-1);
     const tables = isNothing ? [] : tablesIn(missing).map(nameOf);
     for (const write of sampler.writesOf(variant) ?? []) {
       const probe = tables.includes(nameOf(write.name)) ? await sampler.begin(variant) : null;

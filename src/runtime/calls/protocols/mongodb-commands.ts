@@ -3,8 +3,8 @@
 import { shortHash } from '../../../base/short-hash.ts';
 import type { ReplyStatus } from '../../abilities/points.ts';
 import { BSON, type BsonDocument, type BsonValue, fieldsOf, numberOf, textOf } from './bson.ts';
-import { identifierPattern, keyPattern } from './names.ts';
-import { CONNECT, type Label, label } from './parser.ts';
+import { identifierPattern, keyPattern, tablePattern, utf8Of } from './names.ts';
+import { CONNECT, type Label, label, renamed } from './parser.ts';
 
 const AUTHENTICATION = /^(saslStart|saslContinue|authenticate|getnonce)$/;
 const SESSION = /^(ping|buildInfo|endSessions|killCursors|getParameter|connectionStatus|logout)$/i;
@@ -38,10 +38,9 @@ export function describeCommand(command: BsonDocument): Label | null {
   const collection = textOf(command.get(ON_COLLECTION.test(verb) ? verb : 'collection'));
   const outline = SHAPED_FIELDS.map((field) => outlineOf(command.get(field), 0)).join('');
   const role = READS.test(verb) && !/\$(out|merge):/.test(outline) ? 'read' : 'write';
-  return {
-    ...label(role, verb, collection && identifierPattern(collection)),
-    shape: outline && shortHash(outline),
-  };
+  const current = label(role, verb, collection && tablePattern(utf8Of(collection)));
+  const former = label(role, verb, collection && identifierPattern(collection));
+  return renamed({ ...current, shape: outline && shortHash(outline) }, former.name);
 }
 
 export function needsPrimary({ name, role }: Label): boolean {

@@ -13,6 +13,10 @@ const EXTENSION = /\.(json|xml|html?|php|txt|csv|js|css|png|jpe?g|svg|pdf|git)$/
 const UUID = /[\da-f]{8}([-_][\da-f]{4}){3}[-_][\da-f]{12}/gi;
 /** The next segment is a secret, even if it looks like a word. */
 const BEFORE_SECRET = /^(tokens?|secrets?|passwords?|sess|sessions?|api[-_]?keys?)$/i;
+/** `;` and `*` have a meaning in a call's name, `@` marks an address, and U+FFFD another encoding. */
+const SHOWABLE = /^[^\p{C}\p{Zl}\p{Zp};*@\ufffd]{1,128}$/u;
+/** These digits are not ids. */
+const TERM = /^(i18n|l10n|a11y|2fa|3ds?|x509|base64|sha(256|512))$/i;
 
 /** `/orders/17/pay?key=x` becomes `/orders/{id}/pay`. */
 export function pathPattern(target: string): string {
@@ -45,7 +49,22 @@ export function keyPattern(key: string): string {
     .replace(/\{id\}([:./]+\{id\})+/g, ID);
 }
 
-/** For tables and collections: `events_2031_04` becomes `events_{id}`. */
+/** Decodes text that has a character for each byte. */
+export function utf8Of(bytes: string): string {
+  return Buffer.from(bytes, 'latin1').toString();
+}
+
+/** For tables and collections: `events_2031_04` becomes `events_{id}`, and `Order Details` is quoted. */
+export function tablePattern(name: string): string {
+  if (!SHOWABLE.test(name)) return ID;
+  const pattern = name
+    .replace(UUID, '0')
+    .replace(/[a-z\d]+/gi, (part) => (TERM.test(part) ? part : identifierPattern(part)))
+    .replace(/\{id\}([_-]\{id\})+/g, ID);
+  return /^[\p{L}\p{M}\w$.-]+$/u.test(name) ? pattern : `"${pattern.replaceAll('"', '""')}"`;
+}
+
+/** A coarser pattern, for shapes and former names. Saved plans depend on it. */
 export function identifierPattern(identifier: string): string {
   if (!/^[\w$.-]{1,128}$/.test(identifier)) return ID;
   return identifier

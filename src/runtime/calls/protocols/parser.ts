@@ -15,7 +15,7 @@ export const NO_BYTES: Buffer = Buffer.alloc(0);
 
 const REMEMBERED_MAX = 10_000;
 
-export type Label = Pick<CallRequest, 'name' | 'shape' | 'role' | 'writesOthers'>;
+export type Label = Pick<CallRequest, 'name' | 'formerName' | 'shape' | 'role' | 'writesOthers'>;
 
 export interface Call extends DecodedCall {
   canFail: boolean;
@@ -56,13 +56,14 @@ export function giveUp(reason: string): never {
 
 export function createCall(
   protocol: Protocol,
-  { name, shape, role, writesOthers }: Label,
+  { name, formerName, shape, role, writesOthers }: Label,
   options: CallOptions = {},
 ): Call {
   const canFail = typeof options.reject === 'function';
   return {
     protocol,
     name: name.slice(0, NAME_LENGTH_MAX),
+    ...(formerName && { formerName: formerName.slice(0, NAME_LENGTH_MAX) }),
     shape,
     role,
     ...(writesOthers && { writesOthers }),
@@ -76,6 +77,10 @@ export function createCall(
 
 export function label(role: Label['role'], ...words: readonly string[]): Label {
   return { name: words.filter((word) => word !== '').join(' '), shape: '', role };
+}
+
+export function renamed(current: Label, formerName: string): Label {
+  return formerName === current.name ? current : { ...current, formerName };
 }
 
 /** Distinguishes a statement in a transaction that has no `BEGIN` from the same one outside. */

@@ -269,7 +269,11 @@ export class PostgresParser implements Parser {
     if (this.#copy === null || (type === 'S') === (this.#copy.exchange.ending === 'Q'))
       return other(end);
     const { exchange, label: copy } = this.#copy;
-    const call = createCall('postgresql', { ...copy, name: `${copy.name} (end)` });
+    const call = createCall('postgresql', {
+      ...copy,
+      name: `${copy.name} (end)`,
+      formerName: copy.formerName && `${copy.formerName} (end)`,
+    });
     this.#copy.hasBegun = false;
     if (type === 'S') exchange.ending = type;
     exchange.calls.push(call);

@@ -11,6 +11,8 @@ export interface SqlTokens {
   readonly start: number;
   /** Words are in lower case, quoted identifiers start with `"`, and every value is `?`. */
   readonly tokens: readonly string[];
+  /** The offset of each token in the text. */
+  readonly offsets: readonly number[];
 }
 
 const NESTING_MAX = 64;
@@ -26,14 +28,13 @@ const BEFORE_SIGN =
 
 export function splitStatements(text: string, dialect: SqlDialect): SqlTokens[] {
   const statements: SqlTokens[] = [];
-  let [start, tokens]: [number, string[]] = [0, []];
+  let [start, tokens, offsets]: [number, string[], number[]] = [0, [], []];
   let hasBody = false;
   for (let at = 0; at < text.length; ) {
     const [token, end] = readToken(text, at, dialect);
-    at = end;
     if (token === ';' && !hasBody) {
-      if (tokens.length > 0) statements.push({ start, tokens });
-      [start, tokens] = [end, []];
+      if (tokens.length > 0) statements.push({ start, tokens, offsets });
+      [start, tokens, offsets] = [end, [], []];
     } else if (token !== '') {
       // The semicolons in a routine's body do not end its definition.
       hasBody ||=
@@ -46,10 +47,12 @@ export function splitStatements(text: string, dialect: SqlDialect): SqlTokens[] 
         BEFORE_SIGN.test(tokens.at(-2) ?? '')
       )
         tokens.pop();
+      offsets[tokens.length] = at;
       tokens.push(token);
     }
+    at = end;
   }
-  return tokens.length > 0 ? [...statements, { start, tokens }] : statements;
+  return tokens.length > 0 ? [...statements, { start, tokens, offsets }] : statements;
 }
 
 /** The tokens as text in which equal neighbours in a list appear once, so its length has no effect. */

@@ -1,8 +1,7 @@
 // Names SQL statements, for PostgreSQL and MySQL.
 
 import { shortHash } from '../../../base/short-hash.ts';
-import { identifierPattern } from './names.ts';
-import { type Label, label } from './parser.ts';
+import { type Label, label, renamed } from './parser.ts';
 import {
   beginsNestedWrite,
   callsSeveralFunctions,
@@ -11,6 +10,13 @@ import {
   type SqlEffects,
   writesOthers,
 } from './sql-effects.ts';
+import {
+  formerObjectAt,
+  type ObjectReader,
+  objectReader,
+  type SqlObject,
+  withoutIds,
+} from './sql-objects.ts';
 import { collapseLists, isIdentifier, type SqlDialect, splitStatements } from './sql-tokens.ts';
 
 export interface Statement extends Label, SqlEffects {
@@ -38,8 +44,6 @@ const WRITE_VERBS: ReadonlyMap<string, string> = new Map([
 ]);
 const OBJECT_KINDS =
   /^(table|index|view|schema|database|sequence|type|function|procedure|trigger|extension|user|role)$/;
-const MODIFIERS =
-  /^(into|from|only|ignore|low_priority|high_priority|delayed|quick|tables?|if|not|exists|concurrently|on|lateral)$/;
 /** The functions and keywords in queries that set up or test a connection. */
 const SESSION_WORDS =
   /^(select|exists|in|and|or|not|as|cast|coalesce|count|version|now|database|schema|user|current_\w+|set_config|connection_id|convert_tz|pg_backend_pid|pg_advisory_unlock_all|pg_is_in_recovery|unnest|generate_series)$/;
@@ -48,8 +52,10 @@ const INFALLIBLE =
   /^(SAVEPOINT|RELEASE|ROLLBACK|UNLOCK|XA|PREPARE|COMMIT PREPARED|SELECT (pg_advisory_unlock|release_(all_)?lock|last_insert_id|row_count|found_rows))/;
 
 export function describeSql(text: string, dialect: SqlDialect): Statement[] {
-  return splitStatements(text, dialect).map(({ start, tokens }, index, all) => {
-    const name = describeControl(tokens) ?? { ...describeWork(tokens), shape: shapeOf(tokens) };
+  return splitStatements(text, dialect).map((statement, index, all) => {
+    const { start, tokens } = statement;
+    const name =
+      describeControl(tokens) ?? labelWork(tokens, objectReader(text, statement, dialect));
     const source = text.slice(start, all[index + 1]?.start);
     return { ...name, ...effectsOf(name, tokens, source, dialect), start };
   });
@@ -63,6 +69,13 @@ export function describePrepared(text: string, dialect: SqlDialect): Statement {
 
 /** The label of statements that are sent, and answered, together. */
 export function combine(statements: readonly Label[]): Label {
+  const current = merge(statements);
+  if (statements.every(({ formerName }) => formerName === undefined)) return current;
+  const former = merge(statements.map((each) => ({ ...each, name: each.formerName ?? each.name })));
+  return renamed({ ...current, shape: former.shape }, former.name);
+}
+
+function merge(statements: readonly Label[]): Label {
   const work = statements.filter(({ role }) => role !== 'session');
   const distinct = [...new Map(work.map((each) => [each.name + each.shape, each])).values()];
   if (distinct.length <= 1) return distinct[0] ?? statements[0] ?? label('session', 'query');
@@ -106,12 +119,23 @@ function describeControl(tokens: readonly string[]): Label | null {
   return SESSION_VERBS.test(verb) ? label('session', one) : null;
 }
 
-function describeWork(tokens: readonly string[]): Label {
+function labelWork(tokens: readonly string[], objectAt: ObjectReader): Label {
+  let isRenamed = false;
+  const work = describeWork(tokens, (start) => {
+    const object = objectAt(start);
+    isRenamed ||= object.name !== formerObjectAt(tokens, start).name;
+    return object;
+  });
+  const former = isRenamed ? describeWork(tokens, (start) => formerObjectAt(tokens, start)) : work;
+  return renamed({ ...work, shape: shapeOf(tokens) }, former.name);
+}
+
+function describeWork(tokens: readonly string[], objectAt: ObjectReader): Label {
   const at = mainVerbIndex(tokens);
   const verb = tokens[at] ?? '';
   const write = WRITE_VERBS.get(verb);
   if (write !== undefined) {
-    const { name } = objectAt(tokens, verb === 'delete' ? tokens.indexOf('from', at) : at + 1);
+    const { name } = objectAt(verb === 'delete' ? tokens.indexOf('from', at) : at + 1);
     return {
       ...label('write', write, name),
       ...(writesOthers(tokens, at) && { writesOthers: true }),
@@ -119,17 +143,17 @@ function describeWork(tokens: readonly string[]): Label {
   }
   if (verb === 'select')
     return {
-      ...describeSelect(tokens, at),
+      ...describeSelect(tokens, at, objectAt),
       ...(callsSeveralFunctions(tokens) && { writesOthers: true }),
     };
   if (verb === 'copy') {
-    const { name } = objectAt(tokens, at + 1);
+    const { name } = objectAt(at + 1);
     return label(tokens.includes('stdout') && name !== '' ? 'read' : 'write', 'COPY', name);
   }
   if (/^(create|alter|drop|rename|refresh)$/.test(verb)) {
     const index = tokens.slice(0, 10).findIndex((token) => OBJECT_KINDS.test(token));
     const kind = tokens[index] ?? '';
-    const name = /^(user|role|)$/.test(kind) ? '' : objectAt(tokens, index + 1).name;
+    const name = /^(user|role|)$/.test(kind) ? '' : objectAt(index + 1).name;
     return label('write', verb.toUpperCase(), kind.toUpperCase(), name);
   }
   return label('write', OTHER_VERBS.test(verb) ? verb.toUpperCase() : 'query');
@@ -144,15 +168,15 @@ function mainVerbIndex(tokens: readonly string[]): number {
   return write < 0 ? tokens.indexOf('select') : write;
 }
 
-function describeSelect(tokens: readonly string[], at: number): Label {
-  const source = findSource(tokens, at);
+function describeSelect(tokens: readonly string[], at: number, objectAt: ObjectReader): Label {
+  const source = findSource(tokens, at, objectAt);
   const role = tokens.includes('into') || callsUnknownFunction(tokens) ? 'write' : 'read';
   if (source === null) {
     const called = tokens.findIndex(
       (token, index) =>
         tokens[index + 1] === '(' && isIdentifier(token) && !SESSION_WORDS.test(token),
     );
-    if (called >= 0) return label(role, 'SELECT', `${objectAt(tokens, called).name}()`);
+    if (called >= 0) return label(role, 'SELECT', `${objectAt(called).name}()`);
     return label(tokens.includes('from') ? role : 'session', 'SELECT');
   }
   // Drivers look up types once for each connection.
@@ -168,14 +192,12 @@ function describeSelect(tokens: readonly string[], at: number): Label {
   );
 }
 
-interface SqlObject {
-  /** Without its schema. Empty if there is none. */
-  readonly name: string;
-  readonly isCall: boolean;
-}
-
 /** The first table of the query at `start`, or else of a subquery. */
-function findSource(tokens: readonly string[], start: number): SqlObject | null {
+function findSource(
+  tokens: readonly string[],
+  start: number,
+  objectAt: ObjectReader,
+): SqlObject | null {
   // For each open parenthesis, whether it holds a query, unlike that of `EXTRACT(day FROM x)`.
   const isQuery: boolean[] = [];
   let nested: SqlObject | null = null;
@@ -183,21 +205,13 @@ function findSource(tokens: readonly string[], start: number): SqlObject | null 
     if (tokens[at] === '(') isQuery.push(/^(select|with)$/.test(tokens[at + 1] ?? ''));
     else if (tokens[at] === ')') isQuery.pop();
     else if (tokens[at] === 'from' && isQuery.at(-1) !== false && tokens[at - 1] !== 'distinct') {
-      const source = objectAt(tokens, at + 1);
+      const source = objectAt(at + 1);
       if (source.name === '' || source.name === 'dual') continue;
       if (isQuery.length === 0) return source;
       nested ??= source;
     }
   }
   return nested;
-}
-
-function objectAt(tokens: readonly string[], start: number): SqlObject {
-  let at = start;
-  while (at < start + 5 && MODIFIERS.test(tokens[at] ?? '')) at++;
-  while (at < start + 10 && tokens[at + 1] === '.') at += 2;
-  const token = tokens[at] ?? '';
-  return { name: isIdentifier(token) ? withoutIds(token) : '', isCall: tokens[at + 1] === '(' };
 }
 
 function shapeOf(tokens: readonly string[]): string {
@@ -208,8 +222,4 @@ function shapeOf(tokens: readonly string[]): string {
     return isIdentifier(token) ? withoutIds(token) : token;
   });
   return shortHash(collapseLists(normalised));
-}
-
-function withoutIds(token: string): string {
-  return identifierPattern(token.replace(/^"/, ''));
 }
