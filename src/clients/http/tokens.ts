@@ -2,8 +2,8 @@
 
 import { unescape as decodePercent } from 'node:querystring';
 import type { Json } from '../../base/json.ts';
-import { namesCredential } from '../../base/secrets/credential-name.ts';
-import { isCredential, looksGenerated } from '../../config/compose/secret-values.ts';
+import { isCredential, namesCredential } from '../../base/secrets/credential-name.ts';
+import { looksGenerated } from '../../base/secrets/looks-generated.ts';
 import { readExactly } from './responses.ts';
 
 /** Longer than the `Bearer` of a `token_type`, and short enough for a header. */

@@ -1,24 +1,18 @@
 // Distinguishes secrets from settings, by their names and values. docs/secrets.md has the rules.
 
-import { namesCredential } from '../../base/secrets/credential-name.ts';
+import { isCredential } from '../../base/secrets/credential-name.ts';
+import { looksGenerated } from '../../base/secrets/looks-generated.ts';
 
-/** `TOKEN_URL` and `--password-file` describe a credential, but do not contain it. */
-const ABOUT_CREDENTIAL =
-  /[-_.](file|path|dir|ur[il]|endpoint|domain|name|header|type|algorithm|encryption|issuer|audience|ttl|lifetime|expiry|expiration|expires_in|length|rounds|secure|same_?site|enabled)\W{0,3}$|allow_empty/i;
+export { isCredential, looksGenerated };
+
 /** A word, a number, or something as short as `v2` or `512mb`. */
 const ORDINARY_PART = /^([A-Z]?[a-z]{0,15}|[A-Z]{1,15}|\d+|[a-z\d]{1,5})$/;
 const DEFAULT_PASSWORD =
   /^(password|secret|example|default|postgres(ql)?|mysql|mariadb|mongo(db)?|redis|rabbitmq|elastic|root|admin|guest|test|true|false|Bearer|Basic)$/;
-const UUID = /[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}/i;
 const URL_PASSWORD = /:\/\/[^/@:\s]*:([^/@\s]+)@/g;
 /** The value is in a lookahead, because it may contain further assignments. */
 const ASSIGNMENT =
   /(?<![\w./-])([\w.-]{1,80})(?:["']? ?=|["']:|: ) *(?="([^"\n]{1,4096})"|'([^'\n]{1,4096})'|([^\s;&,"']{1,256}))/g;
-
-/** Whether the value of a variable, key or flag of this name is a credential. */
-export function isCredential(name: string): boolean {
-  return namesCredential(name) && !ABOUT_CREDENTIAL.test(name);
-}
 
 export function isOrdinary(value: string): boolean {
   return value.split(/[-_.,:/= ]/).every((part) => ORDINARY_PART.test(part));
@@ -27,15 +21,6 @@ export function isOrdinary(value: string): boolean {
 /** These protect nothing, and are common words in logs. */
 export function isDefaultPassword(value: string): boolean {
   return DEFAULT_PASSWORD.test(value);
-}
-
-/** Random text changes between digits, capitals and small letters more often than `OrderService2`. */
-export function looksGenerated(value: string): boolean {
-  const isRandom = (word: string): boolean => {
-    const parts = word.match(/[A-Z]?[a-z]+|[A-Z]+|\d+/g)?.length ?? 0;
-    return (parts >= 4 && word.length < 3 * parts) || (word.length >= 20 && /\d\D/.test(word));
-  };
-  return UUID.test(value) || (value.match(/[a-z\d]{8,}/gi) ?? []).some(isRandom);
 }
 
 /** The keys and passwords in a secret of any format, such as JSON or `.pgpass`. */

@@ -1,7 +1,7 @@
 // Hides the tokens that no client received, by their likeness to those that one did. After a fault,
 // a server often logs the failed statement that should have stored a new session.
 
-import { looksGenerated } from '../../config/compose/secret-values.ts';
+import { looksGenerated } from '../../base/secrets/looks-generated.ts';
 
 /** Shorter random words are mostly ids, which a reader of the log needs. */
 const LENGTH_MIN = 32;
