@@ -15,6 +15,7 @@ import {
 } from './episodes.ts';
 import { compare, type Difference, effectsIn, type Footprint, tablesIn } from './facts.ts';
 import type { Facts, Response } from './reading.ts';
+import { isAcknowledged, isEmptySuccess } from './responses.ts';
 import { staleReads } from './stale-reads.ts';
 
 /** `claim` begins a sentence that continues with "if"; `%` stands for the request. */
@@ -71,7 +72,6 @@ export interface Alarm extends Comparison {
 
 /** A used token, a lost login or a rate limit explains these. */
 const DENIALS: readonly unknown[] = [401, 403, 419, 429];
-const ERROR_FIELD = /\.(errors?|userErrors)\b/;
 
 function comparison(expected: Footprint, facts: Facts = {}): Comparison {
   return { expected, facts, difference: compare(expected, facts) };
@@ -95,26 +95,6 @@ export function changesOf(trial: Episode, { once, twice }: Model): Comparison {
 export function brokenReads(trial: Episode, { reads }: Model): readonly string[] {
   const statuses = readingsOf(trial, 'reads').at(-1)?.statuses;
   return statuses === undefined ? [] : reads.filter((name) => !isServed(statuses[name]));
-}
-
-/** Some servers send this after a handler has given up. No client can recognise it as an error. */
-export function isEmptySuccess({ status, format }: Response, usual: Response): boolean {
-  return status === 200 && format === 'empty' && (usual.status !== 200 || usual.format !== 'empty');
-}
-
-/** A page or a redirect may carry an error message, and 202 promises nothing yet. */
-function isAcknowledged(response: Response, usual: Response): boolean {
-  const { isOk, status, format, fields } = response;
-  if (isEmptySuccess(response, usual)) return true;
-  if (!isOk || status !== usual.status) return false;
-  if (status === null || status === 201 || status === 204) return true;
-  return (
-    status === 200 &&
-    format !== 'text' &&
-    (usual.fields.length > 0 || fields.length === 0) &&
-    usual.fields.every((name) => fields.includes(name)) &&
-    fields.every((name) => usual.fields.includes(name) || !ERROR_FIELD.test(name))
-  );
 }
 
 /** Whether a client would retry the request. */

@@ -77,10 +77,14 @@ function unmerged(deliveries: Deliveries): number {
 
 /** An unusual write to the same service may be a refund or a cancellation. */
 function mayBeUndone(trial: Episode, { samples }: Model, { to }: Delivery): boolean {
-  const usual = samples.flatMap((each) => deliveriesIn(each, 'first', 'repeat')).map(callOf);
-  return deliveriesIn(trial, 'first', 'repeat').some(
-    (each) => each.to === to && !usual.includes(callOf(each)),
-  );
+  const usual = samples.flatMap((each) => deliveriesIn(each, 'first', 'repeat'));
+  const isUnusual = (delivery: Delivery): boolean => {
+    const alike = usual.filter((each) => callOf(each) === callOf(delivery));
+    const purposes = new Set(alike.map(({ purpose }) => purpose));
+    // A purpose that differs in each sample, such as a subject with an order number, shows nothing.
+    return purposes.size < samples.length && !purposes.has(delivery.purpose);
+  };
+  return deliveriesIn(trial, 'first', 'repeat').some((each) => each.to === to && isUnusual(each));
 }
 
 /**

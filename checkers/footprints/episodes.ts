@@ -112,10 +112,13 @@ export class Episodes {
 
   /** Returns the reason if there is no stable footprint. */
   modelOf(action: string, variant: string | undefined): Model | string {
-    const faultless = [...this.#all.values()].filter(
+    const own = [...this.#all.values()].filter(
       (each) =>
         each.action === action && each.begin.variant === variant && faultOf(each) === undefined,
     );
+    // Once a run omits the reads before a request, its earlier samples no longer apply.
+    const { readsFirst } = own.at(-1)?.begin ?? {};
+    const faultless = own.filter(({ begin }) => begin.readsFirst === readsFirst);
     const successes = faultless.filter((each) => hasSucceeded(readingsOf(each, 'first')[0]));
     const samples = successes
       .filter((each) => readingsOf(each, 'repeat', 'end').length === 2)

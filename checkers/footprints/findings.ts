@@ -8,7 +8,6 @@ import {
   classify,
   damageClasses,
   hasFailed,
-  isEmptySuccess,
   responsesOf,
 } from './classes.ts';
 import { misdeliveryOf } from './deliveries.ts';
@@ -22,6 +21,7 @@ import {
 } from './episodes.ts';
 import { describeFacts, tablesIn } from './facts.ts';
 import type { Response } from './reading.ts';
+import { isEmptySuccess } from './responses.ts';
 import { staleReads } from './stale-reads.ts';
 import type { Finding } from './types.ts';
 

@@ -45,6 +45,8 @@ export type Delivery = {
   readonly repetition: 'safe' | 'unsafe' | 'unknown';
   /** Its idempotency key. */
   readonly key?: number;
+  /** Differs between a charge and a refund that use the same path. */
+  readonly purpose?: number;
   /** The other ids in the write and in its reply, by field. */
   readonly sent: Readonly<Record<string, number>>;
   readonly received: Readonly<Record<string, number>>;

@@ -15,7 +15,9 @@ export function staleReads(trial: Episode, model: Model): readonly string[] {
   const stale = usual.filter(([read, fields]) => fields.some((field) => isOld(read, field)));
   // A missing optional row explains an old field, but not a request that no read shows at all.
   const isInvisible = usual.every(([read, fields]) => fields.every((field) => isOld(read, field)));
-  return missing.length === 0 || isInvisible ? stale.map(([read]) => read) : [];
+  // Without a cache that could be stale, the reads show only the missing rows.
+  const mayHaveCache = new Set(trial.begin.writes?.map(({ to }) => to)).size > 1;
+  return missing.length === 0 || (isInvisible && mayHaveCache) ? stale.map(([read]) => read) : [];
 }
 
 /**

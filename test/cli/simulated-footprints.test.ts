@@ -112,6 +112,16 @@ it('passes a whole transfer, a charge with a key and a checked invalidation', LO
   expect([verdict, footprints.swept]).toEqual(['valid', ['transfer', 'gift', 'reset']]);
 });
 
+nightlyTest('omits a read that would do the work of its request', LONG, async () => {
+  const { verdict, footprints } = await sweep(`disturbed ${MONEY}`);
+  expect([verdict, footprints.swept]).toEqual(['valid', ['ensure', 'reset']]);
+});
+
+it('reaches the call of a saved plan that a filled cache would avoid', LONG, async () => {
+  const flags = '--config ../money/ordeal.yaml --plan ../money/cache-miss.json';
+  expect((await ordeal(`run disturbed ${flags}`)).exitCode).toBe(0);
+});
+
 it.each(['run correct', 'sweep correct --points files'])('refuses %s', async (command) => {
   const { exitCode, stderr } = await ordeal(command);
   expect([exitCode, stderr]).toEqual([254, expect.stringContaining('add checks')]);

@@ -202,6 +202,7 @@ export class FootprintClient {
       return {
         request: (action.steps.at(-1) as Step).label,
         isRead: isRead(action),
+        readsFirst: readsFirst === true && action.reads.length > 0,
         ignored: watch.ignored,
       };
     }

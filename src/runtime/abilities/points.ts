@@ -61,6 +61,8 @@ export interface MessageIds {
   readonly key?: string;
   /** The others, by the name of their field. */
   readonly fields: Readonly<Record<string, string>>;
+  /** The fields that name the kind of write, and those with a negative number. */
+  readonly purpose?: string;
 }
 
 export interface CallReply {

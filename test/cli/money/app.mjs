@@ -39,6 +39,11 @@ const routes = {
     await cache.set(`balance:${name}`, JSON.stringify(rows[0]));
     return rows[0];
   },
+  // Both a page and a button create the account if it is missing.
+  ensure: (name) =>
+    pool.query('INSERT INTO accounts VALUES ($1, 0) ON CONFLICT DO NOTHING', [name]).then(ignore),
+  // Its calls depend on whether a read has filled the cache.
+  'checked-reset': (name) => routes.balance(name).then(() => reset(name)),
   transfer: (name) => transfer(name, pool),
   async 'atomic-transfer'(name) {
     const client = await pool.connect();

@@ -19,3 +19,13 @@ systems:
       reset:
         steps: [{ post: "/open/{id}" }, { post: "/strict-reset/{id}" }]
         reads: [{ get: "/balance/{id}" }]
+  disturbed:
+    compose: ./compose.yaml
+    clientServices: [app]
+    actions:
+      ensure:
+        steps: [{ post: "/ensure/{id}" }]
+        reads: [{ get: "/ensure/{id}" }]
+      reset:
+        steps: [{ post: "/open/{id}" }, { post: "/checked-reset/{id}" }]
+        reads: [{ get: "/balance/{id}" }]

@@ -1,6 +1,6 @@
 // Amounts, outside writes and stale reads, from rows and HTTP messages to the class of damage.
 
-import { describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { Episodes, SAMPLES } from '../../../checkers/footprints/episodes.ts';
 import { assess } from '../../../checkers/footprints/findings.ts';
 import { READ_FOOTPRINT } from '../../../checkers/footprints/reading.ts';
@@ -11,8 +11,8 @@ import { DeliveryLog } from '../../../src/run/points/footprints/delivery-log.ts'
 import { idsInMessage } from '../../../src/runtime/calls/http-ids.ts';
 
 const maker = new FactMaker();
-const move = (step, column = 'balance') => ({
-  table: 'accounts',
+const move = (step, column = 'balance', table = 'accounts') => ({
+  table,
   before: { [column]: 100 },
   after: { [column]: 100 + step },
 });
@@ -36,7 +36,7 @@ const usually = (once, twice) => () => [...acknowledged(once), reading('repeat',
 function classOf(sample, [head, ...rest], ...later) {
   const fault = { id: 'f', effect: head.responses.length > 1 ? 'hold' : 'error' };
   const samples = Array.from({ length: SAMPLES }, (_, n) => sample(n + 1));
-  const begin = { stage: 'begin', writes: samples[0][0].deliveries };
+  const begin = { stage: 'begin', writes: samples[0][0].writes ?? samples[0][0].deliveries };
   const episodes = new Episodes();
   for (const [index, readings] of [...samples, [{ ...head, fault }, ...rest], ...later].entries()) {
     for (const each of [begin, ...readings, { stage: 'end', isServing: true }]) {
@@ -53,20 +53,21 @@ describe('amounts', () => {
   const DEBIT = [move(-30), entry(-30)];
   const TWO_DEBITS = [move(-60), entry(-30), entry(-30)];
   const debit = usually(DEBIT, TWO_DEBITS);
-  const counted = (step) => usually([move(step), ORDER], [move(2 * step), ORDER, ORDER]);
+  const size = (step) => move(step, 'size');
+  const counted = (step) => usually([size(step), ORDER], [size(2 * step), ORDER, ORDER]);
   const PAIR = [entry(-30), entry(30)];
 
   it.each([
     ['half-applied', 'a lost update', debit, twins([move(-30), entry(-30), entry(-30)])],
     ['half-applied', 'a lost twin', usually([move(5)], [move(10)]), twins([move(5)])],
     ['half-applied', 'a retry that is normally merged', usually(DEBIT, DEBIT), retried(TWO_DEBITS)],
-    ['half-applied', 'a stock that falls twice', counted(-1), retried([move(-2), ORDER])],
+    ['half-applied', 'a stock that falls twice', counted(-1), retried([size(-2), ORDER])],
     ['half-applied', 'an unbalanced ledger', usually(PAIR, PAIR), retried([entry(-30), ...PAIR])],
-    ['retry-differs', 'a counter that rises twice', counted(1), retried([move(2), ORDER])],
+    ['retry-differs', 'a counter that rises twice', counted(1), retried([size(2), ORDER])],
     ['retry-differs', 'a reversal', debit, retried([...DEBIT, ...PAIR])],
-    ['partly-stored', 'a missing log', counted(-30), acknowledged([move(-30)])],
+    ['partly-stored', 'a missing log', counted(-30), acknowledged([size(-30)])],
     ['partly-stored', 'a missing statistic', counted(512), acknowledged([ORDER])],
-    ['partly-stored', 'a recalculated size', counted(512), acknowledged([move(70), ORDER])],
+    ['partly-stored', 'a recalculated size', counted(512), acknowledged([size(70), ORDER])],
     ['partly-stored', 'a cancellation', debit, acknowledged(PAIR)],
     ['partly-stored', 'pending work', debit, [reading('first', [move(-30)], [202])]],
     [
@@ -77,6 +78,67 @@ describe('amounts', () => {
     ],
   ])('reports %s for %s', (expected, _, sample, trial) => {
     expect(classOf(sample, trial)).toBe(expected);
+  });
+
+  /** `rows` returns the changes of n requests. */
+  const linear = (rows) => usually(rows(1), rows(2));
+  const copies = (n, ...rows) => Array(n).fill(rows).flat();
+  const stock = (step) => move(step, 'stock', 'products');
+  const sale = (n) => [stock(-n), ...copies(n, ORDER)];
+  const debits = (n) => [move(-30 * n), ...copies(n, entry(-30))];
+  const AUDIT = row('audit_log', { amount: 30 });
+  const audited = linear((n) => [...debits(n), ...copies(n, AUDIT)]);
+  const order = (status) => [row('orders', { status }), row('items', { quantity: 2 })];
+  const saga = linear((n) => [stock(-2 * n), ...copies(n, ...order('paid'))]);
+  const limit = (n) => move(-n, 'remaining', 'RateLimits');
+  const cart = (n) => [stock(-2 * n), row('cart', { quantity: 2 * n })];
+  const seats = (n) => move(n, 'seatsTaken', 'shows');
+  const CHECKOUT = [ORDER, { table: 'carts', before: {}, after: null }];
+  const KEY = row('idempotency_keys');
+  const merged = (rows) => usually(rows, rows);
+
+  it.each([
+    [
+      'a statistic beside a stock',
+      linear((n) => [...sale(n), move(n, 'orders')]),
+      acknowledged(sale(1)),
+    ],
+    [
+      'a missing sum',
+      linear((n) => [...debits(n), move(30 * n, 'volume', 'daily_stats')]),
+      acknowledged(DEBIT),
+    ],
+    ['a missing log of the amount', audited, acknowledged(DEBIT)],
+    ['a log of each attempt', audited, retried([...DEBIT, AUDIT, AUDIT])],
+    ['a rate limit', linear((n) => [limit(n), ...copies(n, ORDER)]), retried([limit(2), ORDER])],
+    [
+      'the items of a cancelled order',
+      saga,
+      retried([stock(-2), ...order('failed'), ...order('paid')]),
+    ],
+    [
+      'a refund in its own table',
+      debit,
+      retried([...DEBIT, entry(-30), row('refunds', { amount: 30 })]),
+    ],
+    ['an upsert', linear((n) => [...cart(n), ...copies(n, ORDER)]), retried([...cart(2), ORDER])],
+    ['a twin that is redirected', debit, [reading('first', DEBIT, [303, 201])]],
+  ])('tolerates %s', (_, sample, trial) => {
+    expect(classOf(sample, trial)).toMatch(/^(partly-stored|retry-differs|race)$/);
+  });
+
+  it.each([
+    [
+      'a seat that is taken twice',
+      linear((n) => [seats(n), ...copies(n, ORDER)]),
+      retried([seats(2), ORDER]),
+    ],
+    ['a checkout of one item', merged([stock(-1), ...CHECKOUT]), retried([stock(-2), ...CHECKOUT])],
+    ['a sale that leaves the stock', linear(sale), acknowledged([ORDER])],
+    ['a key that is stored before the work', merged([KEY, ...DEBIT]), retried([KEY])],
+    ['a second entry beside a logged error', debit, retried([...DEBIT, entry(-30), AUDIT])],
+  ])('fails %s', (_, sample, trial) => {
+    expect(classOf(sample, trial)).toBe('half-applied');
   });
 
   it.each([30, 0.1])('agrees with counting the parts of a transfer of %d', (amount) => {
@@ -94,11 +156,16 @@ describe('amounts', () => {
 });
 
 describe('outside writes', () => {
-  const log = new DeliveryLog();
+  let log = new DeliveryLog();
+  beforeEach(() => {
+    log = new DeliveryLog();
+  });
   function deliver(...writes) {
     log.open();
     for (const {
       name = 'POST /charges',
+      from = 'app',
+      to = 'bank',
       header = '',
       body = {},
       reply = {},
@@ -107,7 +174,7 @@ describe('outside writes', () => {
       const text = typeof body === 'string' ? body : JSON.stringify(body);
       const ids = idsInMessage(`HTTP/1.1 200 OK\r\n\r\n${JSON.stringify(reply)}`);
       const call = {
-        ...{ from: 'app', to: 'bank', name, role: 'write', protocol: 'http' },
+        ...{ from, to, name, role: 'write', protocol: 'http' },
         ids: idsInMessage(`${name} HTTP/1.1\r\n${header}\r\n\r\n${text}`),
         send: (_, onReply) => onReply({ status, ids }),
       };
@@ -140,6 +207,17 @@ describe('outside writes', () => {
     ],
     ['delivered-again', 'a reference', (n) => ({ body: { reference: n } }), {}],
     ['delivered-again', 'a lookup', () => ({ name: 'POST /oauth/token' }), {}],
+    ['delivered-again', 'a calculation', () => ({ name: 'POST /tax/calculate' }), {}],
+    ['delivered-again', 'telemetry', () => ({ name: 'POST /v1/metrics' }), {}],
+    [
+      'delivered-again',
+      'another type',
+      () => ({ body: { type: 'sale' } }),
+      { body: { type: 'void' } },
+    ],
+    ['delivered-again', 'another sign', () => ({ body: { delta: -2 } }), { body: { delta: 2 } }],
+    ['delivered-twice', 'the same subject', (n) => ({ body: { subject: `Order ${n}` } }), {}],
+    ['delivered-twice', 'a trace', (n) => ({ header: `X-Trace-Id: t${n}` }), {}],
     ['valid', 'a key in a header', keyed, {}],
     ['valid', 'a key in JSON', (n) => ({ body: { idempotencyKey: `k${n}` } }), {}],
     ['valid', 'a key in a form', (n) => ({ body: `idempotency_key=k${n}&a=1` }), {}],
@@ -148,6 +226,16 @@ describe('outside writes', () => {
   ])('reports %s for a repetition with %s', (expected, _, write, second) => {
     const deliveries = deliver(write(99, 99), { ...write(99, 99), ...second });
     expect(classOf(repeatable(write), acknowledged([ORDER], deliveries))).toBe(expected);
+  });
+
+  it('fails a double charge at a provider that calls back', () => {
+    const deliveries = deliver({}, { from: 'bank', to: 'app', name: 'POST /webhook' }, {});
+    expect(
+      classOf(
+        repeatable(() => ({})),
+        acknowledged([ORDER], deliveries),
+      ),
+    ).toBe('delivered-twice');
   });
 
   const chargedAgain = (...between) => [
@@ -176,7 +264,13 @@ describe('stale reads', () => {
     statuses: { 'GET /': 200 },
     changed: { 'GET /': changedFields(view(OLD), view(body)) },
   });
-  const sample = (body) => () => [...usually(ROWS, ROWS)(), shows(body)];
+  const sample =
+    (body, writes = [{ to: 'db' }, { to: 'cache' }]) =>
+    () => [
+      { ...reading('first', ROWS, [201]), writes },
+      reading('repeat', ROWS, [201]),
+      shows(body),
+    ];
   const stored = (...bodies) => [...acknowledged(ROWS), ...bodies.map(shows)];
 
   it.each([
@@ -190,6 +284,11 @@ describe('stale reads', () => {
     ['valid', 'a failed request', [reading('first', ROWS, [500]), shows(OLD)]],
   ])('reports %s for %s', (expected, _, trial) => {
     expect(classOf(sample(NEW), trial)).toBe(expected);
+  });
+
+  it('excuses a read of a missing log if the request writes to no cache', () => {
+    const trial = [...acknowledged([ORDER]), shows(OLD)];
+    expect(classOf(sample(NEW, [{ to: 'db' }]), trial)).toBe('partly-stored');
   });
 
   it('excuses a read that is also old without a fault, before the trial or right after it', () => {

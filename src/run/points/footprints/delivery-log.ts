@@ -6,7 +6,9 @@ import { CLIENT, type HeldCall, type MessageIds } from '../../../runtime/abiliti
 const QUEUE_WRITE = /^([LR]PUSH|XADD|basic\.publish)\b/;
 /** Many APIs use POST for these reads. The wire cannot show that they have no effect. */
 const LOOKUP =
-  /[/_-](search|query|lookup|quotes?|rates?|validate|verify|check|score|token|introspect)\/?$/i;
+  /[/_-](search|query|lookup|quotes?|rates?|validate|verify|check|score|token|introspect|calculate|estimate|preview|evaluate|convert|render)\/?$/i;
+/** These record each attempt. */
+const TELEMETRY = /\/(logs?|metrics|traces|spans|track|analytics|audit)\/?$/i;
 /** Bounds a reading of a request that writes in a loop. */
 const DELIVERIES_MAX = 1_000;
 
@@ -15,6 +17,8 @@ export class DeliveryLog {
   readonly #numbers = new Map<string, number>();
   /** The services that have written to a database or to a further service. */
   readonly #forwarders = new Set<string>();
+  /** Each caller with its receiver. A write in the other direction is a callback, and forwards nothing. */
+  readonly #links = new Set<string>();
   #accepted: Delivery[] | null = null;
 
   open(): void {
@@ -35,7 +39,10 @@ export class DeliveryLog {
     const { from, to, name, role, protocol, ids } = call;
     const accepted = this.#accepted;
     if (accepted === null || from === CLIENT || role !== 'write') return call;
-    if (protocol !== 'redis' && protocol !== 'opaque') this.#forwarders.add(from);
+    if (protocol !== 'redis' && protocol !== 'opaque' && !this.#links.has(`${to} ${from}`)) {
+      this.#links.add(`${from} ${to}`);
+      this.#forwarders.add(from);
+    }
     if (!protocol.startsWith('http') && !QUEUE_WRITE.test(name)) return call;
     const send: HeldCall['send'] = (holdsReply, onReply) =>
       call.send(holdsReply, (reply) => {
@@ -44,6 +51,7 @@ export class DeliveryLog {
             ...{ to, name, repetition: repetitionOf(call) },
             ...{ sent: this.#numbered(ids), received: this.#numbered(reply.ids) },
             ...(ids?.key !== undefined && { key: this.#numberOf(ids.key) }),
+            ...(ids?.purpose !== undefined && { purpose: this.#numberOf(ids.purpose) }),
           });
         }
         onReply(reply);
@@ -65,5 +73,6 @@ export class DeliveryLog {
 
 function repetitionOf({ name, ids }: HeldCall): Delivery['repetition'] {
   if (/^(PUT|DELETE) /.test(name)) return 'safe';
-  return ids !== undefined && name.startsWith('POST ') && !LOOKUP.test(name) ? 'unsafe' : 'unknown';
+  if (LOOKUP.test(name) || TELEMETRY.test(name)) return 'unknown';
+  return ids !== undefined && name.startsWith('POST ') ? 'unsafe' : 'unknown';
 }

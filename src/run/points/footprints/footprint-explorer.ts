@@ -120,7 +120,9 @@ export class FootprintExplorer implements Explorer {
 
   #begin({ stepper }: Driving): Sampler {
     this.#variants = (stepper.work.probes as Probes).variants();
-    this.#sampler = new Sampler(stepper, this.#watch, this.#calls.tracker);
+    this.#sampler = new Sampler(stepper, this.#watch, this.#calls.tracker, () =>
+      this.#search?.sightings.splice(0),
+    );
     return this.#sampler;
   }
 
@@ -156,7 +158,12 @@ export class FootprintExplorer implements Explorer {
           ? keyOf(target)
           : JSON.stringify([action, (target.point as CallPoint).values]);
       misses.set(key, (misses.get(key) ?? 0) + 1);
-      if ((misses.get(key) as number) >= MISSES_MAX) targets.giveUp(target);
+      if ((misses.get(key) as number) >= MISSES_MAX) {
+        // A saved plan may name a call that occurs only if no read has filled a cache.
+        const variant = table === null && this.#variantOf(sampler, target.point as CallPoint);
+        if (variant && (await sampler.omitEarlyReads(variant))) misses.delete(key);
+        else targets.giveUp(target);
+      }
       await stepper.sleep(1);
     }
     this.#assess(sampler, driving);

@@ -55,10 +55,14 @@ export class Sampler {
   readonly #tracker: CallTracker;
   readonly #writes = new Map<string, readonly WrittenCall[]>();
   readonly #constantWrites = new Map<string, readonly [string, Statement][]>();
-  /** The variants whose request fails if their reads precede it, as when a read replaces a token. */
+  /** The variants whose reads disturb their request, as by replacing a token or doing its work. */
   readonly #withoutEarlyReads = new Set<string>();
+  readonly #withEarlyReads = new Set<string>();
+  readonly #onRelearn: () => void;
 
-  constructor(stepper: Stepper, watch: RequestWatch, tracker: CallTracker) {
+  /** `onRelearn` is called when the requests of a variant so far no longer apply. */
+  constructor(stepper: Stepper, watch: RequestWatch, tracker: CallTracker, onRelearn: () => void) {
+    this.#onRelearn = onRelearn;
     this.stepper = stepper;
     this.watch = watch;
     this.#tracker = tracker;
@@ -90,6 +94,7 @@ export class Sampler {
       writes: this.#writes.get(key) ?? [],
       readsFirst: !this.#withoutEarlyReads.has(key),
     });
+    if (reading?.readsFirst) this.#withEarlyReads.add(key);
     return reading && request;
   }
 
@@ -173,10 +178,23 @@ export class Sampler {
   /** Returns the reason if there is no stable footprint. */
   async learn(variant: Variant): Promise<Model | string> {
     const model = await this.#learn(variant);
+    return typeof model === 'string' && (await this.omitEarlyReads(variant))
+      ? this.#learn(variant)
+      : model;
+  }
+
+  /** Starts again without reads before the request. Returns false if there were none. */
+  async omitEarlyReads(variant: Variant): Promise<boolean> {
     const key = variantKey(variant);
-    if (this.writesOf(variant) !== undefined || this.#withoutEarlyReads.has(key)) return model;
+    // An earlier trial needs the footprint that it began with.
+    if (this.episodes.trials.some(({ begin }) => begin.variant === key)) return false;
+    if (!this.#withEarlyReads.delete(key)) return false;
     this.#withoutEarlyReads.add(key);
-    return this.#learn(variant);
+    this.#writes.delete(key);
+    this.#constantWrites.delete(key);
+    this.#onRelearn();
+    await this.findWrites(variant);
+    return true;
   }
 
   async #learn(variant: Variant): Promise<Model | string> {
