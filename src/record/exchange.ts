@@ -2,7 +2,7 @@
 
 import type { IncomingHttpHeaders } from 'node:http';
 
-/** A database write during a request, or just after its response. */
+/** A write during a request, or just after its response. */
 export interface SeenWrite {
   /** Identifies the statement, without its values. */
   readonly key: string;
@@ -10,6 +10,8 @@ export interface SeenWrite {
   readonly name: string;
   /** It may also write tables that its name does not show. */
   readonly writesOthers?: true;
+  /** It goes to a cache, a queue or another service, and not to a database. */
+  readonly isOutside?: true;
   /** Whether this request, and no other, was in progress. */
   readonly isSole: boolean;
 }

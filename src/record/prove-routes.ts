@@ -1,134 +1,184 @@
-// Chooses for each recorded route an action that changes rows and can be repeated, alone and among
-// the others.
+// Chooses for each recorded route an action that can be repeated, alone and among the others.
 
 import type { ActionDefinition } from '../config/rules/definition.ts';
-import type { UntestedWrite } from '../sweep/types.ts';
-import type { DraftRoute } from './actions/index.ts';
-import type { SeenWrite } from './exchange.ts';
+import type { SkippedWrite, UntestedWrite } from '../sweep/types.ts';
+import type { Call } from './actions/call.ts';
+import { type Draft, obstacleOf, sequenceOf } from './actions/draft.ts';
+import type { DraftRoute, Recording } from './actions/index.ts';
+import { withReads } from './actions/own-test.ts';
+import { endsSession, isLogin } from './actions/purpose.ts';
+import { requestOf } from './actions/routes.ts';
 import type { Actions } from './recorded-config.ts';
-import type { Attempt } from './try-action.ts';
-import { type Observation, WriteEvidence } from './write-evidence.ts';
-
-export type ObservedAttempt = Attempt & Partial<Observation>;
-
-export interface ProvingStack {
-  /** The keys of the statements that ran while no request was in progress. */
-  readonly detached: ReadonlySet<string>;
-  /** With `watched`, it observes the last step, and the tables of these writes. */
-  attempt(action: ActionDefinition, watched?: readonly SeenWrite[]): Promise<ObservedAttempt>;
-  /** The next attempt gets a fresh stack. */
-  discard(): Promise<void>;
-}
+import { type FailedReplay, Grade, isBetter, type ProvingStack, type Replay, Replayer } from './replayer.ts';
+import { failureText, type Role, roleOf } from './route-role.ts';
+import { searchAction } from './search-action.ts';
 
 export interface ProvenRoutes {
   readonly actions: Actions;
   readonly untested: readonly UntestedWrite[];
+  readonly skipped: readonly SkippedWrite[];
+  readonly failed: readonly FailedReplay[];
 }
 
-const REPEATS = 3;
-const NO_CHANGE = 'its replays change no row';
+export interface Proving {
+  progress(text: string): void;
+  /** The time that is left for finding actions. */
+  remainingMs(): number;
+}
 
-export async function proveRoutes(
-  routes: readonly DraftRoute[],
-  stack: ProvingStack,
-  progress?: (text: string) => void,
-): Promise<ProvenRoutes> {
-  const prover = new Prover(stack, new WriteEvidence(routes, stack.detached));
+/** Of a route's requests, so many are compared, and so many are tried. The rest are rarely different. */
+const REQUESTS_MAX = { compared: 24, tried: 3 };
+/** A route that cannot be replayed must leave most of the remaining time to the others. */
+const ROUTE_SHARE = 1 / 4;
+
+export function untestedWrite(name: string, request: string, reason: string): UntestedWrite {
+  return { signature: `footprints/untested:${name}`, request, text: `${request} was not tested: ${reason}` };
+}
+
+export async function proveRoutes(recording: Recording, stack: ProvingStack, proving: Proving): Promise<ProvenRoutes> {
+  const { routes } = recording;
+  const prover = new Prover(new Replayer(recording, stack), proving);
   for (const [index, route] of routes.entries()) {
-    progress?.(`route ${index + 1} of ${routes.length}: ${route.request}`);
+    if (proving.remainingMs() > 0) proving.progress(`route ${index + 1} of ${routes.length}: ${route.request}`);
     await prover.choose(route);
   }
-  if (prover.chosen.size > 0) progress?.('checking that the routes work in another order');
-  await prover.checkOrder();
-  return {
-    actions: Object.fromEntries(prover.chosen),
-    untested: routes.flatMap((route) => prover.untestedOf(route) ?? []),
-  };
+  return prover.finish();
 }
 
 class Prover {
-  readonly chosen = new Map<string, ActionDefinition>();
-  readonly #reasons = new Map<string, string>();
-  readonly #stack: ProvingStack;
-  readonly #evidence: WriteEvidence;
+  /** The best replay of each route, or the reason why there is none. */
+  readonly #results = new Map<DraftRoute, Replay | string>();
+  readonly #needs = new Map<Call, readonly Call[]>();
+  readonly #replayer: Replayer;
+  readonly #proving: Proving;
+  #choices: Draft['choices'] = {};
+  /** An action that has worked, and so shows whether the stack still does. */
+  #control: ActionDefinition | undefined;
 
-  constructor(stack: ProvingStack, evidence: WriteEvidence) {
-    this.#stack = stack;
-    this.#evidence = evidence;
+  constructor(replayer: Replayer, proving: Proving) {
+    this.#replayer = replayer;
+    this.#proving = proving;
   }
 
-  /** A write that changes no row keeps its first repeatable action, for the sweep to assess. */
   async choose(route: DraftRoute): Promise<void> {
-    const { name, candidates, primed = [], isRead } = route;
-    for (const candidate of [...candidates, ...primed]) {
-      if (primed.includes(candidate) && !this.chosen.has(name)) return;
-      const { action, failure, change } = await this.#repeat(route, candidate);
-      if (failure === null) this.chosen.set(name, action);
-      else if (!this.#reasons.has(name)) this.#reasons.set(name, failure);
-      if (failure === null && change === 'rows') return;
-      if (isRead && change !== undefined && !this.#evidence.unexplained(route)) return;
+    const { remainingMs } = this.#proving;
+    const replayer = this.#replayer;
+    const reservedMs = remainingMs() * (1 - ROUTE_SHARE);
+    for (const call of route.calls) this.#needs.delete(call);
+    const drafts = reservedMs > 0 ? this.#draftsOf(route) : 'the time for replays ended before its turn; raise --budget';
+    if (typeof drafts === 'string') return void this.#results.set(route, drafts);
+    const writes = replayer.recording.routes
+      .filter((each) => !(this.#results.get(each) as Replay | undefined)?.failure)
+      .flatMap(({ calls }) => calls)
+      .filter((call) => call.succeeded && (call.isWrite || replayer.expectedOf(call).length > 0))
+      .sort((a, b) => a.index - b.index);
+    const isOver = (): boolean => remainingMs() < reservedMs;
+    const repair = (replay: Replay): Promise<boolean> => this.#repair(replay);
+    let best: Replay | undefined;
+    for (const draft of drafts) {
+      const replay = await searchAction(draft, { replayer, route, writes, isOver, repair });
+      if (best === undefined || isBetter(replay, best)) best = replay;
+      this.#results.set(route, best);
+      const isLasting = best.grade === Grade.changesRows && best.drained.length === 0;
+      if (isLasting || isOver() || roleOf(route, best, replayer).kind === 'read') break;
     }
+    if (best?.failure !== null) return void (await this.#repair());
+    this.#needs.set(best.draft.target, best.draft.kept);
+    this.#choices = best.draft.choices;
+    if (!route.isRead) this.#control = best.action;
   }
 
-  /** The reverse order reveals an action that needs the data of an earlier one. */
-  async checkOrder(): Promise<void> {
-    const { chosen } = this;
-    for (let checked = 0; chosen.size > 0 && chosen.size !== checked; ) {
-      checked = chosen.size;
-      await this.#stack.discard();
-      for (const name of [...[...chosen.keys()].reverse(), ...chosen.keys()]) {
-        const candidate = chosen.get(name);
-        if (candidate === undefined) continue;
-        const { failure } = await this.#stack.attempt(withoutReads(candidate));
-        if (failure === null) continue;
-        chosen.delete(name);
-        this.#reasons.set(name, `it depends on the order of the other routes (${failure})`);
-      }
-    }
+  /** The request with the most writes comes first, then one whose effect the test reads. */
+  #draftsOf({ calls }: DraftRoute): readonly Draft[] | string {
+    if (calls[0]?.verb === 'WEBSOCKET') return 'Ordeal cannot replay the messages that its clients sent';
+    const writesOf = (call: Call): number => this.#replayer.expectedOf(call).length;
+    const needs = new Map(this.#needs);
+    const all = calls
+      .filter(({ succeeded }) => succeeded)
+      .sort((a, b) => writesOf(b) - writesOf(a))
+      .slice(0, REQUESTS_MAX.compared)
+      .map((target): Draft => ({ target, kept: [], needs, choices: this.#choices }));
+    const isRead = ({ index }: Call): number => Number(this.#replayer.recording.calls[index + 1]?.isWrite === false);
+    const ranked = all
+      .filter((draft) => !obstacleOf(draft))
+      .sort((a, b) => writesOf(b.target) - writesOf(a.target) || isRead(b.target) - isRead(a.target) || sequenceOf(a).length - sequenceOf(b).length);
+    const shapes = ranked.map((draft) => String([sequenceOf(draft).map(requestOf), draft.target.slots.map(({ key }) => key)]));
+    const distinct = ranked.filter((_, index) => shapes.indexOf(shapes[index] ?? '') === index);
+    if (ranked.length > 0) return [...new Set([...distinct, ...ranked])].slice(0, REQUESTS_MAX.tried);
+    const statuses = new Set(calls.map(({ exchange }) => exchange.status || 'none'));
+    return (all[0] && obstacleOf(all[0])) ?? `it never succeeded in the tests (status: ${[...statuses].sort().join(', ')})`;
   }
 
-  untestedOf(route: DraftRoute): UntestedWrite | undefined {
-    const { name, request, obstacle, isRead } = route;
-    const write = isRead ? this.#evidence.unexplained(route) : undefined;
-    if (this.chosen.has(name) || (isRead && write === undefined)) return undefined;
-    const suspicion = write ? `\`${write.name}\` ran during it, but ` : '';
-    return {
-      signature: `footprints/untested:${name}`,
-      request,
-      text: `${request} was not tested: ${suspicion}${this.#reasons.get(name) ?? obstacle}`,
+  /** A replay may have changed a password or deleted a user that the other routes need. */
+  async #repair(replay?: Replay): Promise<boolean> {
+    const { stack } = this.#replayer;
+    const control = this.#control;
+    const isBroken = replay?.failure?.status === 401 || (control !== undefined && (await stack.attempt(control)).failure !== null);
+    if (isBroken) await stack.discard();
+    return isBroken;
+  }
+
+  #roleOf(route: DraftRoute): Role {
+    return roleOf(route, this.#results.get(route) ?? '', this.#replayer);
+  }
+
+  /** On a fresh stack, the reverse order reveals an action that used the data of earlier replays. */
+  async #checkOrder(): Promise<Actions> {
+    const { recording, stack } = this.#replayer;
+    const writing = new Set(recording.routes.flatMap((route) => (this.#roleOf(route).kind === 'read' ? [] : route.calls)));
+    const isRead = (call: Call): boolean => !writing.has(call) && !isLogin(call) && !endsSession(call);
+    const swept = recording.routes.filter((route) => this.#roleOf(route).kind === 'swept');
+    const actions = new Map<DraftRoute, ActionDefinition>();
+    const confirm = async (route: DraftRoute, stepsMax?: number): Promise<boolean> => {
+      const role = this.#roleOf(route);
+      if (role.kind !== 'swept') return false;
+      const draft = withReads(role.replay.draft, recording.calls, isRead, stepsMax);
+      const { grade, action } = await this.#replayer.replay(route, draft, () => true);
+      if (grade >= role.replay.grade) actions.set(route, action);
+      return actions.has(route);
     };
-  }
-
-  async #repeat(route: DraftRoute, candidate: ActionDefinition): Promise<ObservedAttempt> {
-    const mustChange = route.isRead || this.chosen.has(route.name);
-    let attempt: ObservedAttempt = { action: candidate, failure: null };
-    for (let done = 0; done < REPEATS; done++) {
-      const watched = this.#evidence.writesOf(route);
-      const tried = done === REPEATS - 1 ? candidate : withoutReads(candidate);
-      attempt = await this.#stack.attempt(tried, watched);
-      const { action, failure, change = 'none', writes = [] } = attempt;
-      if (failure !== null) {
-        if (done > 0) await this.#discardIfSpoiled(attempt);
-        return { action, failure: `it cannot be ${done ? 'repeated' : 'replayed'} (${failure})` };
-      }
-      this.#evidence.add(route, { ...attempt, writes, change });
-      // The table of a new statement was not watched.
-      const isComplete = done > 0 || this.#evidence.writesOf(route).length === watched.length;
-      if (mustChange && isComplete && change !== 'rows')
-        return { action, change, failure: NO_CHANGE };
+    if (swept.length === 0) return {};
+    this.#proving.progress('checking that the routes work in another order');
+    await stack.discard();
+    for (const route of swept.toReversed()) {
+      if (await confirm(route)) continue;
+      this.#control = [...actions.values()].at(-1);
+      await this.choose(route);
+      if (!(await confirm(route, 0)) && this.#roleOf(route).kind === 'swept')
+        this.#results.set(route, 'only some of its replays have the recorded effect');
     }
-    return attempt;
+    for (const [route, { reads, ...action }] of [...actions].reverse()) {
+      const { failure } = await this.#replayer.attempt(route, action, false);
+      if (failure === null) continue;
+      actions.delete(route);
+      this.#results.set(route, `it depends on the order of the other routes (${failureText(failure)})`);
+    }
+    return Object.fromEntries([...actions].reverse().map(([{ name }, action]) => [name, action]));
   }
 
-  /** The attempt may have changed a password or deleted a user that the other routes need. */
-  async #discardIfSpoiled({ isDenied }: Attempt): Promise<void> {
-    const control = [...this.chosen.values()].at(-1);
-    if (isDenied || !control || (await this.#stack.attempt(control)).failure !== null)
-      await this.#stack.discard();
+  async finish(): Promise<ProvenRoutes> {
+    const actions = await this.#checkOrder();
+    const { recording, failed, stack } = this.#replayer;
+    const { progress } = this.#proving;
+    const untested: UntestedWrite[] = [];
+    const skipped = new Map<string, SkippedWrite>();
+    const skip = (name: string, reason: string): void =>
+      void skipped.set(name + reason, { name, text: `\`${name}\` ${reason}, so it got no fault there` });
+    for (const { name } of recording.bookkeeping) skip(name, 'during reads looks like bookkeeping');
+    for (const route of recording.routes) {
+      const { request } = route;
+      const role = this.#roleOf(route);
+      if (role.kind === 'untested') untested.push(untestedWrite(route.name, request, role.reason));
+      else if (role.kind === 'read') {
+        if (!route.isRead) progress(`${request} changes no row, so it counts as a read`);
+        for (const { name } of role.aside) skip(name, `ran with ${request}, which changes no row`);
+      } else {
+        for (const { name, key } of role.replay.missing)
+          if (!stack.detached.has(key)) skip(name, `ran during ${request} in the tests, but not in its replays`);
+        for (const table of role.replay.drained)
+          progress(`${request} may use up seeded data in ${table}; seed enough for several hundred requests`);
+      }
+    }
+    return { actions, untested, skipped: [...skipped.values()], failed };
   }
-}
-
-/** The reads often cost more than the steps, and one attempt shows which of them work. */
-function withoutReads({ reads, ...action }: ActionDefinition): ActionDefinition {
-  return action;
 }

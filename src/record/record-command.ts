@@ -9,32 +9,39 @@ import { runTestCommand, type TestCommand } from './test-command.ts';
 import type { WriteWatch } from './write-watch.ts';
 
 const RECORDING_MIB_MAX = 256;
-/** The approximate size of an exchange's objects. */
-const OVERHEAD_BYTES = 1_024;
+/** The approximate size of an exchange's objects and traced values. It allows about 30,000 requests. */
+const OVERHEAD_BYTES = 8_192;
 const READS = ['GET', 'HEAD', 'OPTIONS'];
 const ADDRESS_HINT =
-  'send the requests to the address in ORDEAL_URL or BASE_URL, or name your variable with --url-variable';
+  'send the requests to the address in ORDEAL_URL (vitest overwrites BASE_URL), or name your variable with --url-variable';
+
+export interface RecordedCommand {
+  readonly exchanges: readonly Exchange[];
+  /** The number of requests after the recording was full. */
+  readonly omitted: number;
+  /** For example, `exited with code 1`. */
+  readonly failure: string | null;
+}
 
 export async function recordCommand(
   command: TestCommand,
   { wire, ...target }: Address & { readonly wire?: WriteWatch },
   signal: AbortSignal,
   limitMib: number = RECORDING_MIB_MAX,
-): Promise<readonly Exchange[]> {
+): Promise<RecordedCommand> {
   const problem = (text: string, hint: string): InputError =>
     new InputError({ message: `the command '${command.words[0]}' ${text}`, hint });
   const exchanges: Exchange[] = [];
-  const overflow = new AbortController();
+  let omitted = 0;
   let bytes = 0;
   const keep = (exchange: Exchange): void => {
+    if (bytes > limitMib * 2 ** 20) omitted++;
+    else exchanges.push(exchange);
     bytes += sizeOf(exchange);
-    if (bytes <= limitMib * 2 ** 20) exchanges.push(exchange);
-    else overflow.abort(problem(`exceeded the recording's ${limitMib} MiB`, 'run fewer tests'));
   };
   const proxy = await startProxy(target, keep, wire);
-  const either = AbortSignal.any([signal, overflow.signal]);
-  const failure = await runTestCommand(command, proxy.url, either).finally(proxy.close);
-  either.throwIfAborted();
+  const failure = await runTestCommand(command, proxy.url, signal).finally(proxy.close);
+  signal.throwIfAborted();
   const sent = count(exchanges.length, 'request');
   if (exchanges.length === 0)
     throw problem(`${failure ? `${failure} and ` : ''}sent no request to the stack`, ADDRESS_HINT);
@@ -43,13 +50,14 @@ export async function recordCommand(
       'the port named above must serve plain HTTP: list the HTTP port first in the Compose file, or choose another service with clientServices (docs/sweep-tests.md)';
     throw problem(`sent ${sent}, but got no response`, hint);
   }
-  if (failure !== null) {
+  const writes = exchanges.filter(({ method, writes }) => !READS.includes(method) || [...(writes?.values() ?? [])].some(({ isOutside }) => !isOutside));
+  if (failure !== null && writes.every(({ status }) => status === 0 || status >= 400)) {
     const hint = 'the tests must pass on a stack with empty volumes; their output is above';
     throw problem(`${failure} without any fault, after ${sent}`, hint);
   }
-  if (exchanges.every(({ method, writes }) => READS.includes(method) && !writes?.size))
+  if (writes.length === 0)
     throw problem(`sent ${sent}, but no write`, 'run tests that send POST, PUT, PATCH or DELETE');
-  return exchanges;
+  return { exchanges, omitted, failure };
 }
 
 function sizeOf({ body, responseBody, ...rest }: Exchange): number {

@@ -2,7 +2,8 @@
 
 import { realpathSync } from 'node:fs';
 import { join } from 'node:path';
-import { hostTimestamp } from '../base/clock.ts';
+import { stringify } from 'yaml';
+import { hostMonotonicMs, hostTimestamp } from '../base/clock.ts';
 import { InputError } from '../base/errors.ts';
 import { count, sentenceList } from '../base/text.ts';
 import { registryOf } from '../config/load-config.ts';
@@ -18,8 +19,8 @@ import { type Chosen, chooseParts } from '../spec/choose-parts.ts';
 import type { TestRequest } from '../spec/request.ts';
 import type { SkippedWrite, UntestedWrite } from '../sweep/types.ts';
 import { draftRoutes } from './actions/index.ts';
-import { RECORDED_CONFIG } from './file-names.ts';
-import { type ProvenRoutes, proveRoutes } from './prove-routes.ts';
+import { FAILED_REPLAYS, RECORDED_CONFIG } from './file-names.ts';
+import { type ProvenRoutes, proveRoutes, untestedWrite } from './prove-routes.ts';
 import { recordCommand } from './record-command.ts';
 import { type BaseSystem, configText } from './recorded-config.ts';
 import type { TestCommand } from './test-command.ts';
@@ -37,7 +38,7 @@ export interface RecordedSweep {
   readonly skipped: readonly SkippedWrite[];
 }
 
-interface FoundActions extends ProvenRoutes, Pick<RecordedSweep, 'skipped'> {
+interface FoundActions extends ProvenRoutes {
   readonly variables: readonly string[];
 }
 
@@ -52,20 +53,25 @@ export function chooseStack(base: BaseSystem, request: TestRequest): Chosen {
 /** Leaves the recorded secrets in `process.env`, where the config finds them. */
 export async function recordSweep(request: RecordingRequest): Promise<RecordedSweep> {
   const { base, chosen, seed, progress, warn } = request;
-  const { actions, untested, skipped, variables } = await findActions(request);
+  const { actions, untested, skipped, failed, variables } = await findActions(request);
   request.signal.throwIfAborted();
   const proven = Object.keys(actions).length;
   for (const { text } of untested) warn(text);
-  if (proven === 0) {
-    throw new InputError({
-      message: 'no write of the command can be repeated on a fresh stack',
-      hint: 'let the tests create their data through the API, or create it in setup (docs/sweep-tests.md)',
-    });
-  }
+  const unrepeatable = new InputError({
+    message: 'no write of the command can be repeated on a fresh stack',
+    hint: 'let the tests create their data through the API, or create it in setup (docs/sweep-tests.md)',
+  });
+  if (proven === 0 && failed.length === 0) throw unrepeatable;
   const { out = runDefaults.out } = chosen.request;
   const directory = realpathSync(
     createRunDirectory(out, base.name, `sweep-${hostTimestamp()}`, seed),
   );
+  if (failed.length > 0) {
+    const path = join(directory, FAILED_REPLAYS);
+    writeWholeFile(path, stringify(failed, { lineWidth: 0, aliasDuplicateObjects: false }));
+    if (untested.length > 0) warn(`the steps and response of each failed replay are in ${path}`);
+  }
+  if (proven === 0) throw unrepeatable;
   const text = configText(base, actions, directory);
   writeWholeFile(join(directory, RECORDED_CONFIG), text);
   progress(`${proven} of ${count(proven + untested.length, 'write route')} can be repeated`);
@@ -98,24 +104,41 @@ async function findActions(
 }
 
 async function recordAndProve(
-  { base, command, progress }: RecordingRequest,
+  { base, command, progress, warn }: RecordingRequest,
   stack: WatchedStack,
 ): Promise<FoundActions> {
+  const startMs = hostMonotonicMs();
   const target = { ...(await stack.address()), wire: stack.wire };
   const port = base.port ?? base.targets.clientServices[0]?.ports[0];
   progress(`running ${command.words[0]} against ${stack.node}, port ${port}`);
-  const exchanges = await recordCommand(command, target, stack.signal);
+  const { exchanges, omitted, failure } = await recordCommand(command, target, stack.signal);
   await stack.discard();
-  const { routes, secrets, bookkeeping } = draftRoutes(exchanges, stack.opaqueDatabases);
-  Object.assign(process.env, secrets);
-  const skipped = bookkeeping.map((name) => ({
-    name,
-    text: `\`${name}\` during reads looks like bookkeeping, so it got no fault there`,
-  }));
-  progress(`replaying ${count(routes.length, 'route')} from ${count(exchanges.length, 'request')}`);
+  const skipped: SkippedWrite[] = [];
+  if (failure !== null) {
+    const text = `the command '${command.words[0]}' ${failure} without any fault; requests that its failing tests did not reach are not swept`;
+    warn(text);
+    skipped.push({ name: 'the failing tests', text });
+  }
+  const recording = draftRoutes(exchanges, stack.wire.tables);
+  const { routes, calls, secrets } = recording;
+  const untested: UntestedWrite[] = [];
+  if (omitted > 0) {
+    const reason = `it was full after ${count(calls.length, 'request')}, and lacks ${omitted} more; run fewer tests`;
+    untested.push(untestedWrite('unrecorded', 'The end of the recording', reason));
+  }
+  if (stack.opaqueDatabases.length > 0 && calls.some(({ isWrite }) => !isWrite)) {
+    const reason = `the calls to ${stack.opaqueDatabases.join(', ')} cannot be decoded, so any read may write; make TLS optional`;
+    untested.push(untestedWrite('reads', 'GET *', reason));
+  }
+  progress(`replaying ${count(routes.length, 'route')} from ${count(calls.length, 'request')}`);
+  // The command may use half of the budget, and the search for actions half of the rest.
+  const endMs = (startMs + hostMonotonicMs()) / 2 + command.timeoutMs;
+  const remainingMs = (): number => endMs - hostMonotonicMs();
+  const proven = await proveRoutes(recording, stack, { progress, remainingMs });
   return {
-    ...(await proveRoutes(routes, stack, progress)),
-    skipped,
-    variables: Object.keys(secrets),
+    ...proven,
+    untested: [...proven.untested, ...untested],
+    skipped: [...skipped, ...proven.skipped],
+    variables: Object.keys(secrets.values),
   };
 }

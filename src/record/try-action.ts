@@ -3,7 +3,7 @@
 import { valuesOf } from '../../workloads/rules/actions.ts';
 import { assert, InputError } from '../base/errors.ts';
 import { createRandom, randomSeed } from '../base/random.ts';
-import { Flow } from '../clients/steps/flow.ts';
+import { Flow, looksSecret } from '../clients/steps/flow.ts';
 import type { Step, StepResult } from '../clients/steps/step.ts';
 import type { Scope } from '../clients/template.ts';
 import type { HookLinks } from '../config/definition.ts';
@@ -19,10 +19,17 @@ import type { BaseSystem } from './recorded-config.ts';
 export interface Attempt {
   /** After a success, it lacks the reads that did not work. */
   readonly action: ActionDefinition;
-  /** It never quotes a response, which may contain secrets. */
-  readonly failure: string | null;
-  /** Whether the application refused the credentials. */
-  readonly isDenied?: boolean;
+  readonly failure: Failure | null;
+}
+
+export interface Failure {
+  /** It never quotes the response. */
+  readonly text: string;
+  /** The index of the step. */
+  readonly step?: number;
+  readonly status?: number | undefined;
+  /** It may contain secrets. */
+  readonly response?: string | undefined;
 }
 
 export interface AttemptContext extends Pick<BaseSystem, 'folder' | 'targets'> {
@@ -48,7 +55,7 @@ export async function tryAction(
     return await performDraft(action, readDraft(action, context), context);
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    return { action, failure: error.message };
+    return { action, failure: { text: error.message } };
   }
 }
 
@@ -78,8 +85,13 @@ async function performDraft(
     }
     const result = await send();
     if (result.kind === 'ok') continue;
-    const isDenied = [401, 403].includes(result.reply?.http?.status ?? 0);
-    return { action, isDenied, failure: `${step.label} got ${responseText(result)}` };
+    const { http, text: body = result.text } = result.reply ?? {};
+    const sequence = steps.slice(0, steps.indexOf(step)).map(({ label }) => label);
+    const text = `${sequence.length > 0 ? `after ${sequence.join(', ')}: ` : ''}${step.label} got ${responseText(result)}`;
+    const response = Object.entries(flow.captures)
+      .filter(([name]) => looksSecret(name))
+      .reduce((rest, [, value]) => rest.replaceAll(String(value), '***'), http?.headers.get('location')?.split('?')[0] ?? body);
+    return { action, failure: { text, step: sequence.length, status: http?.status, response } };
   }
   const after = await Promise.all(reads.map(perform));
   const { reads: drafted = [], ...rest } = action;

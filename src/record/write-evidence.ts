@@ -1,7 +1,9 @@
 // Decides from the recording and the replays whether a database write belongs to a read route.
 
 import type { DraftRoute } from './actions/index.ts';
-import { tableOf } from './actions/writing-reads.ts';
+import { nearbyWritesOf } from './actions/writing-reads.ts';
+import { tableOf } from './actions/call.ts';
+import type { RowChange } from '../clients/changes/types.ts';
 import type { SeenWrite } from './exchange.ts';
 
 /** The effect of an action's last step. */
@@ -10,6 +12,8 @@ export interface Observation {
   readonly change: 'none' | 'timestamps' | 'rows';
   /** The tables in which timestamps advanced. */
   readonly touched?: readonly string[];
+  /** Absent if they could not be read. */
+  readonly rows?: readonly RowChange[];
 }
 
 export class WriteEvidence {
@@ -33,7 +37,8 @@ export class WriteEvidence {
     return [...(this.#writes.get(route)?.values() ?? [])];
   }
 
-  add(route: DraftRoute, { writes, change, touched = [] }: Observation): void {
+  add(route: DraftRoute, { writes: all, change, touched = [] }: Observation): void {
+    const writes = all.filter(({ isOutside }) => !isOutside);
     if (!route.isRead) return void this.#addOfWrite(route, writes);
     const own = writes.filter(({ key }) => this.#writes.get(route)?.has(key));
     this.#note(route, own);
@@ -46,14 +51,18 @@ export class WriteEvidence {
   }
 
   /** A write of this read that is not explained by bookkeeping, a job or another request. */
-  unexplained(route: DraftRoute): SeenWrite | undefined {
+  unexplained(route: DraftRoute, writes = this.writesOf(route)): SeenWrite | undefined {
     const isExplained = ({ key, isSole }: SeenWrite): boolean =>
       this.#harmless.has(key) ||
       this.#detached.has(key) ||
       this.#trailing.has(key) ||
       (!isSole && this.#attributed.has(key));
-    return this.#proven.get(route) ?? this.writesOf(route).find((write) => !isExplained(write));
+    return this.#proven.get(route) ?? writes.find((write) => !isExplained(write));
   }
+
+  isAttributed({ key }: SeenWrite): boolean {
+ return this.#attributed.has(key);
+}
 
   /** Tests do not wait for background work, so it overlaps their next request, whatever that is. */
   #addOfWrite(route: DraftRoute, writes: readonly SeenWrite[]): void {
@@ -61,7 +70,7 @@ export class WriteEvidence {
     if (writes.every(({ isSole }) => isSole)) return;
     const isOfWriteRoute = (key: string): boolean =>
       [...this.#writes].some(([{ isRead }, known]) => !isRead && known.has(key));
-    for (const { key } of route.nearby ?? []) if (isOfWriteRoute(key)) this.#trailing.add(key);
+    for (const key of new Set(nearbyWritesOf(route).map((write) => write.key))) if (isOfWriteRoute(key)) this.#trailing.add(key);
   }
 
   #note(route: DraftRoute, writes: readonly SeenWrite[]): void {

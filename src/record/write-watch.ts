@@ -1,8 +1,9 @@
-// Attributes the database writes on the wire to the requests in progress.
+// Attributes the writes on the wire to the requests in progress.
 
 import { createRealClock, hostMonotonicMs, sleep } from '../base/clock.ts';
 import { statementsOf } from '../clients/changes/sql-scope.ts';
 import { CLIENT, type HeldCall, mayWrite } from '../runtime/abilities/points.ts';
+import { tableOf } from './actions/call.ts';
 import type { SeenWrite } from './exchange.ts';
 
 const DATABASES: readonly HeldCall['protocol'][] = ['postgresql', 'mysql', 'mongodb'];
@@ -20,6 +21,8 @@ export class WriteWatch {
   readonly detached = new Set<string>();
   /** The services that got calls which cannot be decoded, such as encrypted ones. */
   readonly opaque = new Set<string>();
+  /** The tables that were read or written. */
+  readonly tables = new Set<string>();
   readonly #open = new Set<Writes>();
   #latest: { readonly writes: Writes; readonly endedMs: number } | undefined;
   /** Set if the first occurrence of each statement is delayed. */
@@ -67,11 +70,15 @@ export class WriteWatch {
     const { from, to, name, shape, protocol, writesOthers } = call;
     const isDatabase = from !== CLIENT && DATABASES.includes(protocol);
     if (from !== CLIENT && protocol === 'opaque') this.opaque.add(to);
-    if (isDatabase) this.#calls++;
+    const key = `${to} ${name} ${shape}`;
+    if (isDatabase) {
+      this.#calls++;
+      this.tables.add(tableOf(name));
+    } else if (from !== CLIENT && (mayWrite(call) || protocol === 'opaque'))
+      this.#attribute({ key, to, name, isSole: this.#open.size === 1, isOutside: true });
 
     if (!isDatabase || !mayWrite(call) || (!writesOthers && statementsOf([name]).length === 0))
       return void call.send(false, () => undefined);
-    const key = `${to} ${name} ${shape}`;
     const send = (): void => {
       this.#attribute({
         key,

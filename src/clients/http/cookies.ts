@@ -8,6 +8,15 @@ const SITE = 'https://localhost';
 
 export class Cookies {
   #jar: CookieJar | null = null;
+  readonly #others = new Map<string, Cookies>();
+
+  /** A separate set that lasts as long as this one. Without a name, it is this one. */
+  named(name: string | undefined): Cookies {
+    if (name === undefined) return this;
+    const cookies = this.#others.get(name) ?? new Cookies();
+    this.#others.set(name, cookies);
+    return cookies;
+  }
 
   /** Stores the cookies of a response, and returns their values. */
   async store({ url, headers }: HttpResponse): Promise<readonly string[]> {

@@ -141,7 +141,7 @@ export class Flow {
       const expiry = session?.expiry(identity, step, result) ?? null;
       if (expiry === 'renew' && mayRenew) return await work(signal, false);
       if (expiry === null || result.kind !== 'ok') {
-        const captured = await this.#capture(step, result, identity, signal);
+        const captured = await this.#capture(step, result, identity.cookies.named(step.cookieJar), signal);
         session?.record(identity, step, captured);
         return captured;
       }
@@ -175,7 +175,7 @@ export class Flow {
   async #capture(
     step: Step,
     result: StepResult,
-    { cookies }: Identity,
+    cookies: Cookies,
     signal: AbortSignal,
   ): Promise<StepResult> {
     const { links, isSecret = looksSecret } = this.#parts;

@@ -41,7 +41,8 @@ export function httpStep(
     const endpoint = stepEndpoint(links, node, step.port);
     const url = endpoint.url + mapPath(request.url);
     const headers = { ...identity?.headers, ...request.headers };
-    const cookie = identity?.cookies.header(url);
+    const cookies = identity?.cookies.named(step.cookieJar);
+    const cookie = cookies?.header(url);
     if (cookie) headers['cookie'] = [headers['cookie'], cookie].filter(Boolean).join('; ');
     const onOverdue = overdueHandler(links);
     const sent = await attempt(
@@ -50,8 +51,8 @@ export function httpStep(
     );
     if (isOutcome(sent) && sent.type !== 'ok') return { kind: 'unsent', ...sent.error };
     const response = sent as HttpResponse;
-    if (identity !== undefined && response.headers.has('set-cookie')) {
-      for (const value of await identity.cookies.store(response)) links.conceal?.(value);
+    if (cookies !== undefined && response.headers.has('set-cookie')) {
+      for (const value of await cookies.store(response)) links.conceal?.(value);
     }
     const result = classify(response, input);
     // A session renews its own tokens and cookies.

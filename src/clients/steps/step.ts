@@ -87,6 +87,7 @@ export interface Step extends StepKind {
   /** The instances of its service, or all nodes of a program. */
   readonly nodes: readonly NodeId[] | 'all';
   readonly usesSession: boolean;
+  readonly cookieJar?: string | undefined;
   readonly captures: ReadonlyMap<string, Selector>;
   readonly retries: number;
   readonly timeoutMs: number | null;

@@ -60,6 +60,8 @@ export interface StepDefinition extends RequestStep, DatabaseStep {
   readonly port?: number | string;
   /** Whether the step uses the session. Default: true, except in `setup`. */
   readonly session?: boolean;
+  /** The name of a separate set of cookies, for a second user in one action. */
+  readonly cookieJar?: string;
   /** Placeholders for later steps. */
   readonly capture?: Readonly<Record<string, ValueSelector>>;
   readonly ok?: ResponseMatch | readonly ResponseMatch[];

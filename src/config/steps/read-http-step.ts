@@ -4,6 +4,7 @@ import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { LIMITS } from '../../base/input/limits.ts';
 import { checkFile } from '../../base/input/read-file.ts';
+import { mainOperations } from '../../clients/http/operations.ts';
 import { requestTemplates } from '../../clients/http/request.ts';
 import { targetOf } from '../../clients/mapping/http-mapping.ts';
 import { httpStep } from '../../clients/steps/http-step.ts';
@@ -24,9 +25,11 @@ export function readHttpStep(at: LocatedValue, context: StepContext): StepKind {
   checkPort(at, servicesOf(at, context.targets));
   checkBody(at, context.folder);
   const classify = readConditions(at, context, step);
+  const operations = mainOperations(step.graphql ? { query: step.graphql } : step.body);
+  const names = [...new Set(operations.map(({ name }) => name))].join(',');
   return {
     // The query may hold a token.
-    label: `${method} ${path.split('?')[0]}`,
+    label: `${method} ${path.split('?')[0]} ${names}`.trim(),
     uses: readTemplate(at, requestTemplates(step), context),
     isRequest: true,
     perform: httpStep(step, context.folder, classify),

@@ -27,7 +27,7 @@ const STEP_MS = 2_000;
 const COMMON_FIELDS = ['service', 'session', 'capture', 'retries', 'timeout'];
 
 const request: KindReader = {
-  fields: [...BODY_FIELDS, 'variables', 'headers', 'basicAuth', 'port', 'ok', 'fail'],
+  fields: [...BODY_FIELDS, 'variables', 'headers', 'basicAuth', 'cookieJar', 'port', 'ok', 'fail'],
   read: readHttpStep,
 };
 const query: KindReader = {
@@ -85,7 +85,7 @@ function isFunction(at: LocatedValue): boolean {
 
 function readStep(at: LocatedValue, context: StepContext): Step {
   const { role, sessionNames } = context;
-  const { retries = 0, session } = at.value as StepDefinition;
+  const { retries = 0, session, cookieJar } = at.value as StepDefinition;
   const kind = at.isMap ? theOneOf(at, Object.keys(readers)) : 'run';
   const reader = readers[kind] as KindReader;
   refuseOtherFields(at, [kind, ...COMMON_FIELDS, ...reader.fields], kind, 'remove it');
@@ -102,6 +102,7 @@ function readStep(at: LocatedValue, context: StepContext): Step {
     at,
     placeholders: readFieldPlaceholders(at, [kind, ...reader.fields], names),
     nodes: nodesOf(servicesOf(at, context.targets)),
+    cookieJar,
     usesSession: mayUseSession && needsLogin,
     captures: readCaptures(at),
     retries,

@@ -100,6 +100,7 @@ export const stepProperties: JsonObject = {
     description: "the number or name of a port; default: the service's first",
     oneOf: [{ type: 'integer', minimum: 1, maximum: 65_535 }, text('a port name')],
   },
+  cookieJar: text('the name of a separate set of cookies, for a second user in one action'),
   session: {
     type: 'boolean',
     description: 'whether the step uses the session; default: true, except in setup',

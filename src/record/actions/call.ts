@@ -2,7 +2,7 @@
 
 import type { Json } from '../../base/json.ts';
 import type { RequestStep, ValueSelector } from '../../config/steps/definition.ts';
-import type { Exchange } from '../exchange.ts';
+import type { Exchange, SeenWrite } from '../exchange.ts';
 
 /** One value in a request. */
 export interface Slot {
@@ -16,6 +16,8 @@ export interface Slot {
   /** Whether a path segment is a value, and not part of the route. */
   isParameter?: boolean;
   origin?: Issued | Chosen | undefined;
+  /** The responses that have this value, the most likely origin first. */
+  sources?: readonly Issued[];
 }
 
 /** A value from the response to `call`. */
@@ -30,30 +32,25 @@ export interface Issued {
   /** Whether `call` created that resource. */
   readonly isCreated: boolean;
   readonly isNumber?: boolean;
-  /** A small number that matches by value only, perhaps by coincidence. */
-  readonly isGuess?: boolean;
 }
 
 /** A value that the client first sent in `call`. A `reference` may also name existing data. */
 export interface Chosen {
   readonly kind: 'name' | 'reference' | 'password';
   readonly call: Call;
-  readonly text: string;
+  readonly slot: Slot;
   /** The chosen name with which this one ends: `shop.test` for `www.shop.test` or `ann@shop.test`. */
   readonly domain?: Chosen | undefined;
   /** The word may select one of several handlers. Only a fresh name that succeeds disproves that. */
   readonly mayBeHandler?: boolean;
 }
 
-/** The call that created an account, or a text that identifies an existing one. */
-export type Account = Call | string;
-export const ANONYMOUS = '';
-
 /** Writes the templates of a step. */
 export interface Writer {
   /** `encode` applies to literal text only. */
   value(slot: Slot, encode?: (text: string) => string): string | number;
   literal(text: string): string;
+  flag(value: boolean): boolean;
 }
 
 export type Template<Result> = (writer: Writer) => Result;
@@ -74,10 +71,6 @@ export interface Call {
   readonly template: Template<RequestStep>;
   /** Why no step can send this request. */
   readonly obstacle: string | undefined;
-  /** The sender. */
-  account: Account;
-  /** The account of the tokens and cookies in the response. */
-  grants: Account;
 }
 
 export function parseJson(text: string): Json | undefined {
@@ -91,6 +84,22 @@ export function parseJson(text: string): Json | undefined {
 
 export function segmentsOf(call: Call): readonly Slot[] {
   return call.slots.filter(({ place }) => place === 'path');
+}
+
+export function writesOf({ exchange }: Call): readonly SeenWrite[] {
+  return [...(exchange.writes?.values() ?? [])];
+}
+
+/** The tables that the call wrote. Beside other requests, they are those that it may have written. */
+export function tablesOf(call: Call): readonly string[] {
+  const all = writesOf(call).filter(({ isOutside }) => !isOutside);
+  const sole = all.filter(({ isSole }) => isSole);
+  return (sole.length > 0 ? sole : all).map(({ name }) => tableOf(name));
+}
+
+/** Takes the name of a statement or of a table. */
+export function tableOf(name: string): string {
+  return name.toLowerCase().replace(/.*[ .]/, '');
 }
 
 export function append<Key, Value>(lists: Map<Key, Value[]>, key: Key, value: Value): void {

@@ -5,7 +5,7 @@ import { DOMAIN, EMAIL, UUID } from './words.ts';
 
 /** Keeps the format of the recorded value. `ordinal` distinguishes the values of one action. */
 export function freshValue(
-  { kind, text }: Chosen,
+  { kind, slot: { text } }: Chosen,
   ordinal: number,
   literal: (text: string) => string,
 ): string {
@@ -17,6 +17,10 @@ export function freshValue(
   if (/^[\da-f]{16,}$/.test(text)) return `${hex.padStart(text.length - 10, 'f')}{id}`;
   if (EMAIL.test(text)) return `o${tag}{id}${literal(text.slice(text.indexOf('@')))}`;
   if (DOMAIN.test(text)) return `o${tag}{id}.${literal(text)}`;
+  if (/^https?:\/\/[^\s#]+$/.test(text))
+    return `${literal(text)}${text.includes('?') ? '&' : '?'}ordeal=${tag}{id}`;
+  if (text.startsWith('/')) return `/o${tag}{id}${literal(text)}`;
+  if (/^\+\d{8,}$/.test(text)) return `${text.slice(0, Math.max(2, text.length - 10))}{id}`;
   const extension = /\.[a-z]{2,4}$/.exec(text)?.[0] ?? '';
   if (text.includes(' ') && extension === '') return `${literal('Ordeal test ')}${tag}{id}`;
   return /^[A-Z\d_-]+$/.test(text) ? `O${tag.toUpperCase()}{id}` : `o${tag}{id}${extension}`;

@@ -1,6 +1,6 @@
 // Remembers the values of responses, and selects the most likely origin of a request's value.
 
-import { type Call, type Issued, type Slot, segmentsOf } from './call.ts';
+import { type Call, type Issued, type Slot, segmentsOf, tablesOf } from './call.ts';
 import { issued } from './issued.ts';
 import { isLogin, isRegistration, topicOf } from './purpose.ts';
 import {
@@ -10,17 +10,27 @@ import {
   isSecret,
   isSecretKey,
   isSmall,
+  kebab,
   nounOf,
+  nounsOf,
   VERSION_KEY,
 } from './words.ts';
 
 /** For each value, this many creations and this many other mentions are kept. */
 const ORIGINS_MAX = 20;
+/** These fields hold an id, although their names do not say so. */
+const ROLE_KEY = /^(from|to|source|target|sender|recipient|owner|parent|params)$/;
 
 export class IssuedIndex {
   readonly #created = new Map<string, Issued[]>();
   readonly #mentioned = new Map<string, Issued[]>();
   readonly #cookies = new Map<string, Issued>();
+  readonly #tableNouns: ReadonlySet<string>;
+
+  /** `tables` are those that the application used. */
+  constructor(tables: Iterable<string>) {
+    this.#tableNouns = new Set([...tables].map((table) => nounOf(kebab(table))));
+  }
 
   add(value: Issued): void {
     const { call, text, key, nouns } = value;
@@ -40,7 +50,7 @@ export class IssuedIndex {
   /** A cookie stems from the start of its session or from the login, however often it is renewed. */
   addCookies(call: Call): void {
     const sent = call.slots.filter(({ place }) => place === 'cookie');
-    const logsIn = isLogin(call) || (isRegistration(call) && call.grants === call);
+    const logsIn = isLogin(call) || (isRegistration(call) && !sent.some(({ origin }) => origin?.call.isWrite));
     for (const { origin, text } of isLogin(call) ? sent : []) {
       if (origin?.kind === 'issued') this.#cookies.set(decode(text), { ...origin, call });
     }
@@ -52,46 +62,54 @@ export class IssuedIndex {
     }
   }
 
+  /** Sets the slot's `sources`. Returns the first, unless it probably matches by coincidence. */
   find(slot: Slot, call: Call): Issued | undefined {
-    const { text } = slot;
+    const { text, key, place } = slot;
     const cookie = isSecret(slot) ? this.#cookies.get(decode(text)) : undefined;
     if (cookie !== undefined) return cookie;
     const all = [...(this.#mentioned.get(text) ?? []), ...(this.#created.get(text) ?? [])];
     if (all.length === 0) return undefined;
-    if (isRandom(text) || (isSecret(slot) && !isSmall(text))) return best(all, call);
-    const noun = nounOf(slot.key);
-    const nouns = noun ? [noun] : [slot.parent ?? '', ...topicOf(call).split('-')].map(nounOf);
+    const noun = nounOf(key);
+    const nouns = noun ? [noun] : [nounOf(slot.parent ?? ''), ...nounsOf(topicOf(call))];
+    const best = (values: readonly Issued[]): Issued | undefined => {
+      slot.sources = ranked(values, call, isSmall(text) ? nouns.at(-1) : undefined);
+      return slot.sources[0];
+    };
+    if (isRandom(text) || (isSecret(slot) && !isSmall(text))) return best(all);
+    const isOfTable = (value: Issued): boolean =>
+      value.isCreated && nounOf(kebab(tablesOf(value.call)[0] ?? '')) === noun;
     const matching = all.filter((value) =>
-      slot.key === 'if-match'
-        ? VERSION_KEY.test(value.key)
-        : value.nouns.some((each) => nouns.includes(each)),
+      key === 'if-match' ? VERSION_KEY.test(value.key) : value.nouns.some((each) => nouns.includes(each)),
     );
-    if (matching.length > 0) return best(matching, call);
-    const isId =
-      slot.place === 'path' ? slot.isParameter : ID_KEY.test(slot.key) || slot.key === 'params';
-    if (!isSmall(text))
-      return isId || /\d.*[a-z]|[a-z].*\d|\d{9}/i.test(text) ? best(all, call) : undefined;
-    const guess = isId
-      ? best(
-          all.filter((each) => each.isCreated || each.selector === '$.id'),
-          call,
-        )
-      : undefined;
-    return guess && { ...guess, isGuess: true };
+    if (matching.length > 0) return best(matching);
+    const isId = place === 'path' ? slot.isParameter : ID_KEY.test(key) || ROLE_KEY.test(key);
+    if (!isSmall(text)) return isId || /\d.*[a-z]|[a-z].*\d|\d{9}/i.test(text) ? best(all) : undefined;
+    if (isId && noun !== '' && all.some(isOfTable)) return best(all.filter(isOfTable));
+    const guess = best(all.filter((each) => each.isCreated || each.selector === '$.id'));
+    // With a table `products`, `productId: 1` is a seeded product, and not the user who got that id.
+    const isSeeded =
+      guess?.isCreated && this.#tableNouns.has(noun) &&
+      !tablesOf(guess.call).some((table) => nounOf(kebab(table)) === noun);
+    return isId && !isSeeded ? guess : undefined;
   }
 }
 
-/** Prefers the same parent resource, then a creation, the same sender, and the latest response. */
-function best(values: readonly Issued[], user: Call): Issued | undefined {
+/** Each criterion outweighs all later ones. Among equals, the latest response comes first. */
+function ranked(values: readonly Issued[], user: Call, noun: string | undefined): readonly Issued[] {
   const isOtherParent = ({ key, text, isParameter }: Slot): boolean =>
     isParameter === true && segmentsOf(user).some((own) => own.key === key && own.text !== text);
-  const ranked = values.map((value) => {
-    const { call, isCreated } = value;
-    const inScope = !segmentsOf(call).some(isOtherParent);
-    return {
-      value,
-      score: 4 * Number(inScope) + 2 * Number(isCreated) + Number(call.grants === user.account),
-    };
+  const used = user.slots.flatMap(({ origin }) => origin?.call ?? []);
+  const tables = tablesOf(user);
+  const scored = values.map((value) => {
+    const { call, isCreated, nouns } = value;
+    const criteria = [
+      !segmentsOf(call).some(isOtherParent),
+      nouns.at(-1) === noun,
+      isCreated,
+      tables.includes(tablesOf(call)[0] ?? ''),
+      used.includes(call) || call.slots.some(({ origin }) => origin && used.includes(origin.call)),
+    ];
+    return { value, score: criteria.reduce((sum, holds) => 2 * sum + Number(holds), 0) };
   });
-  return ranked.sort((a, b) => a.score - b.score).at(-1)?.value;
+  return scored.sort((a, b) => a.score - b.score).map(({ value }) => value).reverse();
 }

@@ -14,6 +14,7 @@ import {
   isValueSegment,
   kebab,
   nounOf,
+  nounsOf,
   USER_KEY,
   VERSION_KEY,
 } from './words.ts';
@@ -52,7 +53,7 @@ function creates(call: Call): boolean {
 function inJson(call: Call, json: Json): readonly Issued[] {
   const found: Issued[] = [];
   const topic = topicOf(call);
-  const topics = topic.split('-').map(nounOf);
+  const topics = nounsOf(topic);
   const isCreation = creates(call);
   const visit = (value: Json, path: string, keys: readonly string[]): void => {
     if (keys.length > DEPTH_MAX) return;
@@ -68,7 +69,8 @@ function inJson(call: Call, json: Json): readonly Issued[] {
       const key = WRAPPER.test(keys.at(-1) ?? '') && keys.length < 2 ? 'id' : (keys.at(-1) ?? '');
       const text = String(value);
       const isNamed = ID_KEY.test(key) || VERSION_KEY.test(key) || USER_KEY.test(key);
-      if (!isNamed && !isSecretKey(key) && !isRandom(text)) return;
+      const isSerial = isCreation && /^[a-z]+[-_][\w-]*\d[\w-]*$/i.test(text) && isValueSegment(text);
+      if (!isNamed && !isSerial && !isSecretKey(key) && !isRandom(text)) return;
       if (call.operation !== '' && path === '$.id') return;
       const owner = keys.slice(0, -1).findLast((each) => !WRAPPER.test(each) && each !== topic);
       const noun = nounOf(key) || nounOf(owner ?? '');

@@ -5,7 +5,7 @@ import { isObject, type Json } from '../../base/json.ts';
 import type { FilePart, RequestStep } from '../../config/steps/definition.ts';
 import type { Exchange } from '../exchange.ts';
 import { append, parseJson, type Slot, type Template } from './call.ts';
-import { isDocument } from './operations.ts';
+import { isDocument } from '../../clients/http/operations.ts';
 import { kebab } from './words.ts';
 
 export interface Body {
@@ -43,7 +43,7 @@ export function parseBody({ body, headers }: Exchange, slots: Slot[]): Body {
   };
 }
 
-function parseValue(value: Json, key: string, parent: string, slots: Slot[]): Template<Json> {
+function parseValue(value: Json, key: string, parent: string, slots: Slot[], document = ''): Template<Json> {
   if (Array.isArray(value)) {
     const items = value.map((item) => parseValue(item, key, parent, slots));
     return (writer) => items.map((item) => item(writer));
@@ -54,11 +54,17 @@ function parseValue(value: Json, key: string, parent: string, slots: Slot[]): Te
       if (key === '' && name === 'operationName') return [name, () => field];
       if (key === '' && name === 'query' && isDocument(field))
         return [name, parseDocument(field, slots)];
-      return [name, parseValue(field, kebab(name), key, slots)];
+      if (key === '' && name === 'variables' && isDocument(value['query']))
+        return [name, parseValue(field, name, key, slots, value['query'])];
+      // In `productId: $id`, the argument says more than the variable.
+      const argument = [...document.matchAll(/\b(\w+)\s*:\s*\$(\w+)/g)].find((use) => use[2] === name);
+      const isVague = /^(ids?|.)$/.test(name);
+      return [name, parseValue(field, kebab((isVague && argument?.[1]) || name), key, slots)];
     });
     return (writer) =>
       Object.fromEntries(fields.map(([name, field]) => [writer.literal(name), field(writer)]));
   }
+  if (typeof value === 'boolean') return (writer) => writer.flag(value);
   if (typeof value !== 'string' && typeof value !== 'number') return () => value;
   const isNumber = typeof value === 'number';
   const slot: Slot = { place: 'body', key, parent, text: String(value), isNumber };
@@ -70,6 +76,7 @@ function parseDocument(document: string, slots: Slot[]): Template<string> {
   let key = '';
   const parts = document.split(GRAPHQL_TOKEN).map((token): Template<string> => {
     if (token.startsWith('#')) return () => '';
+    if (/^(true|false)$/.test(token)) return (writer) => String(writer.flag(token === 'true'));
     if (/^\w+\s*:$/.test(token)) key = kebab(token);
     const value = token.startsWith('"""') ? token.slice(3, -3) : parseJson(token);
     // The space keeps the selection `{id}` from looking like a placeholder.

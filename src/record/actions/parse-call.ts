@@ -1,11 +1,12 @@
 // Turns an exchange into a call whose values are not traced yet.
 
 import type { Exchange } from '../exchange.ts';
-import { ANONYMOUS, type Call, parseJson, type Slot, type Template } from './call.ts';
+import { type Call, type Slot, type Template } from './call.ts';
 import { handlerOf, looksLikeParameter, overrideOf } from './handlers.ts';
-import { hasErrors, operationOf } from './operations.ts';
+import { operationOf } from './operations.ts';
 import { type Body, parseBody } from './parse-body.ts';
 import { parseHeaders } from './parse-headers.ts';
+import { hasSucceeded } from './success.ts';
 import { decode, isRandom, kebab } from './words.ts';
 
 const SAFE = /^(GET|HEAD|OPTIONS|TRACE|PROPFIND|REPORT|QUERY)$/;
@@ -28,11 +29,9 @@ export function parseCall(exchange: Exchange, index: number): Call {
     operation: operation?.name ?? '',
     handler: operation === undefined ? handlerOf(slots) : '',
     isWrite: operation?.isWrite ?? !SAFE.test(method),
-    succeeded: isAccepted(exchange) && !(operation && hasErrors(parseJson(exchange.responseBody))),
+    succeeded: hasSucceeded(exchange, operation !== undefined),
     slots,
     obstacle: SUPPORTED.test(method) ? body.obstacle : `steps do not support the method ${method}`,
-    account: ANONYMOUS,
-    grants: ANONYMOUS,
     template(writer) {
       const { headers: recorded, ...auth } = headers(writer);
       const { headers: replaced, ...content } = body.template?.(writer) ?? {};
@@ -45,12 +44,6 @@ export function parseCall(exchange: Exchange, index: number): Call {
       };
     },
   };
-}
-
-function isAccepted({ status, target, responseHeaders }: Exchange): boolean {
-  if (status !== 302 && status !== 303) return status >= 200 && status < 300;
-  const isToLogin = /(log|sign)[-_]?in\/?(\?|$)/i.test(responseHeaders.location ?? '');
-  return !isToLogin || /(log|sign)[-_]?(out|up)|regist|password|users\/?$/i.test(target);
 }
 
 function parseTarget(method: string, path: string, query: string, slots: Slot[]): Template<string> {

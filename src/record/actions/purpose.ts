@@ -1,15 +1,13 @@
 // Infers the purpose of a call from its route and fields.
 
-import { ANONYMOUS, type Call, type Slot, segmentsOf } from './call.ts';
+import { type Call, type Slot, segmentsOf } from './call.ts';
 import { CSRF_KEY, isPassword, isSecret, kebab, NAME_KEY, USER_KEY } from './words.ts';
 
 const LOGIN = /(^|-)((log|sign)-?[io]n|sessions?|tokens?|auth|authenticate|jwt)(-|$)/;
 const REGISTRATION =
   /regist|sign-?up|^(users|accounts|customers|admins)$|(create|add|new)-(user|account)$|(user|account)s?-(create|add|new)$/;
-const ACCOUNT = /(^|-)(user|account|profile|admin|me|self)s?(-(update|edit|delete|remove))?$/;
-const LOCKOUT = /password|(^|-)(e?mail|username|deactivate|disable|suspend|ban|lock|2fa|totp|mfa)$/;
 const MEMBERSHIP = /\/(group|team|role|channel|room)s?\/[^/]+\/users(\/[^/]+)?\/?$/;
-const LOGOUT = /(log|sign)-?out|revoke|rotate|regenerate/;
+const LOGOUT = /(log|sign)-?out/;
 
 /** The operation, or the last fixed segment. A bare verb follows its noun: `users-delete`. */
 export function topicOf(call: Call): string {
@@ -37,7 +35,7 @@ export function isRegistration(call: Call): boolean {
     : call.verb === 'POST';
   if (!isCreation || isMembership(call)) return false;
   const topic = topicOf(call);
-  const isNew = call.account === ANONYMOUS || call.exchange.status === 201;
+  const isNew = !call.slots.some(authenticates) || call.exchange.status === 201;
   return REGISTRATION.test(topic) || (isNew && /^(user|account)$/.test(topic));
 }
 
@@ -69,24 +67,7 @@ export function authenticates(slot: Slot): boolean {
 
 export function endsSession(call: Call): boolean {
   return (
-    LOGOUT.test(topicOf(call)) || (isDeletion(call) && /session|token|api-key/.test(topicOf(call)))
-  );
-}
-
-/** Whether an account's login may stop working after the call. */
-export function changesLogin(call: Call): boolean {
-  if (!call.isWrite || isLogin(call) || isRegistration(call) || isMembership(call)) return false;
-  const topic = topicOf(call);
-  const fields = fieldsOf(call);
-  const isAccount = ACCOUNT.test(topic);
-  if (isAccount && isDeletion(call)) return true;
-  if (fields.some((slot) => isPassword(slot) && /new|old|current/.test(slot.key))) return true;
-  if (LOCKOUT.test(topic) && /user|account|profile|auth|password|\bme\b/i.test(call.path + topic))
-    return true;
-  if (!isAccount && !/settings|preferences|security|credentials/.test(topic)) return false;
-  return (
-    fields.some((slot) => isPassword(slot) || USER_KEY.test(slot.key) || slot.key === 'name') ||
-    (isAccount && /(active|abled|locked|admin|roles?)("\s*:|=)/i.test(String(call.exchange.body)))
+    LOGOUT.test(topicOf(call)) || (isDeletion(call) && /session/.test(topicOf(call)))
   );
 }
 

@@ -20,10 +20,11 @@ export function requestOf(call: Call): string {
 export function routesOf(calls: readonly Call[]): readonly Route[] {
   const groups = new Map<string, Call[]>();
   for (const call of calls) append(groups, requestOf(call), call);
-  const names = [...groups.keys()].map(kebab);
+  const names = new Map<string, string[]>();
+  for (const request of groups.keys()) append(names, kebab(request), request);
   return [...groups].map(([request, group]) => {
     const name = kebab(request);
-    const isUnique = names.indexOf(name) === names.lastIndexOf(name);
+    const isUnique = names.get(name)?.length === 1;
     const hash = createHash('sha256').update(request).digest('hex').slice(0, 6);
     return { name: isUnique ? name : `${name}-${hash}`, request, calls: group };
   });

@@ -44,6 +44,14 @@ export class SecretVariables {
       .join('');
   }
 
+  /** For the response to a replay, which may also have credentials that the tests never saw. */
+  redact(text: string): string {
+    return this.#search(text)
+      .reduce((rest, secret) => rest.replaceAll(secret, '***'), text)
+      .replace(/"([\w-]+)"\s*:\s*("[^"]*"|\d+)/g, (field, name) => isSecretKey(kebab(name)) ? `"${name}":"***"` : field)
+      .replace(/[\w+/=.-]{16,}/g, (word) => (/\d/.test(word) ? '***' : word));
+  }
+
   #search(text: string): readonly string[] {
     if (this.#credentials.has(text) || isRandom(text)) return [text];
     const known = [...this.#credentials.keys()].filter(

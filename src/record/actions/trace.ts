@@ -1,8 +1,6 @@
 // Traces each value of each request to the call that issued or chose it.
 
 import {
-  type Account,
-  ANONYMOUS,
   append,
   type Call,
   type Chosen,
@@ -14,7 +12,6 @@ import { IssuedIndex } from './issued-index.ts';
 import { hasSibling, namingCalls } from './named-paths.ts';
 import {
   authenticates,
-  fieldsOf,
   isDeletion,
   isLogin,
   isMembership,
@@ -23,7 +20,6 @@ import {
   userOf,
 } from './purpose.ts';
 import {
-  CSRF_KEY,
   DOMAIN,
   EMAIL,
   ID_KEY,
@@ -42,11 +38,13 @@ import {
 } from './words.ts';
 
 const SEARCHED_RESPONSES = 20;
+/** A token leads to its login, and the login to its registration. */
+const PASSWORD_DEPTH = 2;
 const DOMAIN_LENGTH_MAX = 255;
 
 /** Completes the calls and their slots. Returns the credentials that it saw, with their keys. */
-export function trace(calls: readonly Call[]): ReadonlyMap<string, string> {
-  const tracer = new Tracer(calls);
+export function trace(calls: readonly Call[], tables: Iterable<string>): ReadonlyMap<string, string> {
+  const tracer = new Tracer(calls, new IssuedIndex(tables));
   for (const call of calls) {
     tracer.traceRequest(call);
     if (call.obstacle === undefined || call.isWrite) tracer.readResponse(call);
@@ -58,16 +56,17 @@ class Tracer {
   readonly credentials = new Map<string, string>();
   readonly #calls: readonly Call[];
   readonly #naming: ReadonlySet<Call>;
-  readonly #issued = new IssuedIndex();
+  readonly #issued: IssuedIndex;
   readonly #chosen = new Map<string, Chosen>();
-  readonly #passwords = new Map<Account, Chosen[]>();
+  readonly #passwords = new Map<string, Chosen[]>();
   /** User names and tokens that worked before any request created them. */
   readonly #existing = new Set<string>();
   /** User names and slugs from responses. */
   readonly #handles = new Set<string>();
   readonly #fixedSegments = new Set<string>();
 
-  constructor(calls: readonly Call[]) {
+  constructor(calls: readonly Call[], issued: IssuedIndex) {
+this.#issued = issued;
     this.#calls = calls;
     this.#naming = namingCalls(calls);
   }
@@ -76,12 +75,13 @@ class Tracer {
     const slots = call.slots.filter((slot) => !isTrivial(slot.text) && !isPassword(slot));
     const identity = slots.filter(authenticates);
     for (const slot of identity) slot.origin = this.#find(slot, call);
-    call.account = this.#accountOf(identity, call);
     for (const slot of slots.filter((each) => !authenticates(each))) {
       slot.origin = this.#find(slot, call) ?? this.#choose(slot, call);
       if (slot.place === 'path' && slot.origin !== undefined) slot.isParameter = true;
     }
-    call.grants = this.#granted(call);
+    for (const slot of [...identity, isLogin(call) ? userOf(call) : undefined]) {
+      if (slot && !slot.origin && call.succeeded && !isSmall(slot.text)) this.#existing.add(slot.text);
+    }
     for (const slot of call.slots.filter(isPassword)) slot.origin = this.#password(slot, call);
     for (const { text, key, place } of call.slots.filter(isSecret)) {
       const isSetting = (place === 'cookie' || place === 'path') && text.length < 12;
@@ -135,7 +135,7 @@ class Tracer {
     if (kind === undefined) return undefined;
     const mayBeHandler =
       this.#isNewName(slot, call) && !slot.isParameter && hasSibling(call, this.#naming);
-    const chosen = { kind, call, text: slot.text, domain: this.#domainOf(slot.text), mayBeHandler };
+    const chosen = { kind, call, slot, domain: this.#domainOf(slot.text), mayBeHandler };
     if (!isSmall(slot.text)) this.#chosen.set(slot.text, chosen);
     return chosen;
   }
@@ -149,63 +149,34 @@ class Tracer {
     if (text.length > DOMAIN_LENGTH_MAX) return undefined;
     return [...text.matchAll(/[.@]/g)]
       .map(({ index }) => this.#chosen.get(text.slice(index + 1)))
-      .find((chosen) => chosen !== undefined && DOMAIN.test(chosen.text));
+      .find((chosen) => chosen !== undefined && DOMAIN.test(chosen.slot.text));
   }
 
-  #accountOf(identity: readonly Slot[], call: Call): Account {
-    const explicit = identity.filter(({ place }) => place !== 'cookie');
-    const origins = identity.flatMap(({ origin, place }) =>
-      // An anonymous cookie beside a token does not identify the sender.
-      origin === undefined || (place === 'cookie' && explicit.length > 0) ? [] : origin,
-    );
-    const origin = origins.find((each) => isLogin(each.call)) ?? origins[0];
-    for (const slot of identity) {
-      if (slot.origin === undefined && call.succeeded && !isSmall(slot.text))
-        this.#existing.add(slot.text);
-    }
-    if (origin === undefined) return identity[0]?.text ?? ANONYMOUS;
-    return origin.kind === 'issued' ? origin.call.grants : ownerOf(origin.call);
-  }
-
-  #granted(call: Call): Account {
-    const user = isLogin(call) ? userOf(call) : undefined;
-    if (user !== undefined) {
-      if (user.origin !== undefined) return ownerOf(user.origin.call);
-      if (call.succeeded) this.#existing.add(user.text);
-      return user.text;
-    }
-    const { account } = call;
-    const isGuest = typeof account === 'string' ? account === ANONYMOUS : !account.isWrite;
-    if (isGuest && isRegistration(call)) return call;
-    if (account !== ANONYMOUS) return account;
-    const key = fieldsOf(call).find(
-      (slot) => isSecret(slot) && !CSRF_KEY.test(slot.key) && !isPassword(slot),
-    );
-    return key === undefined ? call : (key.origin?.call.grants ?? key.text);
-  }
-
-  /** Tests often give all users the same password, so passwords are traced for each account. */
+  /** Tests often give all users the same password, so it is traced through the user's name or token. */
   #password(slot: Slot, call: Call): Slot['origin'] {
     const { place, text, key } = slot;
-    const account = place === 'basic' ? call.account : isLogin(call) ? call.grants : ownerOf(call);
-    const known = this.#passwords.get(account)?.findLast((each) => each.text === text);
+    const logsIn = place === 'basic' || isLogin(call);
+    const names = call.slots.filter((each) => !logsIn || (each.place === place && !isSecret(each)));
+    const owners = suppliersOf(names, logsIn ? 1 : PASSWORD_DEPTH);
+    const chosen = this.#passwords.get(text) ?? [];
+    const isChange = (each: Chosen): boolean =>
+      logsIn && suppliersOf(each.call.slots, PASSWORD_DEPTH).some((one) => owners.includes(one));
+    const known =
+      owners.flatMap(({ slots }) => slots).find((each) => each.text === text && each.origin?.kind === 'password')?.origin ??
+      chosen.slice(-SEARCHED_RESPONSES).findLast((each) => each.call === call || isChange(each));
     if (known !== undefined) return known;
-    const isProof = place === 'basic' || isLogin(call) || /old|current/.test(key);
-    if (isProof) return this.#issued.find(slot, call);
-    if (!call.succeeded || (typeof account === 'string' && this.credentials.has(text)))
-      return undefined;
-    const chosen: Chosen = { kind: 'password', call, text };
-    if (typeof account !== 'string') append(this.#passwords, account, chosen);
-    return chosen;
+    if (logsIn || /old|current/.test(key)) return this.#issued.find(slot, call);
+    const isCreation = isRegistration(call) || call.exchange.status === 201;
+    if (!call.succeeded || (!isCreation && chosen.length === 0 && this.credentials.has(text))) return undefined;
+    const password: Chosen = { kind: 'password', call, slot };
+    append(this.#passwords, text, password);
+    return password;
   }
 }
 
-/** The account whose name or password the call sets. */
-function ownerOf(call: Call): Account {
-  if (isRegistration(call)) return call;
-  const subject = segmentsOf(call).findLast(({ origin }) => origin !== undefined)?.origin?.call;
-  if (subject !== undefined && isRegistration(subject)) return subject;
-  return call.verb === 'POST' && call.exchange.status === 201 ? call : call.grants;
+function suppliersOf(slots: readonly Slot[], depth: number): readonly Call[] {
+  const calls = [...new Set(slots.flatMap(({ origin }) => origin?.call ?? []))];
+  return depth === 1 ? calls : [...calls, ...suppliersOf(calls.flatMap((call) => call.slots), depth - 1)];
 }
 
 /** Distinguishes a reference to a name from another resource that has the same name. */

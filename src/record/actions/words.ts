@@ -30,6 +30,11 @@ export function nounOf(key: string): string {
   return (words.at(-1) ?? '').replace(/(ie|y|s*e?)s?$/, '');
 }
 
+/** The nouns of a route's topic. The last one usually names its resource. */
+export function nounsOf(topic: string): readonly string[] {
+  return topic.replace(/-(create|add|new|update|edit|delete|remove)$/, '').split('-').map(nounOf);
+}
+
 export function isPassword({ key, text, place }: Slot): boolean {
   return (
     (place === 'body' || place === 'basic' || place === 'query') &&

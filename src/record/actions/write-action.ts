@@ -1,23 +1,13 @@
-// Writes a chain of calls as an action, with captures, fresh values and variables.
+// Writes a draft as an action, with captures, fresh values and variables.
 
 import type { ActionDefinition } from '../../config/rules/definition.ts';
-import type { ResponseMatch, ValueSelector } from '../../config/steps/definition.ts';
-import { pathPattern } from '../../runtime/calls/protocols/names.ts';
+import type { StepDefinition, ValueSelector } from '../../config/steps/definition.ts';
 import type { Call, Chosen, Issued, Slot, Writer } from './call.ts';
+import { type Draft, isFresh, originOf, sequenceOf } from './draft.ts';
 import { freshValue } from './fresh.ts';
-import { issuedBy } from './issued.ts';
-import { isRegistration, isUpdate } from './purpose.ts';
 import type { SecretVariables } from './secrets.ts';
-import { ID_KEY, isSecret, NAME_KEY, REQUEST_KEY, TEXT_KEY, USER_KEY } from './words.ts';
-
-/** The values that are fresh. Each level includes the previous ones. */
-export const FRESH = { accounts: 0, names: 1, texts: 2, references: 3, links: 4 } as const;
-
-export interface Draft {
-  readonly chain: readonly Call[];
-  readonly reads: readonly Call[];
-  readonly freshness: number;
-}
+import { okOf } from './success.ts';
+import { ID_KEY, isSecret, TEXT_KEY } from './words.ts';
 
 export function writeAction(draft: Draft, secrets: SecretVariables): ActionDefinition {
   return new ActionWriter(draft, secrets).write();
@@ -25,27 +15,37 @@ export function writeAction(draft: Draft, secrets: SecretVariables): ActionDefin
 
 class ActionWriter {
   readonly #draft: Draft;
+  readonly #sequence: readonly Call[];
   readonly #secrets: SecretVariables;
   readonly #captures = new Map<Issued, string>();
-  readonly #ordinals = new Map<Chosen | Slot, number>();
+  readonly #ordinals = new Map<Slot, number>();
+  /** The texts that only a replay showed to be unique. Later steps may refer to them. */
+  readonly #renewed = new Map<string, Chosen>();
   #hasBraces = false;
 
   constructor(draft: Draft, secrets: SecretVariables) {
     this.#draft = draft;
+    this.#sequence = sequenceOf(draft);
     this.#secrets = secrets;
   }
 
   write(): ActionDefinition {
-    const { chain } = this.#draft;
-    const requests = chain.map((call) => call.template(this.#writer(call)));
-    const reads = this.#draft.reads.map((call) => call.template(this.#writer(call)));
-    const steps = chain.map((call, index) => {
+    const { target, contrast, reads: following = [] } = this.#draft;
+    const calls = contrast ? [...this.#sequence, target] : this.#sequence;
+    const jars = jarsOf([...calls, ...following], target);
+    const request = (call: Call, altered?: Draft['contrast']): StepDefinition => ({
+      ...call.template(this.#writer(call, altered)),
+      ...(jars.has(call) && { cookieJar: `client-${jars.get(call)}` }),
+    });
+    const requests = calls.map((call, index) => request(call, index === calls.length - 2 ? contrast : undefined));
+    const reads = following.map((call) => request(call));
+    const steps = calls.map((call, index) => {
       const captures = [...this.#captures].flatMap(([value, name]): [string, ValueSelector][] =>
         value.call === call ? [[name, value.selector]] : [],
       );
       return {
         ...requests[index],
-        ok: okOf(call, chain),
+        ok: okOf(call, calls),
         ...(captures.length > 0 && { capture: Object.fromEntries(captures) }),
       };
     });
@@ -57,42 +57,52 @@ class ActionWriter {
     };
   }
 
-  #writer(call: Call): Writer {
+  #writer(call: Call, altered: Draft['contrast']): Writer {
     // Templates have no escape for a brace, so a placeholder supplies it. This also covers `${`.
     const literal = (text: string): string =>
       text.replace(/\{(?=[a-z_])/gi, () => {
         this.#hasBraces = true;
         return '{brace}';
       });
-    return { literal, value: (slot, encode = literal) => this.#value(slot, call, encode) };
+    const value: Writer['value'] = (slot, encode = literal) => {
+      const written = this.#value(slot, call, encode);
+      if (slot !== altered) return written;
+      if (typeof written === 'number') return written + 1;
+      return Number(written) ? String(Number(written) + 1) : `x${written}`;
+    };
+    return { literal, value, flag: (flag) => flag !== (altered === 'flags') };
   }
 
   #value(slot: Slot, call: Call, encode: (text: string) => string): string | number {
-    const { origin, text, key, place, isNumber } = slot;
+    const { text, key, place, isNumber } = slot;
+    const origin = originOf(slot, call, this.#draft) ?? this.#renewed.get(text);
     const literal = (part: string): string => this.#secrets.conceal(part, key, encode);
     const needsText = place === 'body' && !isNumber;
     if (origin?.kind === 'issued') {
-      if (this.#draft.chain.includes(origin.call))
-        return `{${this.#capture(origin, slot)}${needsText && origin.isNumber ? '|text' : ''}}`;
-    } else if (origin !== undefined && this.#isFresh(origin, slot)) {
-      const identity = this.#isChanged(slot, call) ? slot : origin;
-      const fresh = this.#fresh(origin, identity, slot, literal);
+      const source = [origin, ...(slot.sources ?? [])].find(
+        (each) => each.call !== this.#draft.target && this.#sequence.includes(each.call),
+      );
+      if (source) return `{${this.#capture(source, slot)}${needsText && source.isNumber ? '|text' : ''}}`;
+    } else if (origin !== undefined) {
+      if (slot.origin === undefined && !Number(text)) this.#renewed.set(text, origin);
+      const fresh = this.#fresh(origin, literal);
       return fresh === '{id}' && needsText ? '{id|text}' : fresh;
     }
     if (isSecret(slot))
       return this.#secrets.reference(text, place === 'cookie' ? `cookie-${key}` : key);
-    return isNumber ? Number(text) : literal(text) + this.#suffix(slot, call);
+    if (isNumber) return Number(text);
+    const isProse = place === 'body' && TEXT_KEY.test(key) && /^\p{L}[^\n=]*$/u.test(text);
+    const step = this.#sequence.indexOf(call);
+    const isMarked = isProse && call.isWrite && step >= 0 && isFresh({ call, slot }, this.#draft);
+    return literal(text) + (isMarked ? ` ${step}{id}` : '');
   }
 
-  #fresh(origin: Chosen, identity: Chosen | Slot, slot: Slot, literal: Writer['literal']): string {
-    const ordinal = this.#ordinals.get(identity) ?? this.#ordinals.size + 10;
-    this.#ordinals.set(identity, ordinal);
-    const { domain, text } = origin;
-    if (domain === undefined || !this.#isFresh(domain, slot))
-      return freshValue(origin, ordinal, literal);
-    const change = identity === origin ? '' : 'o';
-    const prefix = literal(change + text.slice(0, -domain.text.length));
-    return prefix + this.#fresh(domain, domain, slot, literal);
+  #fresh(origin: Chosen, literal: Writer['literal']): string {
+    const { domain, slot } = origin;
+    const ordinal = this.#ordinals.get(slot) ?? this.#ordinals.size + 10;
+    this.#ordinals.set(slot, ordinal);
+    if (domain === undefined || !isFresh(domain, this.#draft)) return freshValue(origin, ordinal, literal);
+    return literal(slot.text.slice(0, -domain.slot.text.length)) + this.#fresh(domain, literal);
   }
 
   #capture(origin: Issued, slot: Slot): string {
@@ -103,42 +113,18 @@ class ActionWriter {
     this.#captures.set(origin, name);
     return name;
   }
-
-  #isFresh({ kind, call, mayBeHandler }: Chosen, { key }: Slot): boolean {
-    if (mayBeHandler) return true;
-    const { freshness } = this.#draft;
-    if (kind === 'reference') return freshness >= FRESH.references;
-    return freshness >= FRESH.names || isRegistration(call) || REQUEST_KEY.test(key);
-  }
-
-  /** An update that only repeats the values of the creation would change nothing. */
-  #isChanged(slot: Slot, call: Call): boolean {
-    const { chain, freshness } = this.#draft;
-    if (freshness < FRESH.texts || call !== chain.at(-1) || !isUpdate(call)) return false;
-    const fields = call.slots.filter(({ place }) => place === 'body');
-    if (fields.some((each) => each.origin?.call === call || this.#suffix(each, call))) return false;
-    const names = fields.filter(({ key, origin }) => origin?.kind === 'name' && NAME_KEY.test(key));
-    return slot === (names.find(({ key }) => !USER_KEY.test(key)) ?? names[0]);
-  }
-
-  #suffix({ place, key, text }: Slot, call: Call): string {
-    const { chain, freshness } = this.#draft;
-    if (place !== 'body' || !call.isWrite) return '';
-    if (/^https?:\/\/[^\s#]+$/.test(text))
-      return freshness >= FRESH.links ? `${text.includes('?') ? '&' : '?'}ordeal={id}` : '';
-    const isProse = TEXT_KEY.test(key) && /^\p{L}[^\n=]*$/u.test(text);
-    return freshness >= FRESH.texts && isProse ? ` ${chain.indexOf(call)}{id}` : '';
-  }
 }
 
-/** A redirect must lead to the recorded path, up to its first value. */
-function okOf(call: Call, chain: readonly Call[]): ResponseMatch {
-  const { status, responseHeaders } = call.exchange;
-  if (status < 300 || responseHeaders.location === undefined) return status;
-  const traced = chain.flatMap(({ slots }) => slots.filter(({ origin }) => origin !== undefined));
-  const values = ['{id}', ...[...traced, ...issuedBy(call)].map(({ text }) => text)];
-  const segments = pathPattern(responseHeaders.location).split('/');
-  const end = segments.findIndex((segment) => values.includes(segment));
-  const location = (end < 0 ? segments : [...segments.slice(0, end), '']).join('/');
-  return location.length > 1 ? { status, location } : status;
+/** Numbers the clients other than the target's. Calls that pass a cookie on have the same client. */
+function jarsOf(calls: readonly Call[], target: Call): ReadonlyMap<Call, number> {
+  if (!calls.some(({ exchange }) => exchange.responseHeaders['set-cookie'])) return new Map();
+  const jars = new Map(calls.map((call, index) => [call, index + 1]));
+  for (const call of calls) {
+    for (const { place, origin } of call.slots) {
+      const [own, shared] = [jars.get(call), origin && jars.get(origin.call)];
+      if (place !== 'cookie' || shared === undefined) continue;
+      for (const [each, jar] of jars) if (jar === own) jars.set(each, shared);
+    }
+  }
+  return new Map([...jars].filter(([, jar]) => jar !== jars.get(target)));
 }

@@ -1,7 +1,7 @@
 // Finds the read routes, such as GETs and GraphQL queries, during which the application wrote.
 
 import type { SeenWrite } from '../exchange.ts';
-import type { Call } from './call.ts';
+import { type Call, writesOf } from './call.ts';
 import type { Route } from './routes.ts';
 
 /** Statements on the session and cache tables of web frameworks. */
@@ -28,7 +28,7 @@ export function writingReads(reads: readonly Route[], writes: readonly Route[]):
     BOOKKEEPING.test(name) ||
     ((inReads.get(key) ?? 0) > 1 && (inWrites.get(key) ?? 0) > Math.max(2, working.length / 2));
   const suspectsOf = (call: Call): readonly SeenWrite[] =>
-    writesOf(call).filter((write) => !isBookkeeping(write));
+    writesOf(call).filter((write) => !write.isOutside && !isBookkeeping(write));
   const routes = reads.flatMap((route): WritingRead | [] => {
     const all = route.calls.filter((call) => suspectsOf(call).length > 0);
     const sole = all.filter((call) => suspectsOf(call).some(({ isSole }) => isSole));
@@ -41,21 +41,12 @@ export function writingReads(reads: readonly Route[], writes: readonly Route[]):
 
 /** The writes during which no other request was in progress. */
 export function soleWritesOf({ calls }: Route): readonly SeenWrite[] {
-  return calls.flatMap(writesOf).filter(({ isSole }) => isSole);
+  return calls.flatMap(writesOf).filter(({ isSole, isOutside }) => isSole && !isOutside);
 }
 
 /** The writes just after a response of the route, or beside another request. */
 export function nearbyWritesOf({ calls }: Route): readonly SeenWrite[] {
-  return calls.flatMap(writesOf).filter(({ isSole }) => !isSole);
-}
-
-/** Takes the name of a statement or of a table. */
-export function tableOf(name: string): string {
-  return name.toLowerCase().replace(/.*[ .]/, '');
-}
-
-function writesOf({ exchange }: Call): readonly SeenWrite[] {
-  return [...(exchange.writes?.values() ?? [])];
+  return calls.flatMap(writesOf).filter(({ isSole, isOutside }) => !isSole && !isOutside);
 }
 
 function routesByStatement(routes: readonly Route[]): ReadonlyMap<string, number> {

@@ -904,6 +904,7 @@ export const layers: readonly Layer[] = [
     files: 'src/record/actions/',
     values: [
       ...base,
+      'src/clients/http/operations.ts',
       'src/config/compose/secret-values.ts',
       'src/runtime/calls/protocols/names.ts',
     ],
