@@ -9,7 +9,14 @@ import { withReads } from './actions/own-test.ts';
 import { endsSession, isLogin } from './actions/purpose.ts';
 import { requestOf } from './actions/routes.ts';
 import type { Actions } from './recorded-config.ts';
-import { type FailedReplay, Grade, isBetter, type ProvingStack, type Replay, Replayer } from './replayer.ts';
+import {
+  type FailedReplay,
+  Grade,
+  isBetter,
+  type ProvingStack,
+  type Replay,
+  Replayer,
+} from './replayer.ts';
 import { failureText, type Role, roleOf } from './route-role.ts';
 import { searchAction } from './search-action.ts';
 
@@ -32,14 +39,23 @@ const REQUESTS_MAX = { compared: 24, tried: 3 };
 const ROUTE_SHARE = 1 / 4;
 
 export function untestedWrite(name: string, request: string, reason: string): UntestedWrite {
-  return { signature: `footprints/untested:${name}`, request, text: `${request} was not tested: ${reason}` };
+  return {
+    signature: `footprints/untested:${name}`,
+    request,
+    text: `${request} was not tested: ${reason}`,
+  };
 }
 
-export async function proveRoutes(recording: Recording, stack: ProvingStack, proving: Proving): Promise<ProvenRoutes> {
+export async function proveRoutes(
+  recording: Recording,
+  stack: ProvingStack,
+  proving: Proving,
+): Promise<ProvenRoutes> {
   const { routes } = recording;
   const prover = new Prover(new Replayer(recording, stack), proving);
   for (const [index, route] of routes.entries()) {
-    if (proving.remainingMs() > 0) proving.progress(`route ${index + 1} of ${routes.length}: ${route.request}`);
+    if (proving.remainingMs() > 0)
+      proving.progress(`route ${index + 1} of ${routes.length}: ${route.request}`);
     await prover.choose(route);
   }
   return prover.finish();
@@ -65,7 +81,10 @@ class Prover {
     const replayer = this.#replayer;
     const reservedMs = remainingMs() * (1 - ROUTE_SHARE);
     for (const call of route.calls) this.#needs.delete(call);
-    const drafts = reservedMs > 0 ? this.#draftsOf(route) : 'the time for replays ended before its turn; raise --budget';
+    const drafts =
+      reservedMs > 0
+        ? this.#draftsOf(route)
+        : 'the time for replays ended before its turn; raise --budget';
     if (typeof drafts === 'string') return void this.#results.set(route, drafts);
     const writes = replayer.recording.routes
       .filter((each) => !(this.#results.get(each) as Replay | undefined)?.failure)
@@ -90,7 +109,8 @@ class Prover {
 
   /** The request with the most writes comes first, then one whose effect the test reads. */
   #draftsOf({ calls }: DraftRoute): readonly Draft[] | string {
-    if (calls[0]?.verb === 'WEBSOCKET') return 'Ordeal cannot replay the messages that its clients sent';
+    if (calls[0]?.verb === 'WEBSOCKET')
+      return 'Ordeal cannot replay the messages that its clients sent';
     const writesOf = (call: Call): number => this.#replayer.expectedOf(call).length;
     const needs = new Map(this.#needs);
     const all = calls
@@ -98,22 +118,36 @@ class Prover {
       .sort((a, b) => writesOf(b) - writesOf(a))
       .slice(0, REQUESTS_MAX.compared)
       .map((target): Draft => ({ target, kept: [], needs, choices: this.#choices }));
-    const isRead = ({ index }: Call): number => Number(this.#replayer.recording.calls[index + 1]?.isWrite === false);
+    const isRead = ({ index }: Call): number =>
+      Number(this.#replayer.recording.calls[index + 1]?.isWrite === false);
     const ranked = all
       .filter((draft) => !obstacleOf(draft))
-      .sort((a, b) => writesOf(b.target) - writesOf(a.target) || isRead(b.target) - isRead(a.target) || sequenceOf(a).length - sequenceOf(b).length);
-    const shapes = ranked.map((draft) => String([sequenceOf(draft).map(requestOf), draft.target.slots.map(({ key }) => key)]));
+      .sort(
+        (a, b) =>
+          writesOf(b.target) - writesOf(a.target) ||
+          isRead(b.target) - isRead(a.target) ||
+          sequenceOf(a).length - sequenceOf(b).length,
+      );
+    const shapes = ranked.map((draft) =>
+      String([sequenceOf(draft).map(requestOf), draft.target.slots.map(({ key }) => key)]),
+    );
     const distinct = ranked.filter((_, index) => shapes.indexOf(shapes[index] ?? '') === index);
-    if (ranked.length > 0) return [...new Set([...distinct, ...ranked])].slice(0, REQUESTS_MAX.tried);
+    if (ranked.length > 0)
+      return [...new Set([...distinct, ...ranked])].slice(0, REQUESTS_MAX.tried);
     const statuses = new Set(calls.map(({ exchange }) => exchange.status || 'none'));
-    return (all[0] && obstacleOf(all[0])) ?? `it never succeeded in the tests (status: ${[...statuses].sort().join(', ')})`;
+    return (
+      (all[0] && obstacleOf(all[0])) ??
+      `it never succeeded in the tests (status: ${[...statuses].sort().join(', ')})`
+    );
   }
 
   /** A replay may have changed a password or deleted a user that the other routes need. */
   async #repair(replay?: Replay): Promise<boolean> {
     const { stack } = this.#replayer;
     const control = this.#control;
-    const isBroken = replay?.failure?.status === 401 || (control !== undefined && (await stack.attempt(control)).failure !== null);
+    const isBroken =
+      replay?.failure?.status === 401 ||
+      (control !== undefined && (await stack.attempt(control)).failure !== null);
     if (isBroken) await stack.discard();
     return isBroken;
   }
@@ -125,8 +159,11 @@ class Prover {
   /** On a fresh stack, the reverse order reveals an action that used the data of earlier replays. */
   async #checkOrder(): Promise<Actions> {
     const { recording, stack } = this.#replayer;
-    const writing = new Set(recording.routes.flatMap((route) => (this.#roleOf(route).kind === 'read' ? [] : route.calls)));
-    const isRead = (call: Call): boolean => !writing.has(call) && !isLogin(call) && !endsSession(call);
+    const writing = new Set(
+      recording.routes.flatMap((route) => (this.#roleOf(route).kind === 'read' ? [] : route.calls)),
+    );
+    const isRead = (call: Call): boolean =>
+      !writing.has(call) && !isLogin(call) && !endsSession(call);
     const swept = recording.routes.filter((route) => this.#roleOf(route).kind === 'swept');
     const actions = new Map<DraftRoute, ActionDefinition>();
     const confirm = async (route: DraftRoute, stepsMax?: number): Promise<boolean> => {
@@ -151,7 +188,10 @@ class Prover {
       const { failure } = await this.#replayer.attempt(route, action, false);
       if (failure === null) continue;
       actions.delete(route);
-      this.#results.set(route, `it depends on the order of the other routes (${failureText(failure)})`);
+      this.#results.set(
+        route,
+        `it depends on the order of the other routes (${failureText(failure)})`,
+      );
     }
     return Object.fromEntries([...actions].reverse().map(([{ name }, action]) => [name, action]));
   }
@@ -163,7 +203,10 @@ class Prover {
     const untested: UntestedWrite[] = [];
     const skipped = new Map<string, SkippedWrite>();
     const skip = (name: string, reason: string): void =>
-      void skipped.set(name + reason, { name, text: `\`${name}\` ${reason}, so it got no fault there` });
+      void skipped.set(name + reason, {
+        name,
+        text: `\`${name}\` ${reason}, so it got no fault there`,
+      });
     for (const { name } of recording.bookkeeping) skip(name, 'during reads looks like bookkeeping');
     for (const route of recording.routes) {
       const { request } = route;
@@ -174,9 +217,12 @@ class Prover {
         for (const { name } of role.aside) skip(name, `ran with ${request}, which changes no row`);
       } else {
         for (const { name, key } of role.replay.missing)
-          if (!stack.detached.has(key)) skip(name, `ran during ${request} in the tests, but not in its replays`);
+          if (!stack.detached.has(key))
+            skip(name, `ran during ${request} in the tests, but not in its replays`);
         for (const table of role.replay.drained)
-          progress(`${request} may use up seeded data in ${table}; seed enough for several hundred requests`);
+          progress(
+            `${request} may use up seeded data in ${table}; seed enough for several hundred requests`,
+          );
       }
     }
     return { actions, untested, skipped: [...skipped.values()], failed };

@@ -50,7 +50,10 @@ export async function recordCommand(
       'the port named above must serve plain HTTP: list the HTTP port first in the Compose file, or choose another service with clientServices (docs/sweep-tests.md)';
     throw problem(`sent ${sent}, but got no response`, hint);
   }
-  const writes = exchanges.filter(({ method, writes }) => !READS.includes(method) || [...(writes?.values() ?? [])].some(({ isOutside }) => !isOutside));
+  const writes = exchanges.filter(
+    ({ method, writes }) =>
+      !READS.includes(method) || [...(writes?.values() ?? [])].some(({ isOutside }) => !isOutside),
+  );
   if (failure !== null && writes.every(({ status }) => status === 0 || status >= 400)) {
     const hint = 'the tests must pass on a stack with empty volumes; their output is above';
     throw problem(`${failure} without any fault, after ${sent}`, hint);

@@ -70,13 +70,20 @@ export class Replayer {
   /** The writes that certainly belong to the call, one of each name. */
   expectedOf(call: Call): readonly SeenWrite[] {
     const own = writesOf(call).filter(
-      ({ key, isSole }) => isSole && !this.stack.detached.has(key) && !this.recording.bookkeeping.some((each) => each.key === key),
+      ({ key, isSole }) =>
+        isSole &&
+        !this.stack.detached.has(key) &&
+        !this.recording.bookkeeping.some((each) => each.key === key),
     );
     return [...new Map(own.map((write) => [write.name, write])).values()];
   }
 
   /** Sends the draft twice, unless the first result `isEnough`. */
-  async replay(route: DraftRoute, draft: Draft, isEnough: (first: Replay) => boolean): Promise<Replay> {
+  async replay(
+    route: DraftRoute,
+    draft: Draft,
+    isEnough: (first: Replay) => boolean,
+  ): Promise<Replay> {
     const action = writeAction(draft, this.recording.secrets);
     const known = this.evidence.writesOf(route).length;
     const first = await this.attempt(route, action);
@@ -89,9 +96,16 @@ export class Replayer {
   }
 
   /** Leaves the recorded secrets in `process.env`, where actions find them. */
-  async attempt(route: DraftRoute, action: ActionDefinition, isWatched = true): Promise<ObservedAttempt> {
+  async attempt(
+    route: DraftRoute,
+    action: ActionDefinition,
+    isWatched = true,
+  ): Promise<ObservedAttempt> {
     Object.assign(process.env, this.recording.secrets.values);
-    const attempt = await this.stack.attempt(action, isWatched ? this.evidence.writesOf(route) : undefined);
+    const attempt = await this.stack.attempt(
+      action,
+      isWatched ? this.evidence.writesOf(route) : undefined,
+    );
     if (attempt.failure === null) {
       this.evidence.add(route, { writes: [], change: 'none', ...attempt });
       return attempt;
@@ -113,17 +127,22 @@ export class Replayer {
     const empty = { draft, action, failure, writes: [], missing: [], unchanged: [], drained: [] };
     if (failure !== null) return { ...empty, grade: previous ? Grade.worksOnce : Grade.fails };
     const expected = this.expectedOf(draft.target);
-    const tables = new Set(expected.flatMap(({ name, isOutside }) => (isOutside ? [] : tableOf(name))));
+    const tables = new Set(
+      expected.flatMap(({ name, isOutside }) => (isOutside ? [] : tableOf(name))),
+    );
     const changed = rows?.filter(changesValue).map(({ table }) => tableOf(table));
     const supplied = sequenceOf(draft).slice(0, -1).flatMap(tablesOf);
     const isUsedUp = (row: RowChange): boolean =>
       row.after === null
-        ? !supplied.includes(tableOf(row.table)) && !rows?.some(({ table, before }) => table === row.table && before === null)
+        ? !supplied.includes(tableOf(row.table)) &&
+          !rows?.some(({ table, before }) => table === row.table && before === null)
         : keepsFalling(row, previous?.rows ?? []);
     return {
       ...empty,
       grade: change === 'rows' ? Grade.changesRows : Grade.repeats,
-      writes: writes.filter(({ key }) => previous?.writes?.some((each) => each.key === key) ?? true),
+      writes: writes.filter(
+        ({ key }) => previous?.writes?.some((each) => each.key === key) ?? true,
+      ),
       missing: expected.filter(({ name }) => !writes.some((each) => each.name === name)),
       unchanged: [...tables].filter((table) => changed?.includes(table) === false),
       drained: [...new Set(rows?.filter(isUsedUp).map(({ table }) => tableOf(table)))],
@@ -133,7 +152,9 @@ export class Replayer {
 
 /** Timestamps and versions also advance in an update that repeats the row's values. */
 function changesValue(row: RowChange): boolean {
-  return Object.keys(new FactMaker().ofChanges([row], '{id}')).some((fact) => !/^~\S*(version|revision|__v)( |$)/i.test(fact));
+  return Object.keys(new FactMaker().ofChanges([row], '{id}')).some(
+    (fact) => !/^~\S*(version|revision|__v)( |$)/i.test(fact),
+  );
 }
 
 /** In a fresh or refilled row, a balance would end no lower than in the previous replay. */
@@ -141,7 +162,9 @@ function keepsFalling(row: RowChange, previous: readonly RowChange[]): boolean {
   return Object.entries(row.after ?? {}).some(([column, value]) => {
     const falls = ({ table, before, after }: RowChange): boolean =>
       table === row.table && Number(after?.[column]) < Number(before?.[column]);
-    const ends = falls(row) ? previous.filter(falls).map(({ after }) => Number(after?.[column])) : [];
+    const ends = falls(row)
+      ? previous.filter(falls).map(({ after }) => Number(after?.[column]))
+      : [];
     return !ends.includes(Number(value)) && ends.some((end) => Number(value) < end);
   });
 }

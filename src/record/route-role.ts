@@ -5,8 +5,8 @@ import { SHOWN_LENGTH } from '../clients/http/responses.ts';
 import { type Call, writesOf } from './actions/call.ts';
 import type { DraftRoute } from './actions/index.ts';
 import { endsSession, isLogin } from './actions/purpose.ts';
-import type { SeenWrite } from './exchange.ts';
 import { nearbyWritesOf } from './actions/writing-reads.ts';
+import type { SeenWrite } from './exchange.ts';
 import { Grade, type Replay, type Replayer } from './replayer.ts';
 import type { Failure } from './try-action.ts';
 
@@ -23,7 +23,9 @@ export function roleOf(route: DraftRoute, replay: Replay | string, replayer: Rep
   const reason = isTried ? reasonOf(replay) : replay;
   if (route.isRead) {
     const write = replayer.evidence.unexplained(route);
-    return write ? { kind: 'untested', reason: `\`${write.name}\` ran during it, but ${reason}` } : { kind: 'read', aside: [] };
+    return write
+      ? { kind: 'untested', reason: `\`${write.name}\` ran during it, but ${reason}` }
+      : { kind: 'read', aside: [] };
   }
   if (!isTried || replay.failure !== null) return { kind: 'untested', reason };
   // The sweep assesses any other write that changes no row.
@@ -39,7 +41,11 @@ function reasonOf({ grade, failure }: Replay): string {
   return `it cannot be ${grade === Grade.fails ? 'replayed' : 'repeated'} (${failureText(failure)})`;
 }
 
-function roleOfPost(route: DraftRoute, { draft: { target }, writes }: Replay, replayer: Replayer): Role | undefined {
+function roleOfPost(
+  route: DraftRoute,
+  { draft: { target }, writes }: Replay,
+  replayer: Replayer,
+): Role | undefined {
   const { evidence, recording } = replayer;
   const isSession = isLogin(target) || endsSession(target);
   // Status 202 announces work, which may begin much later.
@@ -48,14 +54,25 @@ function roleOfPost(route: DraftRoute, { draft: { target }, writes }: Replay, re
   const nearby = nearbyWritesOf(route);
   // Reads and logins also count requests, and renew sessions.
   const isPassive = (call: Call): boolean => !call.isWrite || isLogin(call);
-  const outside = recording.calls.filter(isPassive).flatMap(writesOf).filter((each) => each.isOutside && each.isSole);
+  const outside = recording.calls
+    .filter(isPassive)
+    .flatMap(writesOf)
+    .filter((each) => each.isOutside && each.isSole);
   const usual = new Set([...recording.bookkeeping, ...outside].map(({ key }) => key));
   // A login that repeats its statements without changing a row only advances timestamps.
   const isAside = ({ key, isOutside }: SeenWrite): boolean =>
     usual.has(key) || (isSession && (isOutside || writes.some((each) => each.key === key)));
   const data = own.filter((write) => !isAside(write));
-  if (data.some(({ isOutside }) => !isOutside) || evidence.unexplained(route, nearby)) return undefined;
+  if (data.some(({ isOutside }) => !isOutside) || evidence.unexplained(route, nearby))
+    return undefined;
   const [write] = data;
-  if (write === undefined) return { kind: 'read', aside: [...own, ...nearby.filter((each) => !evidence.isAttributed(each))] };
-  return { kind: 'untested', reason: `it changes no row, and Ordeal cannot observe the effect of \`${write.name}\` on ${write.to}` };
+  if (write === undefined)
+    return {
+      kind: 'read',
+      aside: [...own, ...nearby.filter((each) => !evidence.isAttributed(each))],
+    };
+  return {
+    kind: 'untested',
+    reason: `it changes no row, and Ordeal cannot observe the effect of \`${write.name}\` on ${write.to}`,
+  };
 }

@@ -4,9 +4,14 @@ import { type Call, tablesOf } from './actions/call.ts';
 import { type Draft, obstacleOf, STEPS_MAX, sequenceOf } from './actions/draft.ts';
 import type { DraftRoute } from './actions/index.ts';
 import { earlierWrites, keeping } from './actions/own-test.ts';
-import { withContrasts, withFreshValues, withOtherIds, withRecordedValues } from './actions/variations.ts';
-import { writeAction } from './actions/write-action.ts';
 import { isUpdate } from './actions/purpose.ts';
+import {
+  withContrasts,
+  withFreshValues,
+  withOtherIds,
+  withRecordedValues,
+} from './actions/variations.ts';
+import { writeAction } from './actions/write-action.ts';
 import { flawsOf, Grade, isBetter, type Replay, type Replayer } from './replayer.ts';
 
 /** Enough for each kind of variation, with a short and a long sequence. */
@@ -24,8 +29,12 @@ export interface Search {
   repair(replay: Replay): Promise<boolean>;
 }
 
-export async function searchAction(start: Draft, { replayer, route, writes, isOver, repair }: Search): Promise<Replay> {
-  const keyOf = (draft: Draft): string => JSON.stringify(writeAction(draft, replayer.recording.secrets));
+export async function searchAction(
+  start: Draft,
+  { replayer, route, writes, isOver, repair }: Search,
+): Promise<Replay> {
+  const keyOf = (draft: Draft): string =>
+    JSON.stringify(writeAction(draft, replayer.recording.secrets));
   const tried = new Set<string>();
   const isNew = (draft: Draft): boolean => !obstacleOf(draft) && !tried.has(keyOf(draft));
   const mayContinue = (): boolean => tried.size < DRAFTS_MAX && !isOver();
@@ -42,7 +51,9 @@ export async function searchAction(start: Draft, { replayer, route, writes, isOv
   let best = await replay(start, onlyReads);
   while (mayContinue() && !onlyReads(best)) {
     const hasWritten = replayer.expectedOf(start.target).length + best.writes.length > 0;
-    const drafts = isHarmful ? withRecordedValues(best.draft, start.target) : alternativesOf(best, earlier, hasWritten);
+    const drafts = isHarmful
+      ? withRecordedValues(best.draft, start.target)
+      : alternativesOf(best, earlier, hasWritten);
     const draft = drafts.find(isNew);
     if (draft === undefined) break;
     const result = await replay(draft, (first) => !isBetter(first, best));
@@ -53,7 +64,11 @@ export async function searchAction(start: Draft, { replayer, route, writes, isOv
       earlier = earlier.filter((call) => !sequenceOf(draft, [call]).includes(failed));
   }
   for (let size = Math.ceil(best.draft.kept.length / NEAR_WRITES); size > 0; size >>= 1) {
-    for (let end = best.draft.kept.length; end > 0 && best.failure === null && !isOver(); end -= size) {
+    for (
+      let end = best.draft.kept.length;
+      end > 0 && best.failure === null && !isOver();
+      end -= size
+    ) {
       const kept = best.draft.kept.filter((_, index) => index < end - size || index >= end);
       const draft = { ...best.draft, kept };
       if (keyOf(draft) === keyOf(best.draft)) best = { ...best, draft };
@@ -66,7 +81,11 @@ export async function searchAction(start: Draft, { replayer, route, writes, isOv
 }
 
 /** The cheapest and most likely come first. */
-function alternativesOf(replay: Replay, earlier: readonly Call[], hasWritten: boolean): readonly Draft[] {
+function alternativesOf(
+  replay: Replay,
+  earlier: readonly Call[],
+  hasWritten: boolean,
+): readonly Draft[] {
   const { draft, grade, missing, unchanged, drained } = replay;
   if (grade === Grade.changesRows && flawsOf(replay) === 0) return [];
   const call = failedCall(replay);
@@ -76,13 +95,21 @@ function alternativesOf(replay: Replay, earlier: readonly Call[], hasWritten: bo
     const values = (each: Draft): readonly Draft[] =>
       grade === Grade.fails ? withRecordedValues(each, call) : withFreshValues(each, call, true);
     return [
-      longer(1), ...values(draft), near, whole, ...values(near), ...withOtherIds(near, call),
+      longer(1),
+      ...values(draft),
+      near,
+      whole,
+      ...values(near),
+      ...withOtherIds(near, call),
       // An earlier replay may have taken a unique value.
-      ...withFreshValues(draft, call, false), ...values(whole),
+      ...withFreshValues(draft, call, false),
+      ...values(whole),
     ];
   }
   const lacking = [...unchanged, ...drained];
-  const suppliers = earlier.filter((each) => tablesOf(each).some((table) => lacking.includes(table)));
+  const suppliers = earlier.filter((each) =>
+    tablesOf(each).some((table) => lacking.includes(table)),
+  );
   const isIdle = grade === Grade.repeats;
   const differs = isIdle || missing.length > 0;
   const mayRepeatValues = isIdle ? hasWritten : unchanged.length > 0 && isUpdate(call);
@@ -91,7 +118,9 @@ function alternativesOf(replay: Replay, earlier: readonly Call[], hasWritten: bo
     longer(1, suppliers),
     ...(differs || drained.length > 0 ? [longer(NEAR_WRITES, suppliers)] : []),
     ...(differs ? [near, ...withRecordedValues(draft, call).slice(0, isIdle ? undefined : 1)] : []),
-    ...(isIdle && hasWritten ? [...withFreshValues(draft, call, false), whole, ...withOtherIds(near, call)] : []),
+    ...(isIdle && hasWritten
+      ? [...withFreshValues(draft, call, false), whole, ...withOtherIds(near, call)]
+      : []),
   ];
 }
 

@@ -90,7 +90,10 @@ async function performDraft(
     const text = `${sequence.length > 0 ? `after ${sequence.join(', ')}: ` : ''}${step.label} got ${responseText(result)}`;
     const response = Object.entries(flow.captures)
       .filter(([name]) => looksSecret(name))
-      .reduce((rest, [, value]) => rest.replaceAll(String(value), '***'), http?.headers.get('location')?.split('?')[0] ?? body);
+      .reduce(
+        (rest, [, value]) => rest.replaceAll(String(value), '***'),
+        http?.headers.get('location')?.split('?')[0] ?? body,
+      );
     return { action, failure: { text, step: sequence.length, status: http?.status, response } };
   }
   const after = await Promise.all(reads.map(perform));

@@ -14,8 +14,8 @@ import type { Address, ClusterSpec, Runtime } from '../runtime/types.ts';
 import { openStack, type StackLaunch } from '../stack/open-stack.ts';
 import type { Stack } from '../stack/types.ts';
 import type { SeenWrite } from './exchange.ts';
-import type { ObservedAttempt, ProvingStack } from './replayer.ts';
 import type { BaseSystem } from './recorded-config.ts';
+import type { ObservedAttempt, ProvingStack } from './replayer.ts';
 import { linksTo, tryAction } from './try-action.ts';
 import type { Observation } from './write-evidence.ts';
 import { WriteWatch } from './write-watch.ts';
@@ -135,7 +135,12 @@ export class WatchedStack implements ProvingStack {
     if (rows.length === 0) return { writes, rows, change: 'none' };
     const facts = Object.keys(new FactMaker().ofChanges(rows, '{id}'));
     if (facts.length > 0) return { writes, rows, change: 'rows' };
-    return { writes, rows, change: 'timestamps', touched: [...new Set(rows.map(({ table }) => table))] };
+    return {
+      writes,
+      rows,
+      change: 'timestamps',
+      touched: [...new Set(rows.map(({ table }) => table))],
+    };
   }
 
   /** The relay slows each call, so a stack whose first use observes nothing starts without it. */

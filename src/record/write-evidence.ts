@@ -1,9 +1,9 @@
 // Decides from the recording and the replays whether a database write belongs to a read route.
 
+import type { RowChange } from '../clients/changes/types.ts';
+import { tableOf } from './actions/call.ts';
 import type { DraftRoute } from './actions/index.ts';
 import { nearbyWritesOf } from './actions/writing-reads.ts';
-import { tableOf } from './actions/call.ts';
-import type { RowChange } from '../clients/changes/types.ts';
 import type { SeenWrite } from './exchange.ts';
 
 /** The effect of an action's last step. */
@@ -61,8 +61,8 @@ export class WriteEvidence {
   }
 
   isAttributed({ key }: SeenWrite): boolean {
- return this.#attributed.has(key);
-}
+    return this.#attributed.has(key);
+  }
 
   /** Tests do not wait for background work, so it overlaps their next request, whatever that is. */
   #addOfWrite(route: DraftRoute, writes: readonly SeenWrite[]): void {
@@ -70,7 +70,8 @@ export class WriteEvidence {
     if (writes.every(({ isSole }) => isSole)) return;
     const isOfWriteRoute = (key: string): boolean =>
       [...this.#writes].some(([{ isRead }, known]) => !isRead && known.has(key));
-    for (const key of new Set(nearbyWritesOf(route).map((write) => write.key))) if (isOfWriteRoute(key)) this.#trailing.add(key);
+    for (const key of new Set(nearbyWritesOf(route).map((write) => write.key)))
+      if (isOfWriteRoute(key)) this.#trailing.add(key);
   }
 
   #note(route: DraftRoute, writes: readonly SeenWrite[]): void {

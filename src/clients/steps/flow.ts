@@ -141,7 +141,12 @@ export class Flow {
       const expiry = session?.expiry(identity, step, result) ?? null;
       if (expiry === 'renew' && mayRenew) return await work(signal, false);
       if (expiry === null || result.kind !== 'ok') {
-        const captured = await this.#capture(step, result, identity.cookies.named(step.cookieJar), signal);
+        const captured = await this.#capture(
+          step,
+          result,
+          identity.cookies.named(step.cookieJar),
+          signal,
+        );
         session?.record(identity, step, captured);
         return captured;
       }

@@ -26,21 +26,28 @@ export function fieldOf({ place, parent, key }: Slot, call: Call): string {
   return `${requestOf(call)} ${place} ${parent} ${key}`;
 }
 
-export function isFresh({ slot, call }: Pick<Chosen, 'slot' | 'call'>, { choices }: Draft): boolean {
+export function isFresh(
+  { slot, call }: Pick<Chosen, 'slot' | 'call'>,
+  { choices }: Draft,
+): boolean {
   return choices[fieldOf(slot, call)] !== 'recorded';
 }
 
 /** Undefined if the slot keeps its recorded value. */
 export function originOf(slot: Slot, call: Call, draft: Draft): Slot['origin'] {
   const { origin, sources } = slot;
-  if (origin !== undefined && origin.kind !== 'issued') return isFresh(origin, draft) ? origin : undefined;
+  if (origin !== undefined && origin.kind !== 'issued')
+    return isFresh(origin, draft) ? origin : undefined;
   const choice = draft.choices[fieldOf(slot, call)];
   if (choice === 'fresh') return origin ?? { kind: 'name', call, slot };
   return choice === 'recorded' ? undefined : (sources?.[choice ?? -1] ?? origin);
 }
 
 /** In recorded order, with the requests that supply values. The search stops above `STEPS_MAX`. */
-export function sequenceOf(draft: Draft, calls: readonly Call[] = [draft.target, ...draft.kept]): readonly Call[] {
+export function sequenceOf(
+  draft: Draft,
+  calls: readonly Call[] = [draft.target, ...draft.kept],
+): readonly Call[] {
   const sequence = new Set(calls);
   for (const call of sequence) {
     if (sequence.size > STEPS_MAX) break;
@@ -59,5 +66,7 @@ export function obstacleOf(draft: Draft): string | undefined {
   const sequence = sequenceOf(draft);
   if (sequence.length > STEPS_MAX) return `it needs more than ${STEPS_MAX} requests`;
   const call = sequence.findLast(({ obstacle }) => obstacle);
-  return call && call !== draft.target ? `it needs ${requestOf(call)}, but ${call.obstacle}` : call?.obstacle;
+  return call && call !== draft.target
+    ? `it needs ${requestOf(call)}, but ${call.obstacle}`
+    : call?.obstacle;
 }

@@ -23,12 +23,17 @@ export interface Recording {
 }
 
 /** `tables` are those that the application read or wrote. */
-export function draftRoutes(exchanges: readonly Exchange[], tables: Iterable<string> = []): Recording {
+export function draftRoutes(
+  exchanges: readonly Exchange[],
+  tables: Iterable<string> = [],
+): Recording {
   const calls = exchanges.map(parseCall);
   const secrets = new SecretVariables(trace(calls, tables));
   const writes = routesOf(calls.filter(({ isWrite }) => isWrite));
   const reads = writingReads(routesOf(calls.filter(({ isWrite }) => !isWrite)), writes);
-  const routes = writes.map((route): DraftRoute => ({ ...route, isRead: false, writes: soleWritesOf(route) }));
+  const routes = writes.map(
+    (route): DraftRoute => ({ ...route, isRead: false, writes: soleWritesOf(route) }),
+  );
   for (const { suspected, ...route } of reads.routes) {
     // A GraphQL query and a mutation may have the same name.
     const name = route.name + (writes.some((each) => each.name === route.name) ? '-read' : '');

@@ -50,7 +50,8 @@ export class IssuedIndex {
   /** A cookie stems from the start of its session or from the login, however often it is renewed. */
   addCookies(call: Call): void {
     const sent = call.slots.filter(({ place }) => place === 'cookie');
-    const logsIn = isLogin(call) || (isRegistration(call) && !sent.some(({ origin }) => origin?.call.isWrite));
+    const logsIn =
+      isLogin(call) || (isRegistration(call) && !sent.some(({ origin }) => origin?.call.isWrite));
     for (const { origin, text } of isLogin(call) ? sent : []) {
       if (origin?.kind === 'issued') this.#cookies.set(decode(text), { ...origin, call });
     }
@@ -79,23 +80,31 @@ export class IssuedIndex {
     const isOfTable = (value: Issued): boolean =>
       value.isCreated && nounOf(kebab(tablesOf(value.call)[0] ?? '')) === noun;
     const matching = all.filter((value) =>
-      key === 'if-match' ? VERSION_KEY.test(value.key) : value.nouns.some((each) => nouns.includes(each)),
+      key === 'if-match'
+        ? VERSION_KEY.test(value.key)
+        : value.nouns.some((each) => nouns.includes(each)),
     );
     if (matching.length > 0) return best(matching);
     const isId = place === 'path' ? slot.isParameter : ID_KEY.test(key) || ROLE_KEY.test(key);
-    if (!isSmall(text)) return isId || /\d.*[a-z]|[a-z].*\d|\d{9}/i.test(text) ? best(all) : undefined;
+    if (!isSmall(text))
+      return isId || /\d.*[a-z]|[a-z].*\d|\d{9}/i.test(text) ? best(all) : undefined;
     if (isId && noun !== '' && all.some(isOfTable)) return best(all.filter(isOfTable));
     const guess = best(all.filter((each) => each.isCreated || each.selector === '$.id'));
     // With a table `products`, `productId: 1` is a seeded product, and not the user who got that id.
     const isSeeded =
-      guess?.isCreated && this.#tableNouns.has(noun) &&
+      guess?.isCreated &&
+      this.#tableNouns.has(noun) &&
       !tablesOf(guess.call).some((table) => nounOf(kebab(table)) === noun);
     return isId && !isSeeded ? guess : undefined;
   }
 }
 
 /** Each criterion outweighs all later ones. Among equals, the latest response comes first. */
-function ranked(values: readonly Issued[], user: Call, noun: string | undefined): readonly Issued[] {
+function ranked(
+  values: readonly Issued[],
+  user: Call,
+  noun: string | undefined,
+): readonly Issued[] {
   const isOtherParent = ({ key, text, isParameter }: Slot): boolean =>
     isParameter === true && segmentsOf(user).some((own) => own.key === key && own.text !== text);
   const used = user.slots.flatMap(({ origin }) => origin?.call ?? []);
@@ -111,5 +120,8 @@ function ranked(values: readonly Issued[], user: Call, noun: string | undefined)
     ];
     return { value, score: criteria.reduce((sum, holds) => 2 * sum + Number(holds), 0) };
   });
-  return scored.sort((a, b) => a.score - b.score).map(({ value }) => value).reverse();
+  return scored
+    .sort((a, b) => a.score - b.score)
+    .map(({ value }) => value)
+    .reverse();
 }

@@ -69,7 +69,8 @@ function inJson(call: Call, json: Json): readonly Issued[] {
       const key = WRAPPER.test(keys.at(-1) ?? '') && keys.length < 2 ? 'id' : (keys.at(-1) ?? '');
       const text = String(value);
       const isNamed = ID_KEY.test(key) || VERSION_KEY.test(key) || USER_KEY.test(key);
-      const isSerial = isCreation && /^[a-z]+[-_][\w-]*\d[\w-]*$/i.test(text) && isValueSegment(text);
+      const isSerial =
+        isCreation && /^[a-z]+[-_][\w-]*\d[\w-]*$/i.test(text) && isValueSegment(text);
       if (!isNamed && !isSerial && !isSecretKey(key) && !isRandom(text)) return;
       if (call.operation !== '' && path === '$.id') return;
       const owner = keys.slice(0, -1).findLast((each) => !WRAPPER.test(each) && each !== topic);

@@ -27,4 +27,3 @@ function storesQuery(body: Json | undefined, { method, status, responseBody }: E
     (status === 200 && hasOther(parseJson(responseBody), RESPONSE_FIELD))
   );
 }
-

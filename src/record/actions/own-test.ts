@@ -18,21 +18,29 @@ export function earlierWrites(draft: Draft, writes: readonly Call[]): readonly C
   return writes
     .filter((call) => call.index < draft.target.index && !own.includes(call))
     .slice(-SEARCHED_CALLS)
-    .map((call) => ({ call, shared: sequenceOf(draft, [call]).findLast((each) => own.includes(each))?.index ?? -1 }))
+    .map((call) => ({
+      call,
+      shared: sequenceOf(draft, [call]).findLast((each) => own.includes(each))?.index ?? -1,
+    }))
     .sort((a, b) => b.shared - a.shared || b.call.index - a.call.index)
     .map(({ call }) => call);
 }
 
 /** Adds as many of `calls` as steps can send. */
 export function keeping(draft: Draft, calls: readonly Call[]): Draft {
-  return calls.reduce((shorter, call) => {
-    const longer = { ...shorter, kept: [...new Set([...shorter.kept, call])] };
-    return obstacleOf(longer) ? shorter : longer;
-  }, draft);
+  const kept = [...draft.kept];
+  for (const call of calls)
+    if (!kept.includes(call) && !obstacleOf({ ...draft, kept: [...kept, call] })) kept.push(call);
+  return { ...draft, kept };
 }
 
 /** Adds the reads that follow the target, and the earlier requests whose values they need. */
-export function withReads(draft: Draft, calls: readonly Call[], isRead: (call: Call) => boolean, stepsMax = READS.stepsMax): Draft {
+export function withReads(
+  draft: Draft,
+  calls: readonly Call[],
+  isRead: (call: Call) => boolean,
+  stepsMax = READS.stepsMax,
+): Draft {
   const { target } = draft;
   const own = sequenceOf(draft);
   const later = calls.slice(target.index + 1, target.index + SEARCHED_CALLS);
@@ -42,20 +50,31 @@ export function withReads(draft: Draft, calls: readonly Call[], isRead: (call: C
     if (origin === undefined || origin.call === call) return [];
     // The name that the target chooses is known before it, and a jar supplies its cookies.
     if (origin.call === target && (origin.kind !== 'issued' || slot.place === 'cookie')) return [];
-    const sources = origin.kind === 'issued' ? slot.sources?.filter(({ nouns }) => nouns.at(-1) === origin.nouns.at(-1)) : [];
-    return (sources?.find((each) => each.call !== target && own.includes(each.call)) ?? origin).call;
+    const sources =
+      origin.kind === 'issued'
+        ? slot.sources?.filter(({ nouns }) => nouns.at(-1) === origin.nouns.at(-1))
+        : [];
+    return (sources?.find((each) => each.call !== target && own.includes(each.call)) ?? origin)
+      .call;
   };
-  const values = new Set(own.flatMap(({ slots }) => slots.filter(isAddress).map(({ text }) => text)));
+  const values = new Set(
+    own.flatMap(({ slots }) => slots.filter(isAddress).map(({ text }) => text)),
+  );
   const isNext = (call: Call): boolean => call.index < (nextWrite?.index ?? calls.length);
   const isClose = (call: Call): boolean =>
-    isNext(call) || target.path.startsWith(call.path + call.operation) ||
+    isNext(call) ||
+    target.path.startsWith(call.path + call.operation) ||
     call.slots.some((slot) => isAddress(slot) && values.has(slot.text));
   const candidates = later.filter((call) => showsData(call) && isRead(call));
   const reads = new Map<string, Call>();
   let { kept } = draft;
   for (const call of new Set([...candidates.filter(isClose), ...candidates])) {
     const suppliers = call.slots.flatMap((slot) => supplierOf(slot, call));
-    const key = String([call.exchange.target, call.exchange.body, suppliers.map(({ index }) => index)]);
+    const key = String([
+      call.exchange.target,
+      call.exchange.body,
+      suppliers.map(({ index }) => index),
+    ]);
     if (reads.has(key) || suppliers.some(({ index }) => index >= target.index)) continue;
     const longer = { ...draft, kept: [...kept, ...suppliers] };
     const isPrepared = suppliers.length > 0 && suppliers.every((each) => own.includes(each));
@@ -68,7 +87,9 @@ export function withReads(draft: Draft, calls: readonly Call[], isRead: (call: C
 }
 
 function isAddress(slot: Slot): boolean {
-  return (slot.isParameter || slot.origin !== undefined) && slot.place !== 'basic' && !isSecret(slot);
+  return (
+    (slot.isParameter || slot.origin !== undefined) && slot.place !== 'basic' && !isSecret(slot)
+  );
 }
 
 /** After a deletion, a test expects status 404. Assets have no recorded body. */

@@ -2,10 +2,10 @@
 
 import { isUtf8 } from 'node:buffer';
 import { isObject, type Json } from '../../base/json.ts';
+import { isDocument } from '../../clients/http/operations.ts';
 import type { FilePart, RequestStep } from '../../config/steps/definition.ts';
 import type { Exchange } from '../exchange.ts';
 import { append, parseJson, type Slot, type Template } from './call.ts';
-import { isDocument } from '../../clients/http/operations.ts';
 import { kebab } from './words.ts';
 
 export interface Body {
@@ -43,7 +43,13 @@ export function parseBody({ body, headers }: Exchange, slots: Slot[]): Body {
   };
 }
 
-function parseValue(value: Json, key: string, parent: string, slots: Slot[], document = ''): Template<Json> {
+function parseValue(
+  value: Json,
+  key: string,
+  parent: string,
+  slots: Slot[],
+  document = '',
+): Template<Json> {
   if (Array.isArray(value)) {
     const items = value.map((item) => parseValue(item, key, parent, slots));
     return (writer) => items.map((item) => item(writer));
@@ -57,7 +63,9 @@ function parseValue(value: Json, key: string, parent: string, slots: Slot[], doc
       if (key === '' && name === 'variables' && isDocument(value['query']))
         return [name, parseValue(field, name, key, slots, value['query'])];
       // In `productId: $id`, the argument says more than the variable.
-      const argument = [...document.matchAll(/\b(\w+)\s*:\s*\$(\w+)/g)].find((use) => use[2] === name);
+      const argument = [...document.matchAll(/\b(\w+)\s*:\s*\$(\w+)/g)].find(
+        (use) => use[2] === name,
+      );
       const isVague = /^(ids?|.)$/.test(name);
       return [name, parseValue(field, kebab((isVague && argument?.[1]) || name), key, slots)];
     });

@@ -1,7 +1,7 @@
 // Turns an exchange into a call whose values are not traced yet.
 
 import type { Exchange } from '../exchange.ts';
-import { type Call, type Slot, type Template } from './call.ts';
+import type { Call, Slot, Template } from './call.ts';
 import { handlerOf, looksLikeParameter, overrideOf } from './handlers.ts';
 import { operationOf } from './operations.ts';
 import { type Body, parseBody } from './parse-body.ts';

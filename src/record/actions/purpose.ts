@@ -66,9 +66,7 @@ export function authenticates(slot: Slot): boolean {
 }
 
 export function endsSession(call: Call): boolean {
-  return (
-    LOGOUT.test(topicOf(call)) || (isDeletion(call) && /session/.test(topicOf(call)))
-  );
+  return LOGOUT.test(topicOf(call)) || (isDeletion(call) && /session/.test(topicOf(call)));
 }
 
 /** The field that names the user in a login. */

@@ -48,7 +48,9 @@ export class SecretVariables {
   redact(text: string): string {
     return this.#search(text)
       .reduce((rest, secret) => rest.replaceAll(secret, '***'), text)
-      .replace(/"([\w-]+)"\s*:\s*("[^"]*"|\d+)/g, (field, name) => isSecretKey(kebab(name)) ? `"${name}":"***"` : field)
+      .replace(/"([\w-]+)"\s*:\s*("[^"]*"|\d+)/g, (field, name) =>
+        isSecretKey(kebab(name)) ? `"${name}":"***"` : field,
+      )
       .replace(/[\w+/=.-]{16,}/g, (word) => (/\d/.test(word) ? '***' : word));
   }
 

@@ -21,17 +21,23 @@ function hasErrors(response: Json | undefined): boolean {
   return [response, ...Object.values(objectIn(objectIn(response)['data']))]
     .flatMap((result) => Object.entries(objectIn(result)))
     .some(([name, value]) =>
-      name === '__typename' ? /Error$/.test(String(value)) : ERROR_FIELD.test(name) && [value].flat().some(Boolean),
+      name === '__typename'
+        ? /Error$/.test(String(value))
+        : ERROR_FIELD.test(name) && [value].flat().some(Boolean),
     );
 }
 
 /** A redirect must lead to the recorded path, up to its first value. */
 export function okOf(call: Call, sequence: readonly Call[]): ResponseMatch {
   const { status, responseHeaders, responseBody } = call.exchange;
-  const { data } = objectIn(call.operation && call.isWrite && call.succeeded ? parseJson(responseBody) : null);
+  const { data } = objectIn(
+    call.operation && call.isWrite && call.succeeded ? parseJson(responseBody) : null,
+  );
   if (data) return { status, '$.errors[0]': { exists: false }, ...shapeOf(objectIn(data)) };
   if (status < 300 || responseHeaders.location === undefined) return status;
-  const traced = sequence.flatMap(({ slots }) => slots.filter(({ origin }) => origin !== undefined));
+  const traced = sequence.flatMap(({ slots }) =>
+    slots.filter(({ origin }) => origin !== undefined),
+  );
   const values = ['{id}', ...[...traced, ...issuedBy(call)].map(({ text }) => text)];
   const segments = pathPattern(responseHeaders.location).split('/');
   const end = segments.findIndex((segment) => values.includes(segment));

@@ -1,12 +1,6 @@
 // Traces each value of each request to the call that issued or chose it.
 
-import {
-  append,
-  type Call,
-  type Chosen,
-  type Slot,
-  segmentsOf,
-} from './call.ts';
+import { append, type Call, type Chosen, type Slot, segmentsOf } from './call.ts';
 import { findInText, issuedBy } from './issued.ts';
 import { IssuedIndex } from './issued-index.ts';
 import { hasSibling, namingCalls } from './named-paths.ts';
@@ -43,7 +37,10 @@ const PASSWORD_DEPTH = 2;
 const DOMAIN_LENGTH_MAX = 255;
 
 /** Completes the calls and their slots. Returns the credentials that it saw, with their keys. */
-export function trace(calls: readonly Call[], tables: Iterable<string>): ReadonlyMap<string, string> {
+export function trace(
+  calls: readonly Call[],
+  tables: Iterable<string>,
+): ReadonlyMap<string, string> {
   const tracer = new Tracer(calls, new IssuedIndex(tables));
   for (const call of calls) {
     tracer.traceRequest(call);
@@ -66,7 +63,7 @@ class Tracer {
   readonly #fixedSegments = new Set<string>();
 
   constructor(calls: readonly Call[], issued: IssuedIndex) {
-this.#issued = issued;
+    this.#issued = issued;
     this.#calls = calls;
     this.#naming = namingCalls(calls);
   }
@@ -80,7 +77,8 @@ this.#issued = issued;
       if (slot.place === 'path' && slot.origin !== undefined) slot.isParameter = true;
     }
     for (const slot of [...identity, isLogin(call) ? userOf(call) : undefined]) {
-      if (slot && !slot.origin && call.succeeded && !isSmall(slot.text)) this.#existing.add(slot.text);
+      if (slot && !slot.origin && call.succeeded && !isSmall(slot.text))
+        this.#existing.add(slot.text);
     }
     for (const slot of call.slots.filter(isPassword)) slot.origin = this.#password(slot, call);
     for (const { text, key, place } of call.slots.filter(isSecret)) {
@@ -162,12 +160,15 @@ this.#issued = issued;
     const isChange = (each: Chosen): boolean =>
       logsIn && suppliersOf(each.call.slots, PASSWORD_DEPTH).some((one) => owners.includes(one));
     const known =
-      owners.flatMap(({ slots }) => slots).find((each) => each.text === text && each.origin?.kind === 'password')?.origin ??
+      owners
+        .flatMap(({ slots }) => slots)
+        .find((each) => each.text === text && each.origin?.kind === 'password')?.origin ??
       chosen.slice(-SEARCHED_RESPONSES).findLast((each) => each.call === call || isChange(each));
     if (known !== undefined) return known;
     if (logsIn || /old|current/.test(key)) return this.#issued.find(slot, call);
     const isCreation = isRegistration(call) || call.exchange.status === 201;
-    if (!call.succeeded || (!isCreation && chosen.length === 0 && this.credentials.has(text))) return undefined;
+    if (!call.succeeded || (!isCreation && chosen.length === 0 && this.credentials.has(text)))
+      return undefined;
     const password: Chosen = { kind: 'password', call, slot };
     append(this.#passwords, text, password);
     return password;
@@ -176,7 +177,15 @@ this.#issued = issued;
 
 function suppliersOf(slots: readonly Slot[], depth: number): readonly Call[] {
   const calls = [...new Set(slots.flatMap(({ origin }) => origin?.call ?? []))];
-  return depth === 1 ? calls : [...calls, ...suppliersOf(calls.flatMap((call) => call.slots), depth - 1)];
+  return depth === 1
+    ? calls
+    : [
+        ...calls,
+        ...suppliersOf(
+          calls.flatMap((call) => call.slots),
+          depth - 1,
+        ),
+      ];
 }
 
 /** Distinguishes a reference to a name from another resource that has the same name. */

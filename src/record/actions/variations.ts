@@ -12,7 +12,10 @@ export function withRecordedValues(draft: Draft, call: Call): readonly Draft[] {
   const slots = call.slots.filter(({ origin, key }) =>
     origin === undefined
       ? TEXT_KEY.test(key)
-      : origin.kind !== 'issued' && origin.call === call && !origin.mayBeHandler && !REQUEST_KEY.test(key),
+      : origin.kind !== 'issued' &&
+        origin.call === call &&
+        !origin.mayBeHandler &&
+        !REQUEST_KEY.test(key),
   );
   const references = slots.filter(({ origin }) => origin?.kind === 'reference');
   return choosing(draft, call, 'recorded', [references, ...singly(slots), slots]);
@@ -20,8 +23,11 @@ export function withRecordedValues(draft: Draft, call: Call): readonly Draft[] {
 
 /** Any other value may have to be unique. */
 export function withFreshValues(draft: Draft, call: Call, withNumbers: boolean): readonly Draft[] {
-  const slots = call.slots.filter(({ origin, place, key, text }) =>
-    !origin && !isTrivial(text) && (place === 'header' ? /^x-|key|id$/.test(key) : place === 'body' || place === 'query'),
+  const slots = call.slots.filter(
+    ({ origin, place, key, text }) =>
+      !origin &&
+      !isTrivial(text) &&
+      (place === 'header' ? /^x-|key|id$/.test(key) : place === 'body' || place === 'query'),
   );
   // A plain word is more often one of a few allowed values.
   const texts = slots.filter(({ text }) => !isSmall(text));
@@ -33,17 +39,24 @@ export function withFreshValues(draft: Draft, call: Call, withNumbers: boolean):
 /** A small number may be the id in any response that has it, or in none. */
 export function withOtherIds(draft: Draft, call: Call): readonly Draft[] {
   const slots = call.slots.filter(({ text, sources }) => isSmall(text) && sources?.length);
-  const [traced, untraced] = [slots.filter(({ origin }) => origin), slots.filter(({ origin }) => !origin)];
+  const [traced, untraced] = [
+    slots.filter(({ origin }) => origin),
+    slots.filter(({ origin }) => !origin),
+  ];
   return [
     ...choosing(draft, call, 0, [...singly(untraced), untraced]),
-    ...([1, 2, 'recorded'] as const).flatMap((choice) => choosing(draft, call, choice, singly(traced))),
+    ...([1, 2, 'recorded'] as const).flatMap((choice) =>
+      choosing(draft, call, choice, singly(traced)),
+    ),
   ];
 }
 
 /** An update changes nothing if the row already has its values. */
 export function withContrasts(draft: Draft): readonly Draft[] {
   const { slots, exchange } = draft.target;
-  const fields = slots.filter((slot) => slot.place === 'body' && slot.origin?.kind !== 'issued' && !isSecret(slot));
+  const fields = slots.filter(
+    (slot) => slot.place === 'body' && slot.origin?.kind !== 'issued' && !isSecret(slot),
+  );
   const flags = /\b(true|false)\b/.test(String(exchange.body)) ? (['flags'] as const) : [];
   return [...fields.slice(0, FIELDS_MAX), ...flags].map((contrast) => ({ ...draft, contrast }));
 }
@@ -52,7 +65,12 @@ function singly(slots: readonly Slot[]): readonly Slot[][] {
   return slots.slice(0, FIELDS_MAX).map((slot) => [slot]);
 }
 
-function choosing(draft: Draft, call: Call, choice: Choice, groups: readonly Slot[][]): readonly Draft[] {
+function choosing(
+  draft: Draft,
+  call: Call,
+  choice: Choice,
+  groups: readonly Slot[][],
+): readonly Draft[] {
   return groups.map((slots) => {
     const changed = Object.fromEntries(slots.map((slot) => [fieldOf(slot, call), choice]));
     return { ...draft, choices: { ...draft.choices, ...changed } };

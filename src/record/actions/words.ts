@@ -32,7 +32,10 @@ export function nounOf(key: string): string {
 
 /** The nouns of a route's topic. The last one usually names its resource. */
 export function nounsOf(topic: string): readonly string[] {
-  return topic.replace(/-(create|add|new|update|edit|delete|remove)$/, '').split('-').map(nounOf);
+  return topic
+    .replace(/-(create|add|new|update|edit|delete|remove)$/, '')
+    .split('-')
+    .map(nounOf);
 }
 
 export function isPassword({ key, text, place }: Slot): boolean {

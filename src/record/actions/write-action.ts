@@ -37,7 +37,9 @@ class ActionWriter {
       ...call.template(this.#writer(call, altered)),
       ...(jars.has(call) && { cookieJar: `client-${jars.get(call)}` }),
     });
-    const requests = calls.map((call, index) => request(call, index === calls.length - 2 ? contrast : undefined));
+    const requests = calls.map((call, index) =>
+      request(call, index === calls.length - 2 ? contrast : undefined),
+    );
     const reads = following.map((call) => request(call));
     const steps = calls.map((call, index) => {
       const captures = [...this.#captures].flatMap(([value, name]): [string, ValueSelector][] =>
@@ -82,7 +84,8 @@ class ActionWriter {
       const source = [origin, ...(slot.sources ?? [])].find(
         (each) => each.call !== this.#draft.target && this.#sequence.includes(each.call),
       );
-      if (source) return `{${this.#capture(source, slot)}${needsText && source.isNumber ? '|text' : ''}}`;
+      if (source)
+        return `{${this.#capture(source, slot)}${needsText && source.isNumber ? '|text' : ''}}`;
     } else if (origin !== undefined) {
       if (slot.origin === undefined && !Number(text)) this.#renewed.set(text, origin);
       const fresh = this.#fresh(origin, literal);
@@ -101,7 +104,8 @@ class ActionWriter {
     const { domain, slot } = origin;
     const ordinal = this.#ordinals.get(slot) ?? this.#ordinals.size + 10;
     this.#ordinals.set(slot, ordinal);
-    if (domain === undefined || !isFresh(domain, this.#draft)) return freshValue(origin, ordinal, literal);
+    if (domain === undefined || !isFresh(domain, this.#draft))
+      return freshValue(origin, ordinal, literal);
     return literal(slot.text.slice(0, -domain.slot.text.length)) + this.#fresh(domain, literal);
   }
 

@@ -6,7 +6,11 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { fillRequest } from '../../../src/clients/http/request.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
+import { obstacleOf } from '../../../src/record/actions/draft.ts';
 import { draftRoutes } from '../../../src/record/actions/index.ts';
+import { withReads } from '../../../src/record/actions/own-test.ts';
+import { withRecordedValues } from '../../../src/record/actions/variations.ts';
+import { writeAction } from '../../../src/record/actions/write-action.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const TOKEN = 'k3J9x0Qm7Zp2Lw8Rt5Vb';
@@ -23,9 +27,19 @@ function sent(line, body = '', response = '', more = {}) {
   return { method, target, headers: {}, status: 200, responseHeaders: {}, ...bodies, ...more };
 }
 
-/** `steps` and `reads` belong to the best candidate of the last route. */
+const draftOf = (target, kept = []) => ({ target, kept, needs: new Map(), choices: {} });
+
+/** Each route keeps all earlier writes that succeeded. `steps` and `reads` belong to the last one. */
 async function draft(...exchanges) {
-  const { routes, secrets } = draftRoutes(exchanges);
+  const { calls, secrets, ...recording } = draftRoutes(exchanges);
+  const routes = recording.routes.map(({ name, writes, calls: [target] }) => {
+    const kept = calls.slice(0, target.index).filter((call) => call.isWrite && call.succeeded);
+    const first = withReads(draftOf(target, kept), calls, ({ isWrite }) => !isWrite);
+    const candidates = [first, ...withRecordedValues(first, calls[0])].map((each) =>
+      writeAction(each, secrets),
+    );
+    return { name, writes, candidates, succeeded: target.succeeded };
+  });
   const all = routes.flatMap(({ name, candidates }) =>
     candidates.map((action, index) => [name + index, action]),
   );
@@ -38,7 +52,7 @@ async function draft(...exchanges) {
   writeFileSync(path, JSON.stringify({ systems: { shop } }));
   expect((await loadConfig(path)).systems.get('shop').workloads).toContain('shop-rules');
   expect(JSON.stringify(routes)).not.toMatch(new RegExp(`hunter22|${TOKEN}`));
-  return { routes, secrets, ...routes.at(-1), ...routes.at(-1).candidates[0] };
+  return { routes, secrets: secrets.values, ...routes.at(-1), ...routes.at(-1).candidates[0] };
 }
 
 it('creates a fresh user, and traces equal ids by their nouns', async () => {
@@ -63,7 +77,7 @@ it('creates a fresh user, and traces equal ids by their nouns', async () => {
   expect(secrets).toEqual({ ORDEAL_PASSWORD: 'hunter22' });
 });
 
-it('captures tokens and slugs, and performs a write before its reversal', async () => {
+it('captures tokens and slugs', async () => {
   const auth = { headers: { authorization: `Token ${TOKEN}` } };
   const { steps, name } = await draft(
     sent('POST /login', { email: 'a@b.test', password: 'hunter22' }, { token: TOKEN }),
@@ -110,7 +124,7 @@ it('does not let one recorded word stand for several that may be handlers', asyn
     sent(`POST /jobs/${name}`, '', { name }, CREATED),
   );
   const { candidates } = await draft(...jobs, sent('GET /jobs/backup'));
-  expect(candidates.map(({ steps }) => lines(steps))).toEqual([['post /jobs/oa{id}']]);
+  for (const { steps } of candidates) expect(lines(steps)).toEqual(['post /jobs/oa{id}']);
 });
 
 it('renews the names in a list, and removes a member from an existing group', async () => {
@@ -134,33 +148,6 @@ it.each(['shop.test', 'shop.de.'])('keeps names inside the fresh domain for %s',
     { name: `oa{id}.${name}` },
     { name: `www.oa{id}.${name}`, email: `ann@oa{id}.${name}` },
   ]);
-});
-
-it('adapts the reads of other tests', async () => {
-  const { reads } = await draft(
-    sent('GET /notes/9', '', {}, basic('bob:hunter22')),
-    sent('GET /notes/9/export', '', {}, basic('bob:hunter22')),
-    sent('POST /notes', { title: 'a' }, { id: 4 }, ADMIN),
-    sent('DELETE /notes/4', '', '', ADMIN),
-  );
-  expect(reads).toMatchObject([{ get: '/notes/{id-1}', basicAuth: { user: 'admin' } }]);
-});
-
-it('fills a list before it takes an id from it', async () => {
-  const { steps } = await draft(
-    sent('POST /notes', { title: 'a' }, '', ADMIN),
-    sent('GET /notes', '', [{ id: 4 }], ADMIN),
-    sent('DELETE /notes/4', '', '', ADMIN),
-  );
-  expect(lines(steps)).toEqual(['post /notes', 'get /notes', 'delete /notes/{id-1}']);
-});
-
-it('changes a value in an update that repeats the creation', async () => {
-  const { steps } = await draft(
-    sent('POST /tags', { name: 'a' }, { id: 1 }),
-    sent('PUT /tags/1', { name: 'a' }),
-  );
-  expect(steps.map(({ body }) => body.name)).toEqual(['oa{id}', 'ob{id}']);
 });
 
 it('follows forms, renewed cookies and redirects', async () => {
@@ -216,7 +203,7 @@ it('names GraphQL and JSON-RPC routes by operation', async () => {
     'post-gql-add-tag',
     'post-gql-delete-tag',
   ]);
-  expect(routes[0].obstacle).toContain('never succeeded');
+  expect(routes[0].succeeded).toBe(false);
   expect(fillRequest(steps[1], { 'id-1': 9 }, '.').body).toContain('deleteTag(id: 9)');
 });
 
@@ -244,11 +231,6 @@ it('hides credentials in headers, paths and uploads', async () => {
 });
 
 it.each([
-  ['PUT /users/1', { password: 'other' }, {}, 'changes the login'],
-  ['PATCH /me', { username: 'other' }, {}, 'changes the login'],
-  ['DELETE /users/1', '', {}, 'deletes that account'],
-  ['POST /logout', '', {}, 'revokes a credential'],
-  ['DELETE /products/8', '', {}, 'deletes data'],
   ['POST /files', '\0', {}, 'binary'],
   ['POST /files', '', { body: null }, 'too large'],
   ['MKCOL /files', '', {}, 'method MKCOL'],
@@ -258,16 +240,7 @@ it.each([
     sent('POST /tags', { name: 'a' }, { id: 1 }, ADMIN),
     sent(line, body, '', { ...ADMIN, ...more }),
   ]);
-  expect(routes[1]).toMatchObject({ candidates: [], obstacle: expect.stringContaining(reason) });
-});
-
-it('keeps chains short in a long session', () => {
-  const session = Array.from({ length: 200 }, (_, id) => [
-    sent('POST /tags', { name: 'same' }, { id: id + 1 }, ADMIN),
-    sent(`DELETE /tags/${id + 1}`, '', '', ADMIN),
-  ]);
-  for (const { steps } of draftRoutes(session.flat()).routes[1].candidates)
-    expect(steps).toHaveLength(2);
+  expect(obstacleOf(draftOf(routes[1].calls[0]))).toContain(reason);
 });
 
 it.each([
@@ -331,8 +304,7 @@ it.each([400, 401, 403, 404])('lists a route that resembles another and only got
   ]);
   expect(routes[1]).toMatchObject({
     request: 'POST /orders/bulk',
-    candidates: [],
-    obstacle: `it never succeeded in the tests (status: ${status})`,
+    calls: [{ succeeded: false }],
   });
 });
 
@@ -349,26 +321,6 @@ it('drafts the reads that write, apart from bookkeeping', async () => {
     sent('GET /book?now=1', '', '', writing('UPDATE users', 'INSERT INTO training_sessions')),
   );
   expect(routes.map(({ name }) => name)).toEqual(['post-a', 'post-b', 'post-c', 'get-book']);
-  expect(lines(steps)).toEqual(['get /book?now=1']);
+  expect(lines(steps).at(-1)).toBe('get /book?now=1');
   expect(writes).toMatchObject([{ name: 'INSERT INTO training_sessions' }]);
-});
-
-it('drafts a write after the write of another test to the same table', async () => {
-  const { primed } = await draft(
-    sent('POST /pages', { title: 'a' }, { id: 1 }, writing('INSERT INTO pages')),
-    sent('PUT /pages/1', { colour: 'red' }, '', writing('UPDATE pages')),
-    sent('POST /pages/1/like', '', '', writing('INSERT INTO likes')),
-    sent('POST /pages', { title: 'b' }, { id: 2 }, writing('INSERT INTO pages')),
-    sent('POST /pages/2/reset', '', '', writing('UPDATE pages')),
-  );
-  expect(primed.map(({ steps }) => lines(steps))).toEqual([
-    ['post /pages', 'put /pages/{id-1}', 'post /pages/{id-1}/reset'],
-  ]);
-});
-
-it('lists the reads as untested if the calls to a database are opaque', () => {
-  expect(draftRoutes([sent('GET /')], ['db']).routes).toMatchObject([
-    { name: 'reads', candidates: [] },
-  ]);
-  expect(draftRoutes([sent('POST /a')], ['db']).routes).toHaveLength(1);
 });

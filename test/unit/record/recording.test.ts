@@ -5,13 +5,10 @@ import { createServer, request } from 'node:http';
 import { buffer, text } from 'node:stream/consumers';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { programTargets } from '../../../src/config/rules/targets.ts';
 import { draftRoutes } from '../../../src/record/actions/index.ts';
 import { BODY_BYTES_MAX } from '../../../src/record/bodies.ts';
-import { proveRoutes } from '../../../src/record/prove-routes.ts';
 import { startProxy } from '../../../src/record/proxy.ts';
 import { recordCommand } from '../../../src/record/record-command.ts';
-import { tryAction } from '../../../src/record/try-action.ts';
 import { onFirstMessage } from '../../../src/record/websocket.ts';
 
 const never = new AbortController().signal;
@@ -81,10 +78,7 @@ describe('the proxy', () => {
 
   it.each([
     [PING, []],
-    [
-      [...PING, ...MESSAGE],
-      [{ request: 'WEBSOCKET /', candidates: [], obstacle: expect.stringContaining('messages') }],
-    ],
+    [[...PING, ...MESSAGE], [{ request: 'WEBSOCKET /' }]],
   ])('tunnels a WebSocket, and lists it if it has messages: %j', async (bytes, routes) => {
     const { server, url, recorded } = await proxyTo(echo);
     server.on('upgrade', (_, socket) => {
@@ -116,16 +110,30 @@ describe('a test command', () => {
 
   it('gets the address in each variable', async () => {
     const line = `test "$API $API" = "$BASE_URL $ORDEAL_URL" && ${send('POST')}`;
-    expect(await record(line)).toMatchObject([{ method: 'POST', status: 200 }]);
+    expect(await record(line)).toMatchObject({ exchanges: [{ method: 'POST', status: 200 }] });
+  });
+
+  it('may fail or fill the recording after a write', async () => {
+    const recorded = await record(`${send('POST')}; ${send('PUT')}; exit 3`, { mib: 0 });
+    expect(recorded).toMatchObject({
+      exchanges: [{ method: 'POST' }],
+      omitted: 1,
+      failure: 'exited with code 3',
+    });
+  });
+
+  it('is pointed to the variable that vitest keeps', async () => {
+    expect(process.env.BASE_URL).toBe('/');
+    const hint = expect.stringContaining('in ORDEAL_URL (vitest overwrites BASE_URL)');
+    await expect(record('true')).rejects.toMatchObject({ hint });
   });
 
   it.each([
     ['sent no request', 'true', {}],
     ['exited with code 3 and sent no request', 'exit 3', {}],
-    ['exited with code 3 without any fault', `${send('POST')}; exit 3`, {}],
+    ['exited with code 3 without any fault', `${send('GET')}; exit 3`, {}],
     ['sent 1 request, but no write', send('GET'), {}],
     ['did not end within', 'exec sleep 600', { timeoutMs: 50 }],
-    ["exceeded the recording's", send('POST'), { mib: 0 }],
   ])('is refused if it %s', async (message, line, options) => {
     await expect(record(line, options)).rejects.toThrow(`the command 'sh' ${message}`);
   });
@@ -141,50 +149,4 @@ describe('a test command', () => {
     controller.abort(new Error('interrupted'));
     await Promise.all([once(socket, 'close'), expect(ended).rejects.toThrow('interrupted')]);
   });
-});
-
-it('keeps only the actions and reads that work repeatedly and in any order', async () => {
-  const seen = new Set();
-  const statusOf = (url) => {
-    if (seen.has('/lock')) return 401;
-    if (url === '/missing' || (url === '/child' && !seen.has('/parent'))) return 404;
-    return url.startsWith('/new/') && seen.has(url) ? 409 : 200;
-  };
-  const { address } = await serve(({ url }, outgoing) => {
-    outgoing.writeHead(statusOf(url)).end('a secret');
-    seen.add(url);
-  });
-  const routes = Object.entries({
-    new: [{ post: '/new/1' }, { post: '/new/{id}', reads: [{ get: '/missing' }, { get: '/' }] }],
-    lock: [{ post: '/lock' }],
-    parent: [{ post: '/parent' }],
-    child: [{ post: '/child' }],
-    typo: [{ post: '/{typo}' }],
-    none: [],
-  }).map(([name, candidates]) => ({
-    name,
-    request: name,
-    candidates,
-    writes: [],
-    obstacle: 'too large',
-  }));
-  const targets = programTargets('app', [80]);
-  const stack = {
-    attempt: (action) =>
-      tryAction(action, { address, targets, folder: '.', serial: 0, signal: never }),
-    discard: async () => seen.clear(),
-  };
-  const progress = [];
-  const { actions, untested } = await proveRoutes(routes, stack, (line) => progress.push(line));
-  expect(progress).toContain('route 2 of 6: lock');
-  expect(actions).toEqual({
-    new: { post: '/new/{id}', reads: [{ get: '/' }] },
-    parent: { post: '/parent' },
-  });
-  expect(untested.map((each) => each.text)).toEqual([
-    'lock was not tested: it cannot be repeated (POST /lock got status 401)',
-    expect.stringMatching(/^child .* order .* status 404/),
-    expect.stringContaining('{typo}'),
-    'none was not tested: too large',
-  ]);
 });

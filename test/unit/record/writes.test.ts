@@ -1,6 +1,7 @@
 // Database writes are attributed to requests, and decide which actions a sweep gets.
 
 import { expect, it } from 'vitest';
+import { draftRoutes } from '../../../src/record/actions/index.ts';
 import { proveRoutes } from '../../../src/record/prove-routes.ts';
 import { WriteWatch } from '../../../src/record/write-watch.ts';
 
@@ -23,6 +24,7 @@ it('attributes database writes to the requests in progress', () => {
   wire.take(call('UPDATE b'));
   expect([...endFirst().values()]).toMatchObject([
     { name: 'UPDATE a', isSole: true },
+    { name: 'INCR hits', isOutside: true },
     { name: 'UPDATE b', isSole: false },
   ]);
   expect([...endSecond().values()]).toMatchObject([{ name: 'UPDATE b', isSole: false }]);
@@ -36,12 +38,25 @@ it('detects a write that the response does not await', async () => {
   expect([...wire.detached]).toEqual(['db UPDATE late x']);
 });
 
-/** `replays` has the result of each path. */
-function prove(routes, replays) {
-  return proveRoutes(routes, {
+/** `recorded` has the writes of each request, and `replays` the result of each path. */
+function prove(recorded, replays) {
+  const exchanges = Object.entries(recorded).map(([method, writes]) => ({
+    ...{ method, target: `/${method.toLowerCase()}`, headers: {}, body: Buffer.alloc(0) },
+    ...{ status: 200, responseHeaders: {}, responseBody: '' },
+    writes: new Map(writes.map((each) => [each.key, each])),
+  }));
+  const stack = {
     detached: new Set(['job']),
-    attempt: async (action) => ({ action, failure: null, ...replays[action.get ?? action.post] }),
+    attempt: async (action) => ({
+      action,
+      failure: null,
+      ...replays[Object.values(action.steps.at(-1))[0]],
+    }),
     discard: async () => undefined,
+  };
+  return proveRoutes(draftRoutes(exchanges), stack, {
+    progress: () => undefined,
+    remainingMs: () => 1,
   });
 }
 
@@ -69,30 +84,26 @@ it.each([
   ['overlapped a write', write('other', false), { change: 'none' }, 'ignored'],
   ['overlapped an unknown writer', write('a', false), { change: 'none' }, 'untested'],
   ['wrote only in the recording', write('other'), { change: 'none' }, 'untested'],
-  ['cannot be replayed', write('a'), { failure: 'status 404' }, 'untested'],
+  ['cannot be replayed', write('a'), { failure: { text: 'status 404' } }, 'untested'],
 ])('assesses a GET that %s', async (_, suspected, replay, expected) => {
   const { actions, untested } = await prove(
-    [
-      { name: 'post', writes: [write('other')], candidates: [{ post: '/post' }] },
-      { name: 'get', isRead: true, writes: [suspected], candidates: [{ get: '/get' }] },
-    ],
+    { POST: [write('other')], GET: [suspected] },
     { '/get': replay },
   );
-  expect('get' in actions).toBe(expected === 'swept');
+  expect('get-get' in actions).toBe(expected === 'swept');
   expect(untested.map(({ signature }) => signature)).toEqual(
-    expected === 'untested' ? ['footprints/untested:get'] : [],
+    expected === 'untested' ? ['footprints/untested:get-get'] : [],
   );
 });
 
 it.each([
-  ['/second', '/second'],
-  ['/primed', '/primed'],
-  ['/none', '/first'],
-])('prefers the action that changes rows: %s', async (changing, expected) => {
-  const candidates = [{ post: '/first' }, { post: '/second' }];
-  const route = { name: 'a', writes: [], candidates, primed: [{ post: '/primed' }] };
-  const { actions } = await prove([route], { [changing]: { change: 'rows' } });
-  expect(actions).toEqual({ a: { post: expected } });
+  ['overlapped a write', [write('other', false)], [], false],
+  ['overlapped an unknown writer', [write('a', false)], [], true],
+  ['wrote only in the recording', [write('a')], [], true],
+  ['writes after each response', [], [write('job', false)], true],
+])('decides whether to sweep a POST that %s', async (_, POST, writes, isSwept) => {
+  const { actions } = await prove({ PUT: [write('other')], POST }, { '/post': { writes } });
+  expect('post-post' in actions).toBe(isSwept);
 });
 
 it.each([
@@ -103,15 +114,7 @@ it.each([
   'after a write (continues: %s), a GET with a %s statement leaves %i untested',
   async (continues, name, count) => {
     const { untested } = await prove(
-      [
-        {
-          name: 'post',
-          writes: [write('known')],
-          nearby: [write(name, false)],
-          candidates: [{ post: '/post' }],
-        },
-        { name: 'get', isRead: true, writes: [write(name)], candidates: [{ get: '/get' }] },
-      ],
+      { PUT: [write('known')], POST: [write(name, false)], GET: [write(name)] },
       { '/post': { writes: [write('own', !continues)] } },
     );
     expect(untested).toHaveLength(count);

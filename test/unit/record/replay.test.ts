@@ -1,0 +1,211 @@
+// Replays decide which of a test's requests and values an action needs.
+
+import { expect, it } from 'vitest';
+import { lines, prove } from './application.ts';
+
+const userOf = ({ db, headers }) =>
+  db.get('users', /\d+/.exec(headers.authorization ?? headers.cookie)?.[0]);
+const as = ({ id }) => ({ authorization: `Bearer secret-${id}` });
+const add = (db, { id, credit }, amount) => db.update('users', id, { credit: credit + amount });
+const WALLET = {
+  'POST /register'({ db, body, responseHeaders }) {
+    const { id } = db.insert('users', { ...body, credit: 0 });
+    responseHeaders['set-cookie'] = [`sid=cookie-${id}`];
+    return { id, token: `secret-${id}` };
+  },
+  'POST /notes': ({ db, body }) => db.insert('notes', body),
+  'GET /notes': ({ db }) => db.all('notes').filter(Boolean),
+  'GET /notes/N': ({ db, id }) => db.get('notes', id),
+  'PUT /notes/N': ({ db, id, body }) => db.update('notes', id, body),
+  'DELETE /notes/N': ({ db, id }) => db.update('notes', id, null),
+  'POST /search': ({ db }) => db.all('notes'),
+  'POST /credit': (request) => add(request.db, userOf(request), request.body.amount),
+  'POST /tips'(request) {
+    const { db, body } = request;
+    const [from, to] = [userOf(request), db.get('users', body.userId)];
+    return !to || from === to || from.credit < 5 ? 409 : add(db, from, -5) && add(db, to, 5);
+  },
+};
+
+it.each([
+  ['token', as],
+  ['cookie', ({ id }) => ({ cookie: `sid=cookie-${id}` })],
+])('keeps an earlier step that shares only the %s, and drops the others', async (_, login) => {
+  const { steps, untested, starts } = await prove(WALLET, (send) => {
+    const ann = login(send('POST /register', { email: 'ann@example.com' }));
+    const bob = send('POST /register', { email: 'bob@example.com' });
+    send('POST /credit', { amount: 50 }, ann);
+    send('POST /notes', { title: 'a' }, ann);
+    send('POST /tips', { userId: bob.id }, ann);
+  });
+  expect(untested).toEqual([]);
+  expect(lines(steps)).toEqual(['post /register', 'post /register', 'post /credit', 'post /tips']);
+  expect(starts).toBe(1);
+});
+
+it('keeps the step that refills a seeded balance', async () => {
+  const test = (send) => {
+    send('POST /credit', { amount: 50 }, as({ id: 1 }));
+    send('POST /tips', { userId: 2 }, as({ id: 1 }));
+  };
+  const users = [1, 2].map((id) => ({ id, credit: 500 }));
+  const { steps } = await prove(WALLET, test, { seed: { users } });
+  expect(lines(steps)).toEqual(['post /credit', 'post /tips']);
+});
+
+it('refills a seeded list before it deletes from it', async () => {
+  const test = (send) => {
+    send('POST /notes', { title: 'a' });
+    send(`DELETE /notes/${send('GET /notes')[0].id}`);
+  };
+  const notes = Array.from({ length: 30 }, (_, index) => ({ id: index + 1 }));
+  const { steps } = await prove(WALLET, test, { seed: { notes } });
+  expect(lines(steps)).toEqual(['post /notes', 'get /notes', 'delete /notes/{id-1}']);
+});
+
+it('takes a POST that never writes for a read, and keeps the reads that follow a write', async () => {
+  const { actions, untested, skipped } = await prove(WALLET, (send) => {
+    send('POST /notes', { title: 'a' });
+    send('PUT /notes/1', { title: 'b' });
+    send('POST /search', { title: 'b' });
+    send('DELETE /notes/1');
+    send('GET /notes/1');
+  });
+  expect([untested, skipped]).toEqual([[], []]);
+  expect(Object.keys(actions)).toEqual(['post-notes', 'put-notes-id', 'delete-notes-id']);
+  expect(lines(actions['put-notes-id'].reads)).toEqual(['post /search', 'get /notes/{id-1}']);
+});
+
+it('keeps a step that only a read needs', async () => {
+  const { steps, reads } = await prove(WALLET, (send) => {
+    const ann = send('POST /register', { email: 'ann@example.com' });
+    send('POST /notes', { title: 'a' });
+    send('GET /notes', undefined, as(ann));
+  });
+  expect(lines([...steps, ...reads])).toEqual(['post /register', 'post /notes', 'get /notes']);
+});
+
+it('names a session in a cache as a limit, and other data there as untested', async () => {
+  const handlers = {
+    'POST /login': ({ db }) => db.cache('SET session') ?? {},
+    'POST /cart': ({ db }) => db.cache('HSET cart') ?? {},
+  };
+  const { untested, skipped } = await prove(handlers, (send) => {
+    send('POST /login', { user: 'ann', password: 'hunter22' });
+    send('POST /cart', { quantity: 1 });
+  });
+  expect(skipped).toMatchObject([{ name: 'SET session' }]);
+  expect(untested).toMatchObject([{ request: 'POST /cart' }]);
+});
+
+it.each([
+  [{ price: 25 }, { price: 26 }],
+  [{ done: true }, { done: false }],
+  [{ colour: 'red' }, { colour: 'xred' }],
+])('makes the update %j change a shared row each time', async (body, other) => {
+  const { steps } = await prove(WALLET, (send) => send('PUT /notes/1', body), {
+    seed: { notes: [{ id: 1 }] },
+  });
+  expect(steps.map((step) => step.body)).toEqual([other, body]);
+});
+
+it('finds out which values are seeded and which are unique', async () => {
+  const handlers = {
+    ...WALLET,
+    'POST /seats': ({ db, body }) =>
+      body.code !== 'SAVE' || db.all('seats').some(({ platz }) => platz === body.platz)
+        ? 409
+        : db.insert('seats', body),
+  };
+  const test = (send) => {
+    send('POST /register', { email: 'ann@example.com' });
+    send('POST /seats', { code: 'SAVE', platz: 'a7', showId: 1, idempotencyKey: 'k' });
+  };
+  const { steps } = await prove(handlers, test, { seed: { shows: [{ id: 1 }] } });
+  expect(steps).toMatchObject([
+    { body: { code: 'SAVE', platz: 'oa{id}', showId: 1, idempotencyKey: 'ob{id}' } },
+  ]);
+});
+
+it('notices a GraphQL error union, and names the operation', async () => {
+  const handlers = {
+    'POST /graphql'({ db, body: { query } }) {
+      const [, name, id] = /(\w+)\(\w+: (\d+)/.exec(query);
+      const step = { ship: 0, pay: 1 }[name];
+      if (name === 'createOrder') return { data: { [name]: db.insert('orders', { step: 0 }) } };
+      if (db.get('orders', id).step !== step) return { data: { [name]: { message: 'early' } } };
+      db.update('orders', id, { step: step + 1 });
+      return { data: { [name]: { id } } };
+    },
+  };
+  const { steps, failed } = await prove(handlers, (send) => {
+    for (const field of ['createOrder(size: 9)', 'ship(orderId: 1)', 'pay(orderId: 1)'])
+      send('POST /graphql', { query: `mutation { ${field} { id } }` });
+  });
+  expect(steps).toHaveLength(3);
+  expect(failed).toMatchObject([
+    {
+      failure: 'after POST /graphql createOrder: POST /graphql pay got status 200',
+      response: '{"data":{"pay":{"message":"early"}}}',
+    },
+  ]);
+});
+
+it('replaces a stack whose shared account a replay has locked, and shows the response', async () => {
+  const guarded = (handle) => (request) => (userOf(request) ? handle(request) : 401);
+  const handlers = {
+    'POST /close': guarded(({ db }) => db.update('users', 1, null)),
+    'POST /notes': guarded(WALLET['POST /notes']),
+  };
+  const test = (send) => {
+    send('POST /close');
+    send('POST /notes', { title: 'a' }, as({ id: 1 }));
+    send('POST /close', undefined, as({ id: 1 }));
+  };
+  const { actions, untested } = await prove(handlers, test, { seed: { users: [{ id: 1 }] } });
+  expect(Object.keys(actions)).toEqual(['post-notes']);
+  expect(untested.map(({ text }) => text)).toEqual([
+    'POST /close was not tested: it cannot be repeated (POST /close got status 401: {"error":"refused","token":"***"})',
+  ]);
+});
+
+it('does not rely on the data of earlier replays', async () => {
+  const child = ({ db }) => (db.all('notes').length > 0 ? db.insert('children', {}) : 404);
+  const { steps } = await prove({ ...WALLET, 'POST /child': child }, (send) => {
+    send('POST /notes', { title: 'a' });
+    send('POST /child');
+  });
+  expect(lines(steps)).toEqual(['post /notes', 'post /child']);
+});
+
+it('needs few replays for 10,000 requests of parallel tests with one account', async () => {
+  const publish = ({ db, id }) => (db.get('notes', id).done ? db.insert('posts', {}) : 409);
+  const { steps, attempts } = await prove(
+    { ...WALLET, 'POST /notes/N/publish': publish },
+    (send) => {
+      const ann = as(send('POST /register', { email: 'ann@example.com' }));
+      for (let round = 0; round < 50; round++) {
+        const notes = Array.from({ length: 50 }, () => send('POST /notes', { title: 'a' }, ann));
+        for (const line of ['PUT /notes/N', 'POST /notes/N/publish', 'GET /notes/N'])
+          for (const { id } of notes) send(line.replace('N', id), { done: true }, ann);
+      }
+    },
+  );
+  expect(lines(steps)).toEqual([
+    'post /register',
+    'post /notes',
+    'put /notes/{id-2}',
+    'post /notes/{id-2}/publish',
+  ]);
+  expect(attempts).toBeLessThan(20);
+});
+
+it.each([
+  ['POST /notes', 0, 'the time for replays ended'],
+  ['DELETE /notes/7', 1, 'it never succeeded in the tests (status: 404)'],
+  ['WEBSOCKET /', 1, 'cannot replay the messages'],
+])('says why %s is left out', async (line, ms, reason) => {
+  const handlers = { ...WALLET, 'WEBSOCKET /': () => 101 };
+  const { untested } = await prove(handlers, (send) => send(line), { remainingMs: () => ms });
+  expect(untested).toMatchObject([{ text: expect.stringContaining(reason) }]);
+});
