@@ -14,6 +14,8 @@ export interface SeenWrite {
   readonly isOutside?: true;
   /** Whether this request, and no other, was in progress. */
   readonly isSole: boolean;
+  /** It came after the response. */
+  readonly isLate?: true;
 }
 
 export interface Exchange {

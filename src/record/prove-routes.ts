@@ -8,6 +8,7 @@ import type { DraftRoute, Recording } from './actions/index.ts';
 import { withReads } from './actions/own-test.ts';
 import { endsSession, isLogin } from './actions/purpose.ts';
 import { requestOf } from './actions/routes.ts';
+import type { SeenWrite } from './exchange.ts';
 import type { Actions } from './recorded-config.ts';
 import {
   type FailedReplay,
@@ -79,6 +80,11 @@ class Prover {
   async choose(route: DraftRoute): Promise<void> {
     const { remainingMs } = this.#proving;
     const replayer = this.#replayer;
+    const isOfNextRequest = (write: SeenWrite): boolean =>
+      write.isLate === true &&
+      replayer.evidence.isAttributed(write) &&
+      !replayer.stack.detached.has(write.key);
+    if (route.isRead && route.writes.every(isOfNextRequest)) return;
     const reservedMs = remainingMs() * (1 - ROUTE_SHARE);
     for (const call of route.calls) this.#needs.delete(call);
     const drafts =
@@ -166,25 +172,30 @@ class Prover {
       !writing.has(call) && !isLogin(call) && !endsSession(call);
     const swept = recording.routes.filter((route) => this.#roleOf(route).kind === 'swept');
     const actions = new Map<DraftRoute, ActionDefinition>();
-    const confirm = async (route: DraftRoute, stepsMax?: number): Promise<boolean> => {
+    const changed = new Set<DraftRoute>();
+    const confirm = async (route: DraftRoute, isFinal: boolean): Promise<boolean> => {
       const role = this.#roleOf(route);
       if (role.kind !== 'swept') return false;
-      const draft = withReads(role.replay.draft, recording.calls, isRead, stepsMax);
-      const { grade, action } = await this.#replayer.replay(route, draft, () => true);
-      if (grade >= role.replay.grade) actions.set(route, action);
+      const draft = withReads(role.replay.draft, recording.calls, isRead, isFinal ? 0 : undefined);
+      const { grade, action, missing } = await this.#replayer.replay(route, draft, () => true);
+      if (isFinal || action.steps?.length !== role.replay.action.steps?.length) changed.add(route);
+      const isComplete = isFinal || missing.length <= role.replay.missing.length;
+      if (grade >= role.replay.grade && isComplete) actions.set(route, action);
       return actions.has(route);
     };
     if (swept.length === 0) return {};
     this.#proving.progress('checking that the routes work in another order');
     await stack.discard();
     for (const route of swept.toReversed()) {
-      if (await confirm(route)) continue;
+      if (await confirm(route, false)) continue;
       this.#control = [...actions.values()].at(-1);
       await this.choose(route);
-      if (!(await confirm(route, 0)) && this.#roleOf(route).kind === 'swept')
+      if (!(await confirm(route, true)) && this.#roleOf(route).kind === 'swept')
         this.#results.set(route, 'only some of its replays have the recorded effect');
     }
     for (const [route, { reads, ...action }] of [...actions].reverse()) {
+      // The others have already worked in recorded order.
+      if (!changed.has(route)) continue;
       const { failure } = await this.#replayer.attempt(route, action, false);
       if (failure === null) continue;
       actions.delete(route);

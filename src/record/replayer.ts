@@ -32,6 +32,8 @@ export interface Replay extends Attempt {
   readonly writes: readonly SeenWrite[];
   /** The recorded writes that it did not make. */
   readonly missing: readonly SeenWrite[];
+  /** Like `missing`, but they may also belong to a parallel request. */
+  readonly doubtful: readonly SeenWrite[];
   /** The tables of the recorded writes in which it changed nothing. */
   readonly unchanged: readonly string[];
   /** The tables in which it uses up rows or an amount that its preparation does not supply. */
@@ -51,8 +53,8 @@ export function isBetter(one: Replay, other: Replay): boolean {
   return one.grade === other.grade ? flawsOf(one) < flawsOf(other) : one.grade > other.grade;
 }
 
-export function flawsOf({ missing, unchanged, drained }: Replay): number {
-  return missing.length + unchanged.length + drained.length;
+export function flawsOf({ missing, doubtful, unchanged, drained }: Replay): number {
+  return missing.length + doubtful.length + unchanged.length + drained.length;
 }
 
 export class Replayer {
@@ -60,6 +62,8 @@ export class Replayer {
   readonly evidence: WriteEvidence;
   readonly recording: Recording;
   readonly stack: ProvingStack;
+  /** A failure is final: on a fresh stack, where all ids are 1, a wrong id would seem right. */
+  readonly #failures = new Map<string, Replay>();
 
   constructor(recording: Recording, stack: ProvingStack) {
     this.recording = recording;
@@ -85,6 +89,18 @@ export class Replayer {
     isEnough: (first: Replay) => boolean,
   ): Promise<Replay> {
     const action = writeAction(draft, this.recording.secrets);
+    const key = JSON.stringify(action.steps);
+    const replay = this.#failures.get(key) ?? (await this.#repeat(route, draft, action, isEnough));
+    if (replay.failure !== null) this.#failures.set(key, replay);
+    return { ...replay, draft };
+  }
+
+  async #repeat(
+    route: DraftRoute,
+    draft: Draft,
+    action: ActionDefinition,
+    isEnough: (first: Replay) => boolean,
+  ): Promise<Replay> {
     const known = this.evidence.writesOf(route).length;
     const first = await this.attempt(route, action);
     const result = this.#assess(draft, first);
@@ -124,7 +140,16 @@ export class Replayer {
 
   #assess(draft: Draft, attempt: ObservedAttempt, previous?: ObservedAttempt): Replay {
     const { action, failure, change, rows, writes = [] } = attempt;
-    const empty = { draft, action, failure, writes: [], missing: [], unchanged: [], drained: [] };
+    const empty = {
+      draft,
+      action,
+      failure,
+      writes: [],
+      missing: [],
+      doubtful: [],
+      unchanged: [],
+      drained: [],
+    };
     if (failure !== null) return { ...empty, grade: previous ? Grade.worksOnce : Grade.fails };
     const expected = this.expectedOf(draft.target);
     const tables = new Set(
@@ -132,6 +157,7 @@ export class Replayer {
     );
     const changed = rows?.filter(changesValue).map(({ table }) => tableOf(table));
     const supplied = sequenceOf(draft).slice(0, -1).flatMap(tablesOf);
+    const isMissing = ({ name }: SeenWrite): boolean => !writes.some((each) => each.name === name);
     const isUsedUp = (row: RowChange): boolean =>
       row.after === null
         ? !supplied.includes(tableOf(row.table)) &&
@@ -143,7 +169,10 @@ export class Replayer {
       writes: writes.filter(
         ({ key }) => previous?.writes?.some((each) => each.key === key) ?? true,
       ),
-      missing: expected.filter(({ name }) => !writes.some((each) => each.name === name)),
+      missing: expected.filter(isMissing),
+      doubtful: writesOf(draft.target).filter(
+        (write) => !write.isSole && !write.isLate && isMissing(write),
+      ),
       unchanged: [...tables].filter((table) => changed?.includes(table) === false),
       drained: [...new Set(rows?.filter(isUsedUp).map(({ table }) => tableOf(table)))],
     };

@@ -58,9 +58,10 @@ export async function searchAction(
     if (draft === undefined) break;
     const result = await replay(draft, (first) => !isBetter(first, best));
     const failed = failedCall(result);
+    const isLongest = best.failure === null || draft.kept.length > NEAR_WRITES;
     if (isBetter(result, best)) best = result;
     // Even the longest sequence does not prepare this write, so it belongs to another test.
-    else if (draft.kept.length > NEAR_WRITES && !sequenceOf(start).includes(failed))
+    else if (isLongest && !sequenceOf(start).includes(failed))
       earlier = earlier.filter((call) => !sequenceOf(draft, [call]).includes(failed));
   }
   for (let size = Math.ceil(best.draft.kept.length / NEAR_WRITES); size > 0; size >>= 1) {
@@ -86,7 +87,7 @@ function alternativesOf(
   earlier: readonly Call[],
   hasWritten: boolean,
 ): readonly Draft[] {
-  const { draft, grade, missing, unchanged, drained } = replay;
+  const { draft, grade, missing, doubtful, unchanged, drained } = replay;
   if (grade === Grade.changesRows && flawsOf(replay) === 0) return [];
   const call = failedCall(replay);
   const longer = (count: number, calls = earlier): Draft => keeping(draft, calls.slice(0, count));
@@ -111,7 +112,7 @@ function alternativesOf(
     tablesOf(each).some((table) => lacking.includes(table)),
   );
   const isIdle = grade === Grade.repeats;
-  const differs = isIdle || missing.length > 0;
+  const differs = isIdle || missing.length + doubtful.length > 0;
   const mayRepeatValues = isIdle ? hasWritten : unchanged.length > 0 && isUpdate(call);
   return [
     ...(mayRepeatValues ? withContrasts(draft) : []),

@@ -97,14 +97,13 @@ export class WriteWatch {
 
   #attribute(write: SeenWrite): void {
     const latest = this.#latest;
-    const add = (writes: Writes, isSole: boolean): void => {
-      if (!writes.get(write.key)?.isSole) writes.set(write.key, { ...write, isSole });
-    };
-    for (const writes of this.#open) add(writes, write.isSole);
+    for (const writes of this.#open)
+      if (!writes.get(write.key)?.isSole) writes.set(write.key, write);
     // The statements of the start, such as seeds, say nothing about later ones.
     if (latest === undefined) return;
     if (this.#open.size === 0) this.detached.add(write.key);
-    if (hostMonotonicMs() - latest.endedMs < LATE_MS) add(latest.writes, false);
+    if (hostMonotonicMs() - latest.endedMs < LATE_MS && !latest.writes.has(write.key))
+      latest.writes.set(write.key, { ...write, isSole: false, isLate: true });
   }
 
   /** Call this before a new stack starts. */

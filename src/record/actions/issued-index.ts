@@ -34,10 +34,12 @@ export class IssuedIndex {
 
   add(value: Issued): void {
     const { call, text, key, nouns } = value;
+    // The payment 1 in the response to `order(id: 1)` is not that order.
+    const isOfTopic = (): boolean => nouns.some((noun) => nounsOf(topicOf(call)).includes(noun));
     const isEcho = call.slots.some(
       (slot) =>
         slot.text === text &&
-        (!isSmall(text) || nouns.includes(nounOf(slot.key)) || slot.key === key),
+        (!isSmall(text) || nouns.includes(nounOf(slot.key)) || (slot.key === key && isOfTopic())),
     );
     const index = value.isCreated ? this.#created : this.#mentioned;
     const known = index.get(text) ?? [];

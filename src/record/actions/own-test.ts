@@ -2,6 +2,7 @@
 
 import type { Call, Slot } from './call.ts';
 import { type Draft, obstacleOf, originOf, sequenceOf } from './draft.ts';
+import { isLogin, userOf } from './purpose.ts';
 import { isSecret } from './words.ts';
 
 /** Covers a test of 30 requests beside 15 parallel ones, and bounds the time in a long recording. */
@@ -77,13 +78,18 @@ export function withReads(
     ]);
     if (reads.has(key) || suppliers.some(({ index }) => index >= target.index)) continue;
     const longer = { ...draft, kept: [...kept, ...suppliers] };
-    const isPrepared = suppliers.length > 0 && suppliers.every((each) => own.includes(each));
+    const isPrepared = suppliers.some(createsData) && suppliers.every((each) => own.includes(each));
     const fits = isClose(call) && sequenceOf(longer).length <= own.length + stepsMax;
     if (!(isPrepared || fits) || obstacleOf(longer)) continue;
     kept = longer.kept;
     if (reads.set(key, call).size === READS.countMax) break;
   }
   return { ...draft, kept, reads: [...reads.values()] };
+}
+
+/** All tests may share the login of a seeded account. */
+function createsData(call: Call): boolean {
+  return isLogin(call) ? userOf(call)?.origin !== undefined : call.isWrite;
 }
 
 function isAddress(slot: Slot): boolean {

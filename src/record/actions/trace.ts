@@ -1,6 +1,6 @@
 // Traces each value of each request to the call that issued or chose it.
 
-import { append, type Call, type Chosen, type Slot, segmentsOf } from './call.ts';
+import { append, type Call, type Chosen, type Slot, segmentsOf, writesOf } from './call.ts';
 import { findInText, issuedBy } from './issued.ts';
 import { IssuedIndex } from './issued-index.ts';
 import { hasSibling, namingCalls } from './named-paths.ts';
@@ -192,6 +192,13 @@ function suppliersOf(slots: readonly Slot[], depth: number): readonly Call[] {
 function refersTo({ call: source }: Chosen, slot: Slot, call: Call): boolean {
   const { key, text, place } = slot;
   if (source === call || !call.isWrite || place !== 'body' || isLogin(call)) return true;
+  // A search creates nothing.
+  if (
+    call.exchange.writes &&
+    call.exchange.status !== 202 &&
+    writesOf(call).every(({ isLate }) => isLate)
+  )
+    return true;
   if (isMembership(call) || call.slots.some(({ origin }) => origin?.call === source)) return true;
   if (source.verb === call.verb && topicOf(source) === topicOf(call)) return false;
   if (USER_KEY.test(key) || EMAIL.test(text) || isRandom(text) || isDeletion(call)) return true;

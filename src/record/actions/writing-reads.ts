@@ -32,7 +32,9 @@ export function writingReads(reads: readonly Route[], writes: readonly Route[]):
   const routes = reads.flatMap((route): WritingRead | [] => {
     const all = route.calls.filter((call) => suspectsOf(call).length > 0);
     const sole = all.filter((call) => suspectsOf(call).some(({ isSole }) => isSole));
-    const seen = all.flatMap(suspectsOf).sort((a, b) => Number(a.isSole) - Number(b.isSole));
+    const seen = all
+      .flatMap(suspectsOf)
+      .sort((a, b) => Number(a.isSole) - Number(b.isSole) || Number(!a.isLate) - Number(!b.isLate));
     const suspected = [...new Map(seen.map((write) => [write.key, write])).values()];
     return all.length === 0 ? [] : { ...route, calls: sole.length > 0 ? sole : all, suspected };
   });

@@ -13,7 +13,11 @@ import { tryAction } from '../../../src/record/try-action.ts';
 export const lines = (steps) => steps.map((step) => Object.entries(step)[0].join(' '));
 
 /** A handler returns a status or a body. Its `id` is the number in the path. */
-export async function prove(handlers, test, { seed = {}, remainingMs = () => 1 } = {}) {
+export async function prove(
+  handlers,
+  test,
+  { seed = {}, isSole = true, remainingMs = () => 1 } = {},
+) {
   let tables = structuredClone(seed);
   let [writes, rows, serial, starts] = [[], [], 0, 0];
   const note = (name, more) =>
@@ -52,7 +56,7 @@ export async function prove(handlers, test, { seed = {}, remainingMs = () => 1 }
   test((line, body, headers = {}) => {
     const [method, target] = line.split(' ');
     const response = handle(method, target, body, headers);
-    const seen = new Map(writes.map((write) => [write.key, write]));
+    const seen = new Map(writes.map((write) => [write.key, { ...write, isSole }]));
     exchanges.push({
       method,
       target,

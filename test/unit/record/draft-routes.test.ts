@@ -207,6 +207,20 @@ it('names GraphQL and JSON-RPC routes by operation', async () => {
   expect(fillRequest(steps[1], { 'id-1': 9 }, '.').body).toContain('deleteTag(id: 9)');
 });
 
+it('distinguishes equal ids in GraphQL by their fields', async () => {
+  const call = (query, data) => sent('POST /gql', { query, variables: { id: '1' } }, { data });
+  const { steps } = await draft(
+    sent(
+      'POST /gql',
+      { query: 'mutation { addPaymentToOrder { id } }' },
+      { data: { addPaymentToOrder: { id: '1' } } },
+    ),
+    call('query { order(id: $id) { payments { id } } }', { order: { payments: [{ id: '1' }] } }),
+    call('mutation { settle(paymentId: $id) }', { settle: true }),
+  );
+  expect(steps[1].capture).toEqual({ 'id-2': '$.data.order.payments[0].id' });
+});
+
 it('sends literal braces unchanged, and keeps the format of a UUID', async () => {
   const body = { '{field}': '{id} ${HOME} $${X:-y} {a[0]} $5' };
   const { steps } = await draft(

@@ -43,6 +43,20 @@ it.each([
   expect(starts).toBe(1);
 });
 
+it.each([true, false])('keeps a step that only adds a write (sole: %s)', async (isSole) => {
+  const publish = ({ db, id }) => {
+    if (db.get('notes', id).paid) db.insert('fees', {});
+    return db.insert('posts', {});
+  };
+  const test = (send) => {
+    send('POST /notes', { title: 'a' });
+    send('PUT /notes/1', { paid: true });
+    send('POST /notes/1/publish');
+  };
+  const { steps } = await prove({ ...WALLET, 'POST /notes/N/publish': publish }, test, { isSole });
+  expect(steps).toHaveLength(3);
+});
+
 it('keeps the step that refills a seeded balance', async () => {
   const test = (send) => {
     send('POST /credit', { amount: 50 }, as({ id: 1 }));
@@ -73,6 +87,7 @@ it('takes a POST that never writes for a read, and keeps the reads that follow a
   });
   expect([untested, skipped]).toEqual([[], []]);
   expect(Object.keys(actions)).toEqual(['post-notes', 'put-notes-id', 'delete-notes-id']);
+  expect(actions['put-notes-id'].reads[0].body).toEqual(actions['put-notes-id'].steps[1].body);
   expect(lines(actions['put-notes-id'].reads)).toEqual(['post /search', 'get /notes/{id-1}']);
 });
 
