@@ -1,11 +1,10 @@
 // Divides the actions of a footprint sweep among clusters. Its trials send one request at a time, so
 // a single cluster leaves the other processors idle.
 
-import { availableParallelism } from 'node:os';
 import type { SeenPoint } from '../run/points/types.ts';
 
-/** Fewer actions are not worth another start. */
-const ACTIONS_MIN = 6;
+/** Fewer actions are not worth another start, unless they are so slow that their trials take minutes. */
+const ACTIONS_MIN = { fast: 6, slow: 2 };
 
 /** Whether a point belongs to this lane. Each point belongs to exactly one. */
 export type Lane = (seen: SeenPoint) => boolean;
@@ -14,10 +13,12 @@ export type Lane = (seen: SeenPoint) => boolean;
 export function lanesOf(
   points: readonly SeenPoint[],
   jobs: number,
-  processors: number = availableParallelism(),
+  processors: number,
+  areSlow = false,
 ): readonly Lane[] {
   const actions = [...new Set(points.flatMap((seen) => actionOf(seen) || []))];
-  const length = Math.min(jobs - 1, processors, Math.floor(actions.length / ACTIONS_MIN));
+  const actionsMin = areSlow ? ACTIONS_MIN.slow : ACTIONS_MIN.fast;
+  const length = Math.min(jobs - 1, processors, Math.floor(actions.length / actionsMin));
   if (length < 2) return [];
   const indexOf = (seen: SeenPoint): number =>
     Math.max(0, actions.indexOf(actionOf(seen))) % length;

@@ -286,12 +286,16 @@ export class SweepState {
     return this.runs.hasSnapshot && !needsFirstStart;
   }
 
+  get hasSlowActions(): boolean {
+    return (this.learned?.rehearsalMs ?? 0) >= SLOW_REHEARSAL_MS;
+  }
+
   beginFaults(): void {
-    const { periodMs = 0, lagsMs = {}, rehearsalMs = 0 } = this.learned ?? {};
+    const { periodMs = 0, lagsMs = {} } = this.learned ?? {};
     const isSlow = Math.max(periodMs, ...Object.values(lagsMs)) >= SLOW_JOB_MS;
     this.ledger.configure({
       hasSlowJobs: isSlow && this.jobs > 1,
-      ...(rehearsalMs >= SLOW_REHEARSAL_MS && { hasCostlyRuns: true }),
+      ...(this.hasSlowActions && { hasCostlyRuns: true }),
     });
     this.announceLevels();
   }

@@ -2,6 +2,7 @@
 // every suspected fault is tried alone.
 
 import { readdirSync, rmdirSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { messageOf } from '../base/errors.ts';
 import { faultGroups } from '../run/points/types.ts';
 import { sweepGap } from '../verdict/assess/gaps.ts';
@@ -55,7 +56,7 @@ export async function performRuns(state: SweepState): Promise<void> {
 async function tryFaults(state: SweepState): Promise<void> {
   const confirmer = new Confirmer(state);
   const [first, ...others] = state.sweep.hasFootprints
-    ? lanesOf(state.ledger.points, state.jobs)
+    ? lanesOf(state.ledger.points, state.jobs, availableParallelism(), state.hasSlowActions)
     : [];
   const groups = faultGroups.map((group) =>
     group === 'events'

@@ -26,6 +26,10 @@ it.each([
   expect(lanesOf(ids.slice(0, actions).map(seenOf), jobs, processors)).toEqual([]);
 });
 
+it('divides a few actions if they are slow', () => {
+  expect(lanesOf(ids.slice(0, 4).map(seenOf), 4, 8, true)).toHaveLength(2);
+});
+
 it('tries each fault once', async () => {
   const runs = [];
   const { verdict } = await sweep({
