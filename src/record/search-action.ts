@@ -10,6 +10,7 @@ import {
   withFreshValues,
   withOtherIds,
   withRecordedValues,
+  withRivals,
 } from './actions/variations.ts';
 import { writeAction } from './actions/write-action.ts';
 import { flawsOf, Grade, isBetter, type Replay, type Replayer } from './replayer.ts';
@@ -93,8 +94,12 @@ function alternativesOf(
   const longer = (count: number, calls = earlier): Draft => keeping(draft, calls.slice(0, count));
   const [near, whole] = [longer(NEAR_WRITES), longer(STEPS_MAX)];
   if (grade < Grade.repeats) {
-    const values = (each: Draft): readonly Draft[] =>
-      grade === Grade.fails ? withRecordedValues(each, call) : withFreshValues(each, call, true);
+    const values = (each: Draft): readonly Draft[] => [
+      ...withRivals(each, call),
+      ...(grade === Grade.fails
+        ? withRecordedValues(each, call)
+        : withFreshValues(each, call, true)),
+    ];
     return [
       longer(1),
       ...values(draft),
@@ -120,7 +125,12 @@ function alternativesOf(
     ...(differs || drained.length > 0 ? [longer(NEAR_WRITES, suppliers)] : []),
     ...(differs ? [near, ...withRecordedValues(draft, call).slice(0, isIdle ? undefined : 1)] : []),
     ...(isIdle && hasWritten
-      ? [...withFreshValues(draft, call, false), whole, ...withOtherIds(near, call)]
+      ? [
+          ...withFreshValues(draft, call, false),
+          ...withRivals(near, call),
+          whole,
+          ...withOtherIds(near, call),
+        ]
       : []),
   ];
 }

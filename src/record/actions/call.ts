@@ -31,6 +31,8 @@ export interface Issued {
   readonly nouns: readonly string[];
   /** Whether `call` created that resource. */
   readonly isCreated: boolean;
+  /** Another place in the response that the test may have meant: a `number` beside an equal `id`. */
+  rival?: Issued;
   readonly isNumber?: boolean;
 }
 

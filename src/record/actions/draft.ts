@@ -1,13 +1,13 @@
 // A draft of an action: one recorded request, the earlier ones that it keeps, and its fresh values.
 
-import type { Call, Chosen, Slot } from './call.ts';
+import type { Call, Chosen, Issued, Slot } from './call.ts';
 import { requestOf } from './routes.ts';
 
 /** Each trial repeats the whole sequence, so a longer one would use up the sweep's time. */
 export const STEPS_MAX = 32;
 
 /** A number selects one of a slot's `sources`. */
-export type Choice = 'recorded' | 'fresh' | number;
+export type Choice = 'recorded' | 'fresh' | 'rival' | number;
 
 export interface Draft {
   readonly target: Call;
@@ -15,7 +15,7 @@ export interface Draft {
   readonly kept: readonly Call[];
   /** The requests that the targets of other routes turned out to need. */
   readonly needs: ReadonlyMap<Call, readonly Call[]>;
-  /** Exceptions from the traced origins, by `fieldOf`. */
+  /** Exceptions from the traced origins, by `fieldOf` or `useOf`. */
   readonly choices: Readonly<Record<string, Choice>>;
   /** The target is first sent with another value here, so that it has something to change. */
   readonly contrast?: Slot | 'flags';
@@ -24,6 +24,11 @@ export interface Draft {
 
 export function fieldOf({ place, parent, key }: Slot, call: Call): string {
   return `${requestOf(call)} ${place} ${parent} ${key}`;
+}
+
+/** All routes that take a value from one place in a response for the same field agree on its meaning. */
+export function useOf({ place, key }: Slot, { call, selector }: Issued): string {
+  return JSON.stringify([requestOf(call), selector, place, key]);
 }
 
 export function isFresh(
@@ -38,6 +43,7 @@ export function originOf(slot: Slot, call: Call, draft: Draft): Slot['origin'] {
   const { origin, sources } = slot;
   if (origin !== undefined && origin.kind !== 'issued')
     return isFresh(origin, draft) ? origin : undefined;
+  if (origin?.rival && draft.choices[useOf(slot, origin)] === 'rival') return origin.rival;
   const choice = draft.choices[fieldOf(slot, call)];
   if (choice === 'fresh') return origin ?? { kind: 'name', call, slot };
   return choice === 'recorded' ? undefined : (sources?.[choice ?? -1] ?? origin);

@@ -33,7 +33,7 @@ export class IssuedIndex {
   }
 
   add(value: Issued): void {
-    const { call, text, key, nouns } = value;
+    const { call, text, key, nouns, selector } = value;
     // The payment 1 in the response to `order(id: 1)` is not that order.
     const isOfTopic = (): boolean => nouns.some((noun) => nounsOf(topicOf(call)).includes(noun));
     const isEcho = call.slots.some(
@@ -45,7 +45,14 @@ export class IssuedIndex {
     const known = index.get(text) ?? [];
     // The first source of a token has the shortest chain.
     if (isEcho || (isSecretKey(key) && known.length > 0)) return;
-    if (known.some((each) => each.call === call && each.nouns[0] === nouns[0])) return;
+    const equal = known.find((each) => each.call === call && each.nouns[0] === nouns[0]);
+    if (equal !== undefined) {
+      if (equal.key !== key) equal.rival = value;
+      return;
+    }
+    // A list that shows new items last has grown when the action is repeated.
+    if (typeof selector === 'string' && /\[\d+\]/.test(selector))
+      value.rival = { ...value, selector: selector.replace(/\[\d+\]/, '[-1]') };
     index.set(text, [...known.slice(1 - ORIGINS_MAX), value]);
   }
 

@@ -1,7 +1,7 @@
 // The other values that a replay can try in a request.
 
 import type { Call, Slot } from './call.ts';
-import { type Choice, type Draft, fieldOf } from './draft.ts';
+import { type Choice, type Draft, fieldOf, useOf } from './draft.ts';
 import { isSecret, isSmall, isTrivial, REQUEST_KEY, TEXT_KEY } from './words.ts';
 
 /** A large form must leave attempts for the other kinds of variation. */
@@ -34,6 +34,14 @@ export function withFreshValues(draft: Draft, call: Call, withNumbers: boolean):
   const unusual = texts.filter((slot) => /[^a-z_]/i.test(slot.text) && !isSecret(slot));
   const ranked = new Set([...unusual, ...texts, ...(withNumbers ? slots : [])]);
   return choosing(draft, call, 'fresh', [...singly([...ranked]), unusual]);
+}
+
+export function withRivals(draft: Draft, { slots }: Call): readonly Draft[] {
+  return slots.flatMap((slot): Draft | [] =>
+    slot.origin?.kind === 'issued' && slot.origin.rival
+      ? { ...draft, choices: { ...draft.choices, [useOf(slot, slot.origin)]: 'rival' } }
+      : [],
+  );
 }
 
 /** A small number may be the id in any response that has it, or in none. */

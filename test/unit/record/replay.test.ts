@@ -142,6 +142,33 @@ it('finds out which values are seeded and which are unique', async () => {
   ]);
 });
 
+it('learns once that a path has the number of a resource, and not its equal id', async () => {
+  const act = ({ db, id }) => (id === '1' ? db.insert('events', {}) : 404);
+  const handlers = {
+    'POST /issues': ({ db }) => db.insert('issues', { number: 1 }),
+    'POST /issues/N/pin': act,
+    'POST /issues/N/close': act,
+  };
+  const { steps, failed } = await prove(handlers, (send) => {
+    for (const line of Object.keys(handlers)) send(line.replace('N', '1'));
+  });
+  expect(steps[0].capture).toEqual({ 'number-1': '$.number' });
+  expect(failed).toHaveLength(1);
+});
+
+it('takes the new item from the end of a shared list', async () => {
+  const handlers = {
+    ...WALLET,
+    'POST /notes': ({ db }) => db.insert('notes', {}) && {},
+    'POST /notes/N/pay': ({ db, id }) =>
+      db.get('notes', id).paid ? 409 : db.update('notes', id, { paid: true }),
+  };
+  const { steps } = await prove(handlers, (send) => {
+    for (const line of ['POST /notes', 'GET /notes', 'POST /notes/1/pay']) send(line);
+  });
+  expect(steps).toMatchObject([{ post: '/notes' }, { capture: { 'id-1': '$[-1].id' } }, {}]);
+});
+
 it('notices a GraphQL error union, and names the operation', async () => {
   const handlers = {
     'POST /graphql'({ db, body: { query } }) {
