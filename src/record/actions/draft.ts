@@ -46,7 +46,9 @@ export function originOf(slot: Slot, call: Call, draft: Draft): Slot['origin'] {
   if (origin?.rival && draft.choices[useOf(slot, origin)] === 'rival') return origin.rival;
   const choice = draft.choices[fieldOf(slot, call)];
   if (choice === 'fresh') return origin ?? { kind: 'name', call, slot };
-  return choice === 'recorded' ? undefined : (sources?.[choice ?? -1] ?? origin);
+  return choice === 'recorded'
+    ? undefined
+    : (sources?.[typeof choice === 'number' ? choice : -1] ?? origin);
 }
 
 /** In recorded order, with the requests that supply values. The search stops above `STEPS_MAX`. */
