@@ -141,6 +141,7 @@ export const layers: readonly Layer[] = [
     files: 'src/verdict/',
     values: [
       'checkers/diagnosis/hypotheses.ts',
+      'checkers/footprints/reading.ts',
       'src/base/errors.ts',
       'src/base/json.ts',
       'src/base/text.ts',
