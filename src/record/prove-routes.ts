@@ -36,8 +36,8 @@ export interface Proving {
 
 /** Of a route's requests, so many are compared, and so many are tried. The rest are rarely different. */
 const REQUESTS_MAX = { compared: 24, tried: 3 };
-/** A route that cannot be replayed must leave most of the remaining time to the others. */
-const ROUTE_SHARE = 1 / 4;
+/** A route must leave time for the others. Finding an action deserves more of it than improving one. */
+const ROUTE_SHARE = { finding: 1 / 2, improving: 1 / 4 };
 
 export function untestedWrite(name: string, request: string, reason: string): UntestedWrite {
   return {
@@ -85,10 +85,10 @@ class Prover {
       replayer.evidence.isAttributed(write) &&
       !replayer.stack.detached.has(write.key);
     if (route.isRead && route.writes.every(isOfNextRequest)) return;
-    const reservedMs = remainingMs() * (1 - ROUTE_SHARE);
+    const availableMs = remainingMs();
     for (const call of route.calls) this.#needs.delete(call);
     const drafts =
-      reservedMs > 0
+      availableMs > 0
         ? this.#draftsOf(route)
         : 'the time for replays ended before its turn; raise --budget';
     if (typeof drafts === 'string') return void this.#results.set(route, drafts);
@@ -97,7 +97,8 @@ class Prover {
       .flatMap(({ calls }) => calls)
       .filter((call) => call.succeeded && (call.isWrite || replayer.expectedOf(call).length > 0))
       .sort((a, b) => a.index - b.index);
-    const isOver = (): boolean => remainingMs() < reservedMs;
+    const isOver = ({ failure }: Replay): boolean =>
+      remainingMs() < availableMs * (1 - ROUTE_SHARE[failure ? 'finding' : 'improving']);
     const repair = (replay: Replay): Promise<boolean> => this.#repair(replay);
     let best: Replay | undefined;
     for (const draft of drafts) {
@@ -105,7 +106,7 @@ class Prover {
       if (best === undefined || isBetter(replay, best)) best = replay;
       this.#results.set(route, best);
       const isLasting = best.grade === Grade.changesRows && best.drained.length === 0;
-      if (isLasting || isOver() || roleOf(route, best, replayer).kind === 'read') break;
+      if (isLasting || isOver(best) || roleOf(route, best, replayer).kind === 'read') break;
     }
     if (best?.failure !== null) return void (await this.#repair());
     this.#needs.set(best.draft.target, best.draft.kept);

@@ -25,7 +25,7 @@ export interface Search {
   readonly route: DraftRoute;
   /** The recorded writes that may prepare another. */
   readonly writes: readonly Call[];
-  isOver(): boolean;
+  isOver(best: Replay): boolean;
   /** Replaces the stack if the replay has broken it, as a new password does. Returns whether it did. */
   repair(replay: Replay): Promise<boolean>;
 }
@@ -38,7 +38,7 @@ export async function searchAction(
     JSON.stringify(writeAction(draft, replayer.recording.secrets));
   const tried = new Set<string>();
   const isNew = (draft: Draft): boolean => !obstacleOf(draft) && !tried.has(keyOf(draft));
-  const mayContinue = (): boolean => tried.size < DRAFTS_MAX && !isOver();
+  const mayContinue = (): boolean => tried.size < DRAFTS_MAX && !isOver(best);
   const onlyReads = ({ grade }: Replay): boolean =>
     route.isRead && grade < Grade.changesRows && !replayer.evidence.unexplained(route);
   let earlier = earlierWrites(start, writes);
@@ -68,7 +68,7 @@ export async function searchAction(
   for (let size = Math.ceil(best.draft.kept.length / NEAR_WRITES); size > 0; size >>= 1) {
     for (
       let end = best.draft.kept.length;
-      end > 0 && best.failure === null && !isOver();
+      end > 0 && best.failure === null && !isOver(best);
       end -= size
     ) {
       const kept = best.draft.kept.filter((_, index) => index < end - size || index >= end);
