@@ -28,8 +28,17 @@ export function roleOf(route: DraftRoute, replay: Replay | string, replayer: Rep
       : { kind: 'read', aside: [] };
   }
   if (!isTried || replay.failure !== null) return { kind: 'untested', reason };
-  // The sweep assesses any other write that changes no row.
-  return roleOfPost(route, replay, replayer) ?? { kind: 'swept', replay };
+  const role = roleOfPost(route, replay, replayer);
+  if (role !== undefined) return role;
+  // The sweep assesses any other write that changes no row, but it cannot know what the tests wrote.
+  const isLost = ({ name, isOutside }: SeenWrite): boolean =>
+    !isOutside && !replay.writes.some((each) => each.name === name);
+  const lost =
+    route.calls.flatMap((call) => replayer.expectedOf(call)).find(isLost) ??
+    replayer.evidence.unexplained(route, replay.doubtful.filter(isLost));
+  return lost
+    ? { kind: 'untested', reason: `\`${lost.name}\` ran during it, but ${reason}` }
+    : { kind: 'swept', replay };
 }
 
 export function failureText({ text, response }: Failure): string {

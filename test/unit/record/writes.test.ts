@@ -50,6 +50,7 @@ function prove(recorded, replays) {
     attempt: async (action) => ({
       action,
       failure: null,
+      ...(action.steps.at(-1).get ? {} : { change: 'rows' }),
       ...replays[Object.values(action.steps.at(-1))[0]],
     }),
     discard: async () => undefined,
@@ -97,13 +98,17 @@ it.each([
 });
 
 it.each([
-  ['overlapped a write', [write('other', false)], [], false],
-  ['overlapped an unknown writer', [write('a', false)], [], true],
-  ['wrote only in the recording', [write('a')], [], true],
-  ['writes after each response', [], [write('job', false)], true],
-])('decides whether to sweep a POST that %s', async (_, POST, writes, isSwept) => {
-  const { actions } = await prove({ PUT: [write('other')], POST }, { '/post': { writes } });
-  expect('post-post' in actions).toBe(isSwept);
+  ['overlapped a write', [write('other', false)], [], 'read'],
+  ['overlapped an unknown writer', [write('a', false)], [], 'untested'],
+  ['wrote only in the recording', [write('a')], [], 'untested'],
+  ['writes after each response', [], [write('job', false)], 'swept'],
+])('decides whether to sweep a POST that %s', async (_, POST, writes, role) => {
+  const { actions, untested } = await prove(
+    { PUT: [write('other')], POST },
+    { '/post': { writes, change: 'none' } },
+  );
+  expect('post-post' in actions).toBe(role === 'swept');
+  expect(untested).toHaveLength(role === 'untested' ? 1 : 0);
 });
 
 it.each([
