@@ -31,6 +31,11 @@ export interface FoundConfig {
   readonly isOwn: boolean;
 }
 
+export interface ConfigUse {
+  /** Set if a test command will supply the actions. */
+  readonly isForRecording?: boolean;
+}
+
 /**
  * The config file of `folder` or of one above it, or the Compose file there; null where there is
  * none. Throws an `InputError` where there are two.

@@ -12,7 +12,7 @@ import type { System } from '../system/system.ts';
 import { checkConfig, checkNode, workloadsIn } from './check-config.ts';
 import { checkReferences } from './check-references.ts';
 import type { SystemDefinition } from './definition.ts';
-import { configArgument, isYaml, yamlPaths } from './find-config.ts';
+import { type ConfigUse, configArgument, isYaml, yamlPaths } from './find-config.ts';
 import { Guard } from './guard.ts';
 import { guardSystem } from './guard-system.ts';
 import { compiledModules, importFile } from './import-file.ts';
@@ -55,8 +55,12 @@ function withOptIn(system: System, optInWorkloads: System['optInWorkloads']): Sy
  * Adds what a config file defines to what comes with Ordeal. Rejects with an `InputError` that
  * names file and line.
  */
-export async function loadConfig(path: string, known = bundled): Promise<Registry> {
-  if (isYaml(path)) return loadYaml(path, known);
+export async function loadConfig(
+  path: string,
+  known = bundled,
+  use: ConfigUse = {},
+): Promise<Registry> {
+  if (isYaml(path)) return loadYaml(path, known, use);
   const file = { path, text: readConfigText(path) };
   const exported = await importFile(path).catch((error: unknown) => {
     const place = firstPlaceIn(path, error) ?? shownFile(path);
@@ -71,10 +75,10 @@ export async function loadConfig(path: string, known = bundled): Promise<Registr
 }
 
 /** `paths` is one file, or several Compose files to merge: `compose.yaml,compose.test.yaml`. */
-async function loadYaml(paths: string, known: Registry): Promise<Registry> {
+async function loadYaml(paths: string, known: Registry, use: ConfigUse): Promise<Registry> {
   const [path = paths, ...overrides] = yamlPaths(paths);
   const text = readConfigText(path);
-  const { folder, ...definitions } = readYamlConfig({ path, text }, overrides);
+  const { folder, ...definitions } = readYamlConfig({ path, text }, overrides, use);
   const project = folder === undefined ? {} : { folder };
   const file = { path, text, ...project };
   const module = { ...file, overrides, compiled: new Map() };

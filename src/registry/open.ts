@@ -8,6 +8,7 @@ import { closest, hintFor } from '../base/suggest.ts';
 import {
   COMPOSE_NAMES,
   CONFIG_NAMES,
+  type ConfigUse,
   configLimit,
   type FoundConfig,
   findConfig,
@@ -18,11 +19,14 @@ import { BUNDLED, bundled, isBundled, type Registry, type RegistrySource } from 
 import { suiteNames } from './suites.ts';
 
 /** Rejects with an `InputError` where the config file cannot be read or holds a mistake. */
-export async function openRegistry({ config, suites }: RegistrySource): Promise<Registry> {
+export async function openRegistry(
+  { config, suites }: RegistrySource,
+  use: ConfigUse = {},
+): Promise<Registry> {
   if (config === null && suites.length === 0) return bundled;
   const { loadConfig, withSuites } = await import('../config/load-config.ts');
   const known = await withSuites(suites);
-  return config === null ? known : loadConfig(config, known);
+  return config === null ? known : loadConfig(config, known, use);
 }
 
 /**
@@ -33,14 +37,14 @@ export async function openRegistry({ config, suites }: RegistrySource): Promise<
 export async function registryFor(
   names: readonly string[],
   config: string | null,
-  { areJudged = false }: { readonly areJudged?: boolean } = {},
+  { areJudged = false, ...use }: ConfigUse & { readonly areJudged?: boolean } = {},
 ): Promise<Registry> {
   const [file] = names.filter(isYaml);
-  if (file !== undefined) return registryOfFile(file);
+  if (file !== undefined) return registryOfFile(file, use);
   const suites = suiteNames.filter((name) =>
     names.some((each) => [name, BUNDLED + name].includes(each)),
   );
-  if (config !== null) return openRegistry({ config: resolve(config), suites });
+  if (config !== null) return openRegistry({ config: resolve(config), suites }, use);
   const own = names.filter((name) => !name.startsWith(BUNDLED));
   const found = findConfig(process.cwd());
   const unknown = own.find((name) => !isBundled(name));
@@ -50,7 +54,7 @@ export async function registryFor(
   }
   const isNeeded = unknown !== undefined || isNamedIn(found.path, own);
   if (!isNeeded) return openRegistry({ config: null, suites });
-  return openRegistry({ config: trusted(found), suites });
+  return openRegistry({ config: trusted(found), suites }, use);
 }
 
 /**
@@ -60,11 +64,13 @@ export async function registryFor(
 export async function registryOfSystem(
   name: string | undefined,
   config: string | null,
+  use: ConfigUse = {},
 ): Promise<{ readonly systemName: string; readonly registry: Registry }> {
-  if (name !== undefined) return { systemName: name, registry: await registryFor([name], config) };
+  if (name !== undefined)
+    return { systemName: name, registry: await registryFor([name], config, use) };
   const found = config === null ? findConfig(process.cwd()) : null;
   const path = found === null ? config : trusted(found);
-  const registry = path === null ? bundled : await registryFor([], path);
+  const registry = path === null ? bundled : await registryFor([], path, use);
   const own = [...registry.systems.values()].flatMap(({ name, source }) => (source ? [name] : []));
   const [systemName, other] = own;
   if (systemName !== undefined && other === undefined) return { systemName, registry };
@@ -87,8 +93,8 @@ export function trusted(found: FoundConfig): string {
 }
 
 /** `ordeal run ./docker-compose.yml`: the first system of a file goes by the file's name too. */
-async function registryOfFile(name: string): Promise<Registry> {
-  const registry = await openRegistry({ config: name, suites: [] });
+async function registryOfFile(name: string, use: ConfigUse): Promise<Registry> {
+  const registry = await openRegistry({ config: name, suites: [] }, use);
   const [first] = registry.systems.values();
   assert(first !== undefined, 'a file that was read defines a system');
   return { ...registry, systems: new Map([...registry.systems, [name, first]]) };

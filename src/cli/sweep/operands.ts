@@ -51,5 +51,6 @@ function resumeHint(directory: string | null): string {
 
 async function isSystem(word: string, config: string | null): Promise<boolean> {
   if (isYaml(word)) return true;
-  return findSystem(word, await registryFor([word], config, { areJudged: true })) !== undefined;
+  const registry = await registryFor([word], config, { areJudged: true, isForRecording: true });
+  return findSystem(word, registry) !== undefined;
 }

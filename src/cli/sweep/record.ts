@@ -56,7 +56,7 @@ export async function record(
     const hint = 'run this in the directory of your Compose file, or pass it with --config';
     throw new UsageError({ message: 'found no Compose file or ordeal.yaml', hint });
   }
-  const { systemName, registry } = await registryOfSystem(named, config);
+  const { systemName, registry } = await registryOfSystem(named, config, { isForRecording: true });
   const base = readBaseSystem({ system: systemNamed(systemName, registry), registry });
   // A mistake in these options must not cost a recording.
   prepareReporting({ known, junit, reporter }, registry.config?.path, base.folder);

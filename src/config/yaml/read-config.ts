@@ -27,7 +27,7 @@ import type {
   SystemDefinition,
   VersionDefinition,
 } from '../definition.ts';
-import { systemNameOf } from '../find-config.ts';
+import { type ConfigUse, systemNameOf } from '../find-config.ts';
 import { httpClient } from '../mapping/http-client.ts';
 import { type FoundFile, shownFile } from '../place-in.ts';
 import { type Rules, readRules } from '../rules/read-rules.ts';
@@ -51,10 +51,14 @@ import {
 
 const COMPOSE_FIELDS = ['compose', 'without', 'nodes', 'clientServices', 'peers'];
 
+/** A setup needs an action. A stack that is only recorded never performs it. */
+export const UNUSED_ACTIONS = { unused: { post: '/' } };
+
 /** `overrides` are merged into a Compose file. Throws an `InputError` that names the line. */
 export function readYamlConfig(
   { path, text }: FoundFile,
   overrides: readonly string[] = [],
+  { isForRecording }: ConfigUse = {},
 ): Config & Pick<FoundFile, 'folder'> {
   const file = new LocatedFile(shownFile(path), text);
   const value = file.value();
@@ -69,7 +73,9 @@ export function readYamlConfig(
   const folder = directory === null ? dirname(path) : readDirectory(directory, path);
   const { systems } = value as { readonly systems: Readonly<Record<string, YamlSystem>> };
   const read = Object.entries(systems).map(([name, system]) => {
-    const at = new LocatedValue(file, system, ['systems', name]);
+    const needsActions = isForRecording && ('setup' in system || 'session' in system);
+    const fields = needsActions ? { actions: UNUSED_ACTIONS, ...system } : system;
+    const at = new LocatedValue(file, fields, ['systems', name]);
     checkNodeFields(at);
     const node = at.field('node');
     const { definition, rules } =

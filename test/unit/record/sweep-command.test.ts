@@ -20,6 +20,9 @@ function write(name, value) {
 }
 
 const compose = write('compose.yaml', { services: { app, db: { image: 'postgres' } } });
+const setup = write('setup.yaml', {
+  systems: { shop: { compose: './compose.yaml', setup: [{ post: '/seed' }] } },
+});
 
 it.each([
   ["'no-such-program' was not found", ['--', 'no-such-program']],
@@ -33,6 +36,10 @@ it.each([
   ['found no Compose file', ['--', 'true']],
   ['cannot record a command for raft-kv', ['raft-kv', '--', 'true']],
   ['missing.yaml', [compose, '--known', 'missing.yaml', '--', 'true']],
+  // Only a command makes a setup without actions valid. --known is checked after the config.
+  ['missing.yaml', [setup, '--known', 'missing.yaml', '--', 'true']],
+  ['missing.yaml', ['--config', setup, '--known', 'missing.yaml', '--', 'true']],
+  ['setup cannot be used without actions', ['--config', setup, '--', 'shop']],
   ['database', [write('alone.yaml', { services: { app } }), '--', 'true']],
   ['is not a directory', [write('moved.yaml', { projectDirectory: 'no', systems: { a: {} } })]],
 ])('refuses with: %s', async (message, words) => {
