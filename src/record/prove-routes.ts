@@ -2,9 +2,10 @@
 
 import type { ActionDefinition } from '../config/rules/definition.ts';
 import type { SkippedWrite, UntestedWrite } from '../sweep/types.ts';
-import type { Call } from './actions/call.ts';
+import { type Call, tableOf } from './actions/call.ts';
 import { type Draft, obstacleOf, sequenceOf } from './actions/draft.ts';
 import type { DraftRoute, Recording } from './actions/index.ts';
+import { inOtherTests } from './actions/other-tests.ts';
 import { withReads } from './actions/own-test.ts';
 import { endsSession, isLogin } from './actions/purpose.ts';
 import { requestOf } from './actions/routes.ts';
@@ -18,7 +19,7 @@ import {
   type Replay,
   Replayer,
 } from './replayer.ts';
-import { failureText, type Role, roleOf } from './route-role.ts';
+import { failureText, type Role, roleOf, unsweptWrites } from './route-role.ts';
 import { searchAction } from './search-action.ts';
 
 export interface ProvenRoutes {
@@ -111,7 +112,25 @@ class Prover {
     if (best?.failure !== null) return void (await this.#repair());
     this.#needs.set(best.draft.target, best.draft.kept);
     this.#choices = best.draft.choices;
-    if (!route.isRead) this.#control = best.action;
+    if (route.isRead) return;
+    this.#control = best.action;
+    if (best.grade === Grade.repeats && this.#roleOf(route).kind !== 'read')
+      await this.#tryOtherTests(route, best);
+  }
+
+  async #tryOtherTests(route: DraftRoute, { draft }: Replay): Promise<void> {
+    const replayer = this.#replayer;
+    const { routes, bookkeeping } = replayer.recording;
+    const tables = replayer.evidence
+      .writesOf(route)
+      .filter(({ key }) => !bookkeeping.some((each) => each.key === key))
+      .map(({ name }) => tableOf(name));
+    for (const other of inOtherTests(draft, routes, tables)) {
+      if (this.#proving.remainingMs() <= 0) return;
+      const replay = await replayer.replay(route, other, ({ grade }) => grade < Grade.changesRows);
+      if (replay.grade === Grade.changesRows) return void this.#results.set(route, replay);
+      await this.#repair();
+    }
   }
 
   /** The request with the most writes comes first, then one whose effect the test reads. */
@@ -181,8 +200,10 @@ class Prover {
       const { grade, action, missing } = await this.#replayer.replay(route, draft, () => true);
       if (isFinal || action.steps?.length !== role.replay.action.steps?.length) changed.add(route);
       const isComplete = isFinal || missing.length <= role.replay.missing.length;
-      if (grade >= role.replay.grade && isComplete) actions.set(route, action);
-      return actions.has(route);
+      if (grade < role.replay.grade || !isComplete) return false;
+      actions.set(route, action);
+      this.#results.set(route, { ...role.replay, missing });
+      return true;
     };
     if (swept.length === 0) return {};
     this.#proving.progress('checking that the routes work in another order');
@@ -210,7 +231,7 @@ class Prover {
 
   async finish(): Promise<ProvenRoutes> {
     const actions = await this.#checkOrder();
-    const { recording, failed, stack } = this.#replayer;
+    const { recording, failed } = this.#replayer;
     const { progress } = this.#proving;
     const untested: UntestedWrite[] = [];
     const skipped = new Map<string, SkippedWrite>();
@@ -225,12 +246,15 @@ class Prover {
       const role = this.#roleOf(route);
       if (role.kind === 'untested') untested.push(untestedWrite(route.name, request, role.reason));
       else if (role.kind === 'read') {
-        if (!route.isRead) progress(`${request} changes no row, so it counts as a read`);
+        const text = `${request} (${route.name}) changes no row, so it counts as a read and got no fault; if it writes elsewhere, such as to files, write a business rule for it`;
+        if (!route.isRead) skipped.set(text, { name: `${request} (no write seen)`, text });
         for (const { name } of role.aside) skip(name, `ran with ${request}, which changes no row`);
+      } else if (!(route.name in actions)) {
+        // The replays in another order have changed the evidence since the actions were chosen.
+        untested.push(untestedWrite(route.name, request, 'its replays change no row'));
       } else {
-        for (const { name, key } of role.replay.missing)
-          if (!stack.detached.has(key))
-            skip(name, `ran during ${request} in the tests, but not in its replays`);
+        for (const { name } of unsweptWrites(route, role.replay, this.#replayer))
+          skip(name, `ran during ${request} in the tests, but not in its replays`);
         for (const table of role.replay.drained)
           progress(
             `${request} may use up seeded data in ${table}; seed enough for several hundred requests`,

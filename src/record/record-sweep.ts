@@ -7,7 +7,7 @@ import { hostMonotonicMs, hostTimestamp } from '../base/clock.ts';
 import { InputError } from '../base/errors.ts';
 import { count, sentenceList } from '../base/text.ts';
 import { registryOf } from '../config/load-config.ts';
-import { readYamlConfig } from '../config/yaml/read-config.ts';
+import { readYamlConfig, UNUSED_ACTIONS } from '../config/yaml/read-config.ts';
 import { runDefaults } from '../run/defaults.ts';
 import {
   afterTlsRefusal,
@@ -18,6 +18,7 @@ import { createRunDirectory, writeWholeFile } from '../run/stored-run.ts';
 import { type Chosen, chooseParts } from '../spec/choose-parts.ts';
 import type { TestRequest } from '../spec/request.ts';
 import type { SkippedWrite, UntestedWrite } from '../sweep/types.ts';
+import { secretVariables } from '../system/variables.ts';
 import { draftRoutes } from './actions/index.ts';
 import { FAILED_REPLAYS, RECORDED_CONFIG } from './file-names.ts';
 import { type ProvenRoutes, proveRoutes, untestedWrite } from './prove-routes.ts';
@@ -44,8 +45,7 @@ interface FoundActions extends ProvenRoutes {
 
 /** The system to start for a recording. Throws if the driver of its database is missing. */
 export function chooseStack(base: BaseSystem, request: TestRequest): Chosen {
-  // A setup needs an action. A stack never performs it.
-  const text = configText(base, { unused: { post: '/' } });
+  const text = configText(base, UNUSED_ACTIONS);
   const file = { path: join(base.folder, RECORDED_CONFIG), text };
   return chooseParts({ ...request, system: base.name }, registryOf(readYamlConfig(file), file));
 }
@@ -104,7 +104,7 @@ async function findActions(
 }
 
 async function recordAndProve(
-  { base, command, progress, warn }: RecordingRequest,
+  { base, chosen, command, progress, warn }: RecordingRequest,
   stack: WatchedStack,
 ): Promise<FoundActions> {
   const startMs = hostMonotonicMs();
@@ -119,7 +119,8 @@ async function recordAndProve(
     warn(text);
     skipped.push({ name: 'the failing tests', text });
   }
-  const recording = draftRoutes(exchanges, stack.wire.tables);
+  const configured = secretVariables(chosen.system.variables?.()).map(({ value = '' }) => value);
+  const recording = draftRoutes(exchanges, stack.wire.tables, configured);
   const { routes, calls, secrets } = recording;
   const untested: UntestedWrite[] = [];
   if (omitted > 0) {

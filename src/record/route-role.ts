@@ -41,6 +41,24 @@ export function roleOf(route: DraftRoute, replay: Replay | string, replayer: Rep
     : { kind: 'swept', replay };
 }
 
+/** The recorded writes that the action lacks. Other requests of its route may take other branches. */
+export function unsweptWrites(
+  route: DraftRoute,
+  replay: Replay,
+  replayer: Replayer,
+): readonly SeenWrite[] {
+  const { evidence, stack } = replayer;
+  const recorded = [
+    ...route.calls.flatMap((call) => replayer.expectedOf(call)),
+    ...nearbyWritesOf(route).filter((write) => !write.isLate && !evidence.isOfOther(route, write)),
+  ];
+  // The name of an outside write may contain a key, so each request could add another.
+  const kindOf = ({ isOutside, to, name }: SeenWrite): string => (isOutside ? to : name);
+  const lacking = new Map(recorded.map((write) => [kindOf(write), write]));
+  for (const write of replay.writes) lacking.delete(kindOf(write));
+  return [...replay.missing, ...lacking.values()].filter(({ key }) => !stack.detached.has(key));
+}
+
 export function failureText({ text, response }: Failure): string {
   return response ? `${text}: ${clip(response, SHOWN_LENGTH)}` : text;
 }
@@ -58,7 +76,8 @@ function roleOfPost(
   const { evidence, recording } = replayer;
   const isSession = isLogin(target) || endsSession(target);
   // Status 202 announces work, which may begin much later.
-  if (!isSession && (target.verb !== 'POST' || target.exchange.status === 202)) return undefined;
+  const isDeferred = route.calls.some(({ exchange }) => exchange.status === 202);
+  if (!isSession && (target.verb !== 'POST' || isDeferred)) return undefined;
   const own = [...writes, ...route.calls.flatMap((call) => replayer.expectedOf(call))];
   const nearby = nearbyWritesOf(route);
   // Reads and logins also count requests, and renew sessions.

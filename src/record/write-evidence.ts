@@ -64,6 +64,10 @@ export class WriteEvidence {
     return this.#attributed.has(key);
   }
 
+  isOfOther(route: DraftRoute, { key }: SeenWrite): boolean {
+    return this.#attributed.has(key) && !this.#writes.get(route)?.get(key)?.isSole;
+  }
+
   /** Tests do not wait for background work, so it overlaps their next request, whatever that is. */
   #addOfWrite(route: DraftRoute, writes: readonly SeenWrite[]): void {
     this.#note(route, writes);

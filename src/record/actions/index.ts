@@ -22,13 +22,14 @@ export interface Recording {
   readonly bookkeeping: readonly SeenWrite[];
 }
 
-/** `tables` are those that the application read or wrote. */
+/** `tables` are those that the application read or wrote. `configured` are its secrets. */
 export function draftRoutes(
   exchanges: readonly Exchange[],
   tables: Iterable<string> = [],
+  configured: readonly string[] = [],
 ): Recording {
   const calls = exchanges.map(parseCall);
-  const secrets = new SecretVariables(trace(calls, tables));
+  const secrets = new SecretVariables(trace(calls, tables), configured);
   const writes = routesOf(calls.filter(({ isWrite }) => isWrite));
   const reads = writingReads(routesOf(calls.filter(({ isWrite }) => !isWrite)), writes);
   const routes = writes.map(

@@ -53,7 +53,7 @@ export function isUpdate(call: Call): boolean {
 }
 
 /** The values of the body and the query. */
-export function fieldsOf(call: Call): readonly Slot[] {
+function fieldsOf(call: Call): readonly Slot[] {
   return call.slots.filter(({ place }) => place === 'body' || place === 'query');
 }
 

@@ -1,5 +1,6 @@
 // Replaces recorded credentials with variables.
 
+import { Secrets } from '../../base/secrets/secrets.ts';
 import { credentialsIn } from '../../config/compose/secret-values.ts';
 import { escapeRegex, isRandom, isSecretKey, kebab } from './words.ts';
 
@@ -11,9 +12,12 @@ export class SecretVariables {
   readonly #names = new Map<string, string>();
   readonly #found = new Map<string, readonly string[]>();
   readonly #credentials: ReadonlyMap<string, string>;
+  readonly #configured: readonly string[];
+  #known: Secrets | undefined;
 
-  /** `credentials` has the key of each known credential. */
-  constructor(credentials: ReadonlyMap<string, string>) {
+  /** `credentials` has the key of each recorded credential. `configured` are the stack's secrets. */
+  constructor(credentials: ReadonlyMap<string, string>, configured: readonly string[]) {
+    this.#configured = configured;
     this.#credentials = credentials;
   }
 
@@ -46,11 +50,18 @@ export class SecretVariables {
 
   /** For the response to a replay, which may also have credentials that the tests never saw. */
   redact(text: string): string {
-    return this.#search(text)
-      .reduce((rest, secret) => rest.replaceAll(secret, '***'), text)
-      .replace(/"([\w-]+)"\s*:\s*("[^"]*"|\d+)/g, (field, name) =>
+    this.#known ??= new Secrets({
+      values: [...this.#configured, ...this.#credentials.keys()],
+      names: [],
+    });
+    const masked = this.#known
+      .redact(text)
+      .replace(/(?<=")[^"]+(?=")/g, (value) => (this.#credentials.has(value) ? '***' : value))
+      .replace(/"([\w-]+)"\s*:\s*("(?:[^"\\]|\\.)*"|\d+)/g, (field, name) =>
         isSecretKey(kebab(name)) ? `"${name}":"***"` : field,
-      )
+      );
+    return this.#search(text)
+      .reduce((rest, secret) => rest.replaceAll(secret, '***'), masked)
       .replace(/[\w+/=.-]{16,}/g, (word) => (/\d/.test(word) ? '***' : word));
   }
 

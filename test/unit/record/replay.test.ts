@@ -1,6 +1,7 @@
 // Replays decide which of a test's requests and values an action needs.
 
 import { expect, it } from 'vitest';
+import { SecretVariables } from '../../../src/record/actions/secrets.ts';
 import { lines, prove } from './application.ts';
 
 const userOf = ({ db, headers }) =>
@@ -85,7 +86,7 @@ it('takes a POST that never writes for a read, and keeps the reads that follow a
     send('DELETE /notes/1');
     send('GET /notes/1');
   });
-  expect([untested, skipped]).toEqual([[], []]);
+  expect([untested, skipped]).toMatchObject([[], [{ name: 'POST /search (no write seen)' }]]);
   expect(Object.keys(actions)).toEqual(['post-notes', 'put-notes-id', 'delete-notes-id']);
   expect(actions['put-notes-id'].reads[0].body).toEqual(actions['put-notes-id'].steps[1].body);
   expect(lines(actions['put-notes-id'].reads)).toEqual(['post /search', 'get /notes/{id-1}']);
@@ -109,7 +110,7 @@ it('names a session in a cache as a limit, and other data there as untested', as
     send('POST /login', { user: 'ann', password: 'hunter22' });
     send('POST /cart', { quantity: 1 });
   });
-  expect(skipped).toMatchObject([{ name: 'SET session' }]);
+  expect(skipped).toMatchObject([{ name: 'POST /login (no write seen)' }, { name: 'SET session' }]);
   expect(untested).toMatchObject([{ request: 'POST /cart' }]);
 });
 
@@ -250,4 +251,65 @@ it.each([
   const handlers = { ...WALLET, 'WEBSOCKET /': () => 101 };
   const { untested } = await prove(handlers, (send) => send(line), { remainingMs: () => ms });
   expect(untested).toMatchObject([{ text: expect.stringContaining(reason) }]);
+});
+
+it.each([true, false])('prepares an idle write from another test (later: %s)', async (isLater) => {
+  const handlers = {
+    ...WALLET,
+    'POST /notes/N/reset': ({ db, id }) => db.update('notes', id, { colour: null }),
+  };
+  const tests = [
+    ['PUT /notes/N', { colour: 'red' }],
+    ['POST /notes/N/reset', { requestId: 'r' }],
+  ];
+  const { actions } = await prove(handlers, (send) => {
+    for (const [line, body] of isLater ? tests.toReversed() : tests) {
+      const user = as(send('POST /register', { email: `${line.length}@example.com` }));
+      const { id } = send('POST /notes', { colour: null }, user);
+      send(line.replace('N', id), body, user);
+      send(`GET /notes/${id}`, undefined, user);
+    }
+  });
+  const { steps, reads } = actions['post-notes-id-reset'];
+  expect(lines([...steps, ...reads])).toEqual([
+    'post /register',
+    'post /notes',
+    'put /notes/{id-2}',
+    'post /notes/{id-2}/reset',
+    'get /notes/{id-2}',
+  ]);
+});
+
+it.each([true, false])('names a write that the swept request lacks (sole: %s)', async (isSole) => {
+  const order = ({ db, body }) =>
+    body.gift && db.update('vouchers', 1, null) === 404 ? 409 : db.insert('orders', {});
+  const test = (send) => {
+    send('POST /orders', { gift: true });
+    send('POST /orders', {});
+  };
+  const { steps, skipped } = await prove({ 'POST /orders': order }, test, {
+    seed: { vouchers: [{ id: 1 }] },
+    isSole,
+  });
+  expect(steps.map(({ body }) => body)).toEqual([{}]);
+  expect(skipped).toMatchObject([{ name: 'DELETE FROM vouchers' }]);
+});
+
+it('does not take a POST for a read if any of its requests got status 202', async () => {
+  const handlers = { 'POST /export': ({ body }) => (body.dryRun ? {} : 202) };
+  const { actions } = await prove(handlers, (send) => {
+    for (const dryRun of [true, false]) send('POST /export', { dryRun });
+  });
+  expect(Object.keys(actions)).toEqual(['post-export']);
+});
+
+it.each([
+  JSON.stringify({ input: 'my "hidden" word' }),
+  `bad value ${encodeURIComponent('my "hidden" word')}`,
+  JSON.stringify({ input: 'hid' }),
+  JSON.stringify({ password: 'a"hidden' }),
+  'the bank refused hidden-in-env',
+])('hides the secret in the response %s', (response) => {
+  const recorded = new Map(['my "hidden" word', 'hid'].map((text) => [text, 'password']));
+  expect(new SecretVariables(recorded, ['hidden-in-env']).redact(response)).not.toContain('hid');
 });
