@@ -42,7 +42,7 @@ it("tries the writes of another action before an action's reads", () => {
 });
 
 it.each([
-  ['a transaction', { isInTransaction: true }, 1],
+  ['a transaction, before and after a write', { isInTransaction: true }, 2],
   ['no transaction, before and after a write', {}, 5],
   ['a cache', { protocol: 'redis' }, 10],
   ['a sweep with checks', { isInTransaction: true, mergesReads: false }, 10],

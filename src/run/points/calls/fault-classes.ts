@@ -72,7 +72,10 @@ function mergedRead(placed: PlacedCall, link: readonly string[]): string | undef
   if (!isInTransaction && earlier.length < GUARDS_MAX) return undefined;
   const lasting = isInTransaction ? writes.filter((each) => !transactional.includes(each)) : writes;
   const hasCommitted = earlier.some(({ name }) => COMMITS.includes(name));
-  return pointId(link, point.action, isInTransaction, hasCommitted, keysOf(lasting));
+  // Only a read that follows a write can fail a transaction that has something to lose.
+  const hasUncommitted = lasting.length < writes.length;
+  const transaction = [isInTransaction, hasUncommitted, hasCommitted];
+  return pointId(link, point.action, transaction, keysOf(lasting));
 }
 
 /** A request that never arrives tests only Ordeal's own client. */
