@@ -9,9 +9,14 @@ import { gateOf, type Status } from '../verdict/status.ts';
 import { acceptanceText } from './findings.ts';
 import { type Line, span } from './line.ts';
 
-/** Follows the text of a verdict line. A violation stands whatever else was not tested. */
+/**
+ * Follows the text of a verdict line. A violation stands whatever else was not tested, but its damage
+ * may extend to state that was not observed.
+ */
 export function limitsSuffix(status: string, limits: readonly Limit[] = []): string {
-  const clause = status === 'invalid' ? null : limitsClause(limits);
+  const clause = limitsClause(
+    limits.filter(({ code }) => status !== 'invalid' || code === 'state-unobserved'),
+  );
   return clause === null ? '' : `; ${clause}`;
 }
 

@@ -4,6 +4,7 @@ import { Episodes } from '../../checkers/footprints/episodes.ts';
 import { assess as assessFootprints } from '../../checkers/footprints/findings.ts';
 import { POINT } from '../../nemeses/index.ts';
 import type { Point, PointFault } from '../faults/vocabulary/point.ts';
+import { serviceFindings } from '../run/points/footprints/service-findings.ts';
 import { keyOf } from '../run/points/selection.ts';
 import { startLimitMs } from '../run/points/start-watch.ts';
 import type { Suspicion } from '../run/points/types.ts';
@@ -186,13 +187,15 @@ export class Confirmer {
     if (run === null || run.results.faults.length < faults.length) return null;
     const {
       signatures,
-      results: { verdict },
+      results: { verdict, crashes = [] },
     } = run;
     const decisions = assess(
       { ...run, kind: 'confirmation', fault: key, isLast: state.isLate },
       state.decisions.earlier,
       STEP_POLICY,
     );
+    for (const { finding } of serviceFindings(episodes.trials, crashes))
+      state.footprints?.add({ ...finding, fault: key, run: run.name });
     if (verdict === 'valid') {
       const findings = assessFootprints(episodes).findings.map(({ finding }) => finding);
       state.footprints?.observeConfirmation(run.name, key, findings);

@@ -16,7 +16,7 @@ export class FootprintFindings {
   readonly #ledger: Ledger;
   readonly #stored: readonly ReviewFinding[];
   readonly #untested: Map<string, UntestedWrite>;
-  readonly #sightings: Sighting[] = [];
+  readonly #sightings: Sighting[];
   readonly #ofConfirmations: Sighting[] = [];
   /** By text. */
   readonly #skipped = new Map<string, SkippedWrite>();
@@ -30,6 +30,7 @@ export class FootprintFindings {
     const earlier = stored?.footprints;
     this.#ledger = ledger;
     this.#stored = earlier?.review ?? [];
+    this.#sightings = [...((stored?.resume?.unsettledDamage ?? []) as readonly Sighting[])];
     this.#swept = earlier?.swept ?? [];
     this.#unobserved = new Set(earlier?.unobserved);
     this.#untested = new Map(
@@ -59,10 +60,23 @@ export class FootprintFindings {
     this.#ofConfirmations.push(...findings.map((each) => ({ ...each, fault, run })));
   }
 
+  add(sighting: Sighting): void {
+    this.#sightings.push(sighting);
+  }
+
+  /** A resumed sweep tries these faults again, and must list their damage even if it does not recur. */
+  get unsettledDamage(): readonly Sighting[] {
+    return this.#sightings.filter(
+      ({ fails, fault }) =>
+        fails && !['passed', 'violated'].includes(this.#ledger.statusOf(fault) ?? 'pending'),
+    );
+  }
+
   get results(): FootprintResults {
     const ledger = this.#ledger;
     const review = new Map(this.#stored.map((each) => [each.signature, each]));
-    const seen = new Set(this.#sightings.map(({ fault }) => fault));
+    // Only failing damage has already described what a confirmation shows.
+    const seen = new Set(this.#sightings.flatMap(({ fails, fault }) => (fails ? fault : [])));
     const sightings = [
       ...this.#sightings,
       ...this.#ofConfirmations.filter(({ fault }) => !seen.has(fault)),

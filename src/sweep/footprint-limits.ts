@@ -4,9 +4,9 @@ import { FOOTPRINTS } from '../../checkers/footprints/reading.ts';
 import type { FootprintResults } from './types.ts';
 
 export interface FootprintLimit {
-  readonly code: 'write-skipped' | 'duplicate-unchecked' | 'state-unobserved';
+  readonly code: 'write-skipped' | 'duplicate-unchecked' | 'state-unobserved' | 'timeout-untested';
   readonly text: string;
-  /** The statement, the tables, the action or the service. */
+  /** The statement, the tables, the action, the link or the service. */
   readonly subject: string;
 }
 
@@ -20,11 +20,14 @@ export function footprintLimits(
   footprints: FootprintResults | undefined,
 ): readonly FootprintLimit[] {
   const { review = [], skipped = [], unobserved = [] } = footprints ?? {};
-  const duplicates = review.flatMap(({ signature }) =>
-    Object.entries(DUPLICATES).flatMap(([name, claim]): FootprintLimit | [] => {
-      const prefix = `${FOOTPRINTS}/${name}:`;
-      if (!signature.startsWith(prefix)) return [];
-      const subject = signature.slice(prefix.length);
+  const subjectsOf = (name: string): readonly string[] => {
+    const prefix = `${FOOTPRINTS}/${name}:`;
+    return review.flatMap(({ signature }) =>
+      signature.startsWith(prefix) ? signature.slice(prefix.length) : [],
+    );
+  };
+  const duplicates = Object.entries(DUPLICATES).flatMap(([name, claim]) =>
+    subjectsOf(name).map((subject): FootprintLimit => {
       const text = `a request ${claim} (${subject}); only a check can show whether that is harmless, or damage such as a second charge`;
       return { code: 'duplicate-unchecked', text, subject };
     }),
@@ -36,5 +39,9 @@ export function footprintLimits(
     const text = `${subject} receives writes, but its state was not observed; add a check that reads it`;
     return { code: 'state-unobserved', text, subject };
   });
-  return [...services, ...duplicates, ...writes];
+  const timeouts = subjectsOf('no-timeout').map((subject): FootprintLimit => {
+    const text = `a call on the link ${subject} did not time out, and further late replies there may have been shortened, so a retry after a timeout may be untested; set a timeout of at most 10 s`;
+    return { code: 'timeout-untested', text, subject };
+  });
+  return [...services, ...duplicates, ...timeouts, ...writes];
 }

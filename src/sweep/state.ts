@@ -455,7 +455,10 @@ export class SweepState {
         gaps: this.gaps.lasting,
         undecided: this.checkers.undecided,
         suspects: [...ledger.suspects],
-        ...(this.sweep.hasFootprints && { provisional: this.provisional.keys }),
+        ...(this.#footprints && {
+          provisional: this.provisional.keys,
+          unsettledDamage: this.#footprints.unsettledDamage,
+        }),
       },
     };
   }

@@ -275,6 +275,17 @@ export const sweepSchema: JsonObject = {
             undecided: record(list(text)),
             suspects: list(text),
             provisional: list(text),
+            unsettledDamage: list(
+              object({
+                kind: text,
+                fails: { const: true },
+                claim: text,
+                summary: text,
+                damage,
+                fault: text,
+                run,
+              }),
+            ),
           },
         ),
       },

@@ -268,6 +268,7 @@ export interface SweepResults {
     readonly suspects?: readonly string[];
     /** The passed faults whose stack did not finish its final recovery test. */
     readonly provisional?: readonly string[];
+    readonly unsettledDamage?: readonly object[];
   };
 }
 

@@ -37,6 +37,7 @@ export const limitLabels: Readonly<Record<LimitCode, Label | null>> = {
     general: 'harm of duplicate changes',
     of: (name) => `harm of duplicate changes in ${name}`,
   },
+  'timeout-untested': { general: 'some timeouts', of: (name) => `timeouts on ${name}` },
   'write-skipped': { general: 'some writes', of: (name) => `some calls of ${name}` },
   'node-untested': { general: 'individual nodes', of: (name) => `node ${name}` },
   'node-behind': { general: 'catch-up of a node', of: (name) => `catch-up of ${name}` },

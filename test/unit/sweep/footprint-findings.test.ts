@@ -1,11 +1,14 @@
 // The findings for review and the untested writes of a sweep, across runs and resumes.
 
 import { expect, it } from 'vitest';
+import { READ_FOOTPRINT } from '../../../checkers/footprints/reading.ts';
+import { limitsSuffix } from '../../../src/report/gate.ts';
 import { findingSummaries } from '../../../src/report/sweep/findings.ts';
 import { coverageLimits } from '../../../src/sweep/coverage-limits.ts';
 import { FootprintFindings } from '../../../src/sweep/footprint-findings.ts';
 import { Ledger } from '../../../src/sweep/ledger.ts';
 import { limitsClause } from '../../../src/verdict/limits.ts';
+import { suspecting, sweep } from './scripted-sweep.ts';
 
 const counts = { 'not-reached': 0 };
 const write = (action) => ({ signature: `footprints/untested:${action}` });
@@ -104,5 +107,56 @@ it('names the services whose state was not observed, also after a resume', () =>
 it('lists damage that only the confirmation of a fault has shown', () => {
   expect(resultsOf({}, { alone: [finding('passed', 'race:a', false)] }).review).toMatchObject([
     { signature: 'footprints/race:a', run: 'run-2' },
+  ]);
+});
+
+it('names a link without a timeout as a limit, and only unobserved state after `invalid`', () => {
+  const findings = [finding('passed', 'no-timeout:app-to-bank', false)];
+  const footprints = resultsOf({ findings, unobserved: ['bank'] });
+  const limits = coverageLimits({ counts, points: [], footprints });
+  expect(['valid', 'invalid'].map((verdict) => limitsSuffix(verdict, limits))).toEqual([
+    '; not tested: state of bank, timeouts on app-to-bank',
+    '; not tested: state of bank',
+  ]);
+});
+
+const damage = { action: 'pay', request: 'POST /pay', response: '', expected: [], actual: [] };
+const damagedRun = {
+  suspicions: suspecting('a'),
+  explored: {
+    footprints: { findings: [{ ...finding('a', 'not-stored:pay', true), summary: '', damage }] },
+  },
+};
+
+it('remembers damage that awaited its confirmation when the sweep was interrupted', async () => {
+  const end = new AbortController();
+  const stored = await sweep({
+    hasFootprints: true,
+    signal: end.signal,
+    outcome: (ids) => {
+      if (ids.length === 0) return;
+      end.abort();
+      return damagedRun;
+    },
+  });
+  const resumed = await sweep({ hasFootprints: true, stored });
+  expect([stored.a, resumed.a, resumed.b]).toEqual(['pending', 'review', 'passed']);
+});
+
+it('lists a crash that only a confirmation has shown', async () => {
+  const ops = [{ stage: 'begin' }, { stage: 'first', fault: { id: 'f1' } }].map((reading) => ({
+    type: 'ok',
+    f: READ_FOOTPRINT,
+    key: 'pay',
+    value: { episode: '1', ...reading },
+  }));
+  const crashes = [{ node: 'app-1', reason: 'exit code 1', faults: ['f1'], restart: 'policy' }];
+  const { footprints } = await sweep({
+    hasFootprints: true,
+    outcome: (ids, { isAlone }) => (isAlone ? { ops, crashes } : ids.length > 0 && damagedRun),
+  });
+  expect(footprints.review.map(({ signature }) => signature)).toEqual([
+    'footprints/unconfirmed-not-stored:pay',
+    'footprints/crash:app',
   ]);
 });

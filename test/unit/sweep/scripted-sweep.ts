@@ -58,6 +58,7 @@ export async function sweep({
     const {
       suspicions = [],
       early = [],
+      ops = [],
       withdrawn = [],
       explored: reported,
       tlsServer,
@@ -68,6 +69,7 @@ export async function sweep({
     for (const { id, params } of plan)
       if (withdrawn.includes(keyOf(params))) delete explored.tried[id];
     observer.op?.({ type: 'ok', process: 0, index: 0 });
+    for (const op of ops) observer.op(op);
     const faults = plan.map(({ id, kind, params }) => ({
       id,
       kind,

@@ -9,6 +9,7 @@ import { hook } from '../../../base/hook.ts';
 import { objectIn } from '../../../base/json.ts';
 import type { CallPoint } from '../../../faults/vocabulary/point.ts';
 import type { Op } from '../../../history/types.ts';
+import { crashesOf } from '../../recovery/crashes.ts';
 import { CallGate } from '../calls/call-gate.ts';
 import type { Driving, Explorer } from '../explorer.ts';
 import { keyOf } from '../selection.ts';
@@ -78,9 +79,13 @@ export class FootprintExplorer implements Explorer {
 
   get results(): ExploredFootprints {
     const { swept = [], untested = [], skipped = [] } = this.#search ?? {};
-    const ofServices = this.#sampler
-      ? serviceFindings(this.#session, this.#sampler, this.#lateReplies.withoutTimeout.keys())
-      : [];
+    const { episodes, stepper } = this.#sampler ?? {};
+    const exits = stepper?.live.exits.unexpected ?? [];
+    const ofServices = serviceFindings(
+      episodes?.trials ?? [],
+      crashesOf(exits, this.#session.records, Number.POSITIVE_INFINITY),
+      this.#lateReplies.withoutTimeout.keys(),
+    );
     const findings = [...this.#assessment.findings, ...ofServices].flatMap(({ trial, finding }) =>
       this.#keysOf(trial).map((fault) => ({ ...finding, fault })),
     );

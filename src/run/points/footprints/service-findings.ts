@@ -5,11 +5,10 @@ import { type Episode, faultOf } from '../../../../checkers/footprints/episodes.
 import type { Assessment } from '../../../../checkers/footprints/findings.ts';
 import { formatDuration } from '../../../base/duration.ts';
 import type { CallPoint } from '../../../faults/vocabulary/point.ts';
-import { crashesOf } from '../../recovery/crashes.ts';
+import type { Crash } from '../../types.ts';
 import { serviceName } from '../calls/fault-classes.ts';
-import type { Injection, PointSession } from '../session.ts';
+import type { Injection } from '../session.ts';
 import { DELAY_MS } from './late-replies.ts';
-import type { Sampler } from './sampler.ts';
 
 interface Incident {
   readonly faultId: string | undefined;
@@ -20,12 +19,11 @@ interface Incident {
 }
 
 export function serviceFindings(
-  session: PointSession,
-  sampler: Sampler,
-  withoutTimeout: Iterable<Injection>,
+  trials: readonly Episode[],
+  crashes: readonly Crash[],
+  withoutTimeout: Iterable<Injection> = [],
 ): Assessment['findings'] {
-  const { trials } = sampler.episodes;
-  const incidents = [...crashesIn(session, sampler), ...[...withoutTimeout].map(missingTimeout)];
+  const incidents = [...restarts(crashes), ...[...withoutTimeout].map(missingTimeout)];
   return incidents.flatMap((incident) => {
     const trial = trials.find((each) => faultOf(each)?.id === incident.faultId);
     return trial === undefined ? [] : findingOf(trial, incident);
@@ -33,8 +31,8 @@ export function serviceFindings(
 }
 
 /** The recovery checks decide about a service that no restart policy brings back. */
-function crashesIn({ records }: PointSession, { stepper }: Sampler): readonly Incident[] {
-  return crashesOf(stepper.live.exits.unexpected, records, Number.POSITIVE_INFINITY)
+function restarts(crashes: readonly Crash[]): readonly Incident[] {
+  return crashes
     .filter(({ restart }) => restart === 'policy')
     .map(({ node, reason, faults }) => ({
       faultId: faults.at(-1),
