@@ -1,5 +1,6 @@
 // Decides whether the amounts that a request moves together, such as a debit and a credit, still add up.
 
+import { completedCalls } from './deliveries.ts';
 import {
   type Episode,
   isIdempotent,
@@ -36,7 +37,7 @@ export function isHalfApplied(trial: Episode, model: Model): boolean {
   if (amounts.length === 0 || (responses.length > 1 && compare(model.twice, facts).isSame))
     return false;
   if (amounts.every(({ effect }) => !(effect in facts)))
-    return isOnlyRecorded(facts, responses, model);
+    return isOnlyRecorded(facts, responses, model) || isPaidAndReversed(trial, facts, model);
   const additive = amounts.filter((each) => rowsMoved(model.twice.stable, each, 2) > 0);
   // Two acknowledged requests that move an amount only once have lost an update.
   const least =
@@ -51,6 +52,14 @@ export function isHalfApplied(trial: Episode, model: Model): boolean {
   const isMultiple = (each: Move): boolean =>
     [1, 2, responses.length].some((times) => rowsMoved(facts, each, times) > 0);
   return rowsOf(amounts) > 1 || amounts.some(isMultiple);
+}
+
+/** A further record has reversed the amounts, although the provider has made the payment. */
+function isPaidAndReversed(trial: Episode, facts: Facts, model: Model): boolean {
+  const { extra } = compare(model.once, facts);
+  const isReversal = (effect: string): boolean =>
+    extra.includes(effect) && model.entries.withAmount.includes(effect.slice(1));
+  return insertsIn(facts).some(isReversal) && completedCalls(trial, model).length > 0;
 }
 
 /** A conflict may get a redirect, or status 200 with an error in its JSON. */

@@ -32,6 +32,19 @@ export function misdeliveryOf(trial: Episode, model: Model): Misdelivery | undef
   return found.find(({ name }) => name === 'delivered-twice') ?? found[0];
 }
 
+/** The outside writes with an idempotency key, if all have taken effect as usual and none was undone. */
+export function completedCalls(trial: Episode, model: Model): readonly string[] {
+  const keyedIn = (episode: Episode): Deliveries =>
+    deliveriesIn(episode, 'first', 'repeat').filter(
+      ({ key, repetition }) => key !== undefined && repetition === 'unsafe',
+    );
+  const kept = keyedIn(trial)
+    .filter((each) => !mayBeUndone(trial, model, each))
+    .map(callOf);
+  const usual = [...new Set(model.samples.flatMap(keyedIn).map(callOf))];
+  return usual.every((call) => kept.includes(call)) ? usual : [];
+}
+
 function compareCall(trial: Episode, model: Model, example: Delivery): Misdelivery | undefined {
   const call = callOf(example);
   const own = (episode: Episode, ...stages: readonly Stage[]): Deliveries =>

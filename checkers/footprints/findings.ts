@@ -10,7 +10,7 @@ import {
   hasFailed,
   responsesOf,
 } from './classes.ts';
-import { misdeliveryOf } from './deliveries.ts';
+import { completedCalls, misdeliveryOf } from './deliveries.ts';
 import {
   type Episode,
   type Episodes,
@@ -71,8 +71,10 @@ function findingOf(trial: Episode, model: Model, alarm: Alarm): Finding {
   const { request = trial.action } = trial.begin;
   const delivery = misdeliveryOf(trial, model);
   const stale = name === 'stale-read' ? staleReads(trial, model) : [];
+  const paid = name === 'half-applied' && !delivery ? completedCalls(trial, model) : [];
   const others = (side: 'expected' | 'actual'): readonly string[] => [
     ...(delivery ? [`${delivery.call} delivered ${count(delivery[side], 'time')}`] : []),
+    ...paid.map((call) => `${call} delivered`),
     ...stale.map((read) => `${read} shows the ${side === 'actual' ? 'old' : 'new'} value`),
   ];
   const damage = {

@@ -238,6 +238,21 @@ describe('outside writes', () => {
     ).toBe('delivered-twice');
   });
 
+  it.each([
+    ['half-applied', 'was made', [keyed(99)]],
+    ['partly-stored', 'was refused', [{ ...keyed(99), status: 'error' }]],
+    ['partly-stored', 'was cancelled', [keyed(99), { name: 'POST /cancellations' }]],
+  ])('reports %s for a reversed debit whose payout %s', (expected, _, writes) => {
+    const rows = [move(-30), entry(-30)];
+    const sample = (n) => [
+      ...acknowledged(rows, deliver(keyed(n))),
+      reading('repeat', rows, [201]),
+    ];
+    expect(classOf(sample, acknowledged([entry(-30), entry(30)], deliver(...writes)))).toBe(
+      expected,
+    );
+  });
+
   const chargedAgain = (...between) => [
     reading('first', [], [500], deliver(keyed(98), ...between)),
     reading('repeat', [ORDER], [201], deliver(keyed(99))),
