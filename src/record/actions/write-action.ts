@@ -5,6 +5,7 @@ import type { StepDefinition, ValueSelector } from '../../config/steps/definitio
 import type { Call, Chosen, Issued, Slot, Writer } from './call.ts';
 import { type Draft, isFresh, originOf, sequenceOf } from './draft.ts';
 import { freshValue } from './fresh.ts';
+import { topicOf } from './purpose.ts';
 import type { SecretVariables } from './secrets.ts';
 import { okOf } from './success.ts';
 import { ID_KEY, isSecret, TEXT_KEY } from './words.ts';
@@ -18,7 +19,7 @@ class ActionWriter {
   readonly #sequence: readonly Call[];
   readonly #secrets: SecretVariables;
   readonly #captures = new Map<Issued, string>();
-  readonly #ordinals = new Map<Slot, number>();
+  readonly #chosen: Chosen[] = [];
   /** The texts that only a replay showed to be unique. Later steps may refer to them. */
   readonly #renewed = new Map<string, Chosen>();
   #hasBraces = false;
@@ -102,8 +103,12 @@ class ActionWriter {
 
   #fresh(origin: Chosen, literal: Writer['literal']): string {
     const { domain, slot } = origin;
-    const ordinal = this.#ordinals.get(slot) ?? this.#ordinals.size + 10;
-    this.#ordinals.set(slot, ordinal);
+    // A name that two routes share may refer to one resource, so it stays the same in both.
+    const isSame = ({ kind, call, slot: other }: Chosen): boolean =>
+      other === slot ||
+      (kind === 'name' && other.text === slot.text && topicOf(call) !== topicOf(origin.call));
+    if (!this.#chosen.some(isSame)) this.#chosen.push(origin);
+    const ordinal = this.#chosen.findIndex(isSame) + 10;
     if (domain === undefined || !isFresh(domain, this.#draft))
       return freshValue(origin, ordinal, literal);
     return literal(slot.text.slice(0, -domain.slot.text.length)) + this.#fresh(domain, literal);

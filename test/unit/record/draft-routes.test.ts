@@ -55,6 +55,14 @@ async function draft(...exchanges) {
   return { routes, secrets: secrets.values, ...routes.at(-1), ...routes.at(-1).candidates[0] };
 }
 
+it('gives a name that two routes share the same fresh value', async () => {
+  const { steps } = await draft(
+    sent('POST /models/create', { name: 'ranker' }),
+    sent('POST /versions/create', { name: 'ranker' }),
+  );
+  expect(steps.map(({ body }) => body.name)).toEqual(['oa{id}', 'oa{id}']);
+});
+
 it('creates a fresh user, and traces equal ids by their nouns', async () => {
   const ann = basic('ann:hunter22');
   const { steps, reads, secrets } = await draft(
