@@ -14,6 +14,7 @@ import {
   readingsOf,
 } from './episodes.ts';
 import { compare, type Difference, effectsIn, type Footprint, tablesIn } from './facts.ts';
+import { lacksOnlySession } from './names.ts';
 import type { Facts, Response } from './reading.ts';
 import { isAcknowledged, isEmptySuccess } from './responses.ts';
 import { staleReads } from './stale-reads.ts';
@@ -197,10 +198,11 @@ function ofRetry(
   if (!readingsOf(trial, 'end')[0]?.isServing) return 'undecided';
   if (!isNothing && missing.every((fact) => optional.has(`${trial.action} ${fact}`)))
     return { ...changes, name: 'partly-stored' };
-  // The application has chosen its atomic unit, and may do without the rest.
   const stored = effectsIn(model.once.stable).filter((effect) => effect in changes.facts);
+  // The application has chosen its atomic unit, and may do without the rest.
   if (readingsOf(trial, 'first')[0]?.hasCommitted && tablesIn(stored).length > 1)
     return { ...changes, name: 'follow-up-lost' };
+  if (lacksOnlySession(stored, missing)) return { ...changes, name: 'partly-stored' };
   const refusal = responses.find(({ status }) => isServed(status ?? 0));
   return { ...changes, name: DENIALS.includes(refusal?.status) ? 'retry-denied' : 'retry-refused' };
 }

@@ -118,7 +118,11 @@ function subjectOf(trial: Episode, model: Model, { name, difference }: Alarm): s
 
 function responseText(trial: Episode, model: Model): string {
   const textOf = ({ status, isOk }: Response): string =>
-    status === null ? (isOk ? 'a success' : 'no response') : `status ${status}`;
+    status === null
+      ? isOk
+        ? 'a success'
+        : 'no response'
+      : `status ${status}${isOk || status >= 400 ? '' : ' (a failure)'}`;
   const retry = readingsOf(trial, 'repeat').at(-1)?.responses ?? [];
   const { statuses = {} } = readingsOf(trial, 'reads').at(-1) ?? {};
   return [

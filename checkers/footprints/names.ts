@@ -1,4 +1,4 @@
-// Recognises stocks and statistics by their names, because a fault changes the rows of both alike.
+// Recognises stocks, statistics and sessions by their names, because a fault changes their rows alike.
 
 import { tablesIn } from './facts.ts';
 
@@ -16,6 +16,16 @@ export function isHolding(effect: string): boolean {
 /** Whether the table of this effect may count attempts, or miss a request. */
 export function isIncidental(effect: string): boolean {
   return tablesIn([effect]).some((table) => INCIDENTAL.test(lastWords(table)));
+}
+
+/** Whether a new user lacks only a session, which a login supplies. */
+export function lacksOnlySession(stored: readonly string[], missing: readonly string[]): boolean {
+  const inserts = (effect: string, table: RegExp): boolean =>
+    effect.startsWith('+') && table.test(lastWords(effect));
+  return (
+    stored.some((effect) => inserts(effect, /\busers?$/)) &&
+    missing.every((effect) => inserts(effect, /\bsessions?$/))
+  );
 }
 
 /** `shop.RateLimits` becomes `rate limits`. */

@@ -49,6 +49,16 @@ function classOf(sample, [head, ...rest], ...later) {
   return findings[0]?.finding.kind.split(':')[0] ?? 'valid';
 }
 
+it.each([
+  ['partly-stored', '_User', '_Session'],
+  ['retry-refused', 'users', 'wallets'],
+  ['retry-refused', 'deposits', 'sessions'],
+])('reports %s for a row of %s without one of %s', (expected, stored, missing) => {
+  const rows = [row(stored), row(missing)];
+  const trial = [reading('first', [rows[0]], [500]), reading('repeat', [rows[0]], [409])];
+  expect(classOf(usually(rows, rows), trial)).toBe(expected);
+});
+
 describe('amounts', () => {
   const DEBIT = [move(-30), entry(-30)];
   const TWO_DEBITS = [move(-60), entry(-30), entry(-30)];
