@@ -14,7 +14,7 @@ export const sweepCommand = defineCommand({
   operands: runCommand.operands,
   trailing: {
     name: 'command',
-    summary: 'your API or browser tests, whose writes are recorded and swept',
+    summary: 'experimental: your API or browser tests, whose writes are recorded and swept',
   },
   options: withBudget(sweepOptions, 'timeLimit'),
   refusedFlags: {
@@ -42,7 +42,10 @@ export const sweepCommand = defineCommand({
     { line: 'sweep', what: 'sweep the system in your config' },
     { line: 'sweep --level scenarios', what: 'gate the pull requests of a cluster' },
     { line: 'sweep --level all --budget 2h', what: 'sweep more levels, as in a nightly job' },
-    { line: 'sweep -- npm test', what: 'sweep the writes that your tests send to $ORDEAL_URL' },
+    {
+      line: 'sweep -- npm test',
+      what: 'experimental: sweep your tests, which must use $ORDEAL_URL',
+    },
     { line: 'sweep raft-kv --runtime sim', what: 'sweep a bundled cluster by its events' },
     { line: 'sweep --only COMMIT --bail', what: 'only commits, until the first violation' },
     { line: 'sweep redis --points files --nodes 1', what: 'crash before each file operation' },
