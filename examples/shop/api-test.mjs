@@ -1,12 +1,12 @@
-// An ordinary API test of the shop at BASE_URL.
+// An ordinary API test of the shop at ORDEAL_URL.
 
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 
-const { BASE_URL, SHOP_PASSWORD } = process.env;
+const { ORDEAL_URL, SHOP_PASSWORD } = process.env;
 const headers = { 'Content-Type': 'application/json' };
 const post = (path, body) =>
-  fetch(BASE_URL + path, { method: 'POST', headers, body: JSON.stringify(body) });
+  fetch(ORDEAL_URL + path, { method: 'POST', headers, body: JSON.stringify(body) });
 
 if (SHOP_PASSWORD) {
   const login = await post('/login', { password: SHOP_PASSWORD });

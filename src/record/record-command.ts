@@ -3,7 +3,9 @@
 import { InputError } from '../base/errors.ts';
 import { count } from '../base/text.ts';
 import type { Address } from '../runtime/types.ts';
+import type { UntestedWrite } from '../sweep/types.ts';
 import type { Exchange } from './exchange.ts';
+import { untestedWrite } from './prove-routes.ts';
 import { startProxy } from './proxy.ts';
 import { runTestCommand, type TestCommand } from './test-command.ts';
 import type { WriteWatch } from './write-watch.ts';
@@ -61,6 +63,22 @@ export async function recordCommand(
   if (writes.length === 0)
     throw problem(`sent ${sent}, but no write`, 'run tests that send POST, PUT, PATCH or DELETE');
   return { exchanges, omitted, failure };
+}
+
+/** The parts of the tests that the recording lacks. They prevent `valid` until the user accepts them. */
+export function unrecordedWrites({
+  exchanges,
+  omitted,
+  failure,
+}: RecordedCommand): readonly UntestedWrite[] {
+  const failed = `the command ${failure} without any fault; fix its failing tests`;
+  const full = `it was full after ${count(exchanges.length, 'request')}, and lacks ${omitted} more; run fewer tests`;
+  return [
+    ...(failure === null
+      ? []
+      : [untestedWrite('failing-tests', 'The rest of each failing test', failed)]),
+    ...(omitted === 0 ? [] : [untestedWrite('unrecorded', 'The end of the recording', full)]),
+  ];
 }
 
 function sizeOf({ body, responseBody, ...rest }: Exchange): number {

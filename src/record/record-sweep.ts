@@ -22,7 +22,7 @@ import { secretVariables } from '../system/variables.ts';
 import { draftRoutes } from './actions/index.ts';
 import { FAILED_REPLAYS, RECORDED_CONFIG } from './file-names.ts';
 import { type ProvenRoutes, proveRoutes, untestedWrite } from './prove-routes.ts';
-import { recordCommand } from './record-command.ts';
+import { recordCommand, unrecordedWrites } from './record-command.ts';
 import { type BaseSystem, configText } from './recorded-config.ts';
 import type { TestCommand } from './test-command.ts';
 import { type WatchedLaunch, WatchedStack } from './watched-stack.ts';
@@ -104,29 +104,19 @@ async function findActions(
 }
 
 async function recordAndProve(
-  { base, chosen, command, progress, warn }: RecordingRequest,
+  { base, chosen, command, progress }: RecordingRequest,
   stack: WatchedStack,
 ): Promise<FoundActions> {
   const startMs = hostMonotonicMs();
   const target = { ...(await stack.address()), wire: stack.wire };
   const port = base.port ?? base.targets.clientServices[0]?.ports[0];
   progress(`running ${command.words[0]} against ${stack.node}, port ${port}`);
-  const { exchanges, omitted, failure } = await recordCommand(command, target, stack.signal);
+  const recorded = await recordCommand(command, target, stack.signal);
   await stack.discard();
-  const skipped: SkippedWrite[] = [];
-  if (failure !== null) {
-    const text = `the command '${command.words[0]}' ${failure} without any fault; requests that its failing tests did not reach are not swept`;
-    warn(text);
-    skipped.push({ name: 'the failing tests', text });
-  }
   const configured = secretVariables(chosen.system.variables?.()).map(({ value = '' }) => value);
-  const recording = draftRoutes(exchanges, stack.wire.tables, configured);
+  const recording = draftRoutes(recorded.exchanges, stack.wire.tables, configured);
   const { routes, calls, secrets } = recording;
-  const untested: UntestedWrite[] = [];
-  if (omitted > 0) {
-    const reason = `it was full after ${count(calls.length, 'request')}, and lacks ${omitted} more; run fewer tests`;
-    untested.push(untestedWrite('unrecorded', 'The end of the recording', reason));
-  }
+  const untested = [...unrecordedWrites(recorded)];
   if (stack.opaqueDatabases.length > 0 && calls.some(({ isWrite }) => !isWrite)) {
     const reason = `the calls to ${stack.opaqueDatabases.join(', ')} cannot be decoded, so any read may write; make TLS optional`;
     untested.push(untestedWrite('reads', 'GET *', reason));
@@ -139,7 +129,6 @@ async function recordAndProve(
   return {
     ...proven,
     untested: [...proven.untested, ...untested],
-    skipped: [...skipped, ...proven.skipped],
     variables: Object.keys(secrets.values),
   };
 }

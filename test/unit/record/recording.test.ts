@@ -8,7 +8,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { draftRoutes } from '../../../src/record/actions/index.ts';
 import { BODY_BYTES_MAX } from '../../../src/record/bodies.ts';
 import { startProxy } from '../../../src/record/proxy.ts';
-import { recordCommand } from '../../../src/record/record-command.ts';
+import { recordCommand, unrecordedWrites } from '../../../src/record/record-command.ts';
 import { onFirstMessage } from '../../../src/record/websocket.ts';
 
 const never = new AbortController().signal;
@@ -149,4 +149,13 @@ describe('a test command', () => {
     controller.abort(new Error('interrupted'));
     await Promise.all([once(socket, 'close'), expect(ended).rejects.toThrow('interrupted')]);
   });
+});
+
+it.each([
+  [null, 0, []],
+  ['exited with code 1', 0, ['footprints/untested:failing-tests']],
+  [null, 5, ['footprints/untested:unrecorded']],
+])('lists a failure (%s) and %d omitted requests as untested', (failure, omitted, expected) => {
+  const untested = unrecordedWrites({ exchanges: [], omitted, failure });
+  expect(untested.map(({ signature }) => signature)).toEqual(expected);
 });
