@@ -8,6 +8,7 @@ import {
   type Model,
   readingsOf,
   responsesIn,
+  withoutTransient,
 } from './episodes.ts';
 import {
   areUsualRows,
@@ -24,7 +25,8 @@ import type { Facts, Response } from './reading.ts';
 import { isAcknowledged } from './responses.ts';
 
 /** Whether the trial's amounts are those of no whole number of requests. */
-export function isHalfApplied(trial: Episode, model: Model): boolean {
+export function isHalfApplied(trial: Episode, learned: Model): boolean {
+  const model = withoutTransient(learned);
   const { facts, entries } = latestChanges(trial) ?? {};
   const responses = responsesIn(trial);
   // Status 202 says that the work is not complete. Older histories have no entries.

@@ -1,7 +1,7 @@
 // Groups the readings of a history into episodes, and learns from those without a fault.
 
 import type { Op } from '../../src/history/types.ts';
-import { compare, effectsIn, type Footprint, footprintOf } from './facts.ts';
+import { compare, effectOf, effectsIn, type Footprint, footprintOf } from './facts.ts';
 import {
   type ChangedFields,
   type Entries,
@@ -38,10 +38,24 @@ export interface Model {
   readonly reads: readonly string[];
   readonly failedReads: readonly string[];
   readonly samples: readonly Episode[];
+  /** The effects that background work changes later, as a worker deletes the row of an outbox. */
+  readonly transient: readonly string[];
   /** Those that all samples had. */
   readonly entries: Entries;
   /** How the reads changed after each request, and where its episode begins in the history. */
   readonly views: readonly { readonly index: number; readonly changed: ChangedFields }[];
+}
+
+/** The model for changes that are read long after their commit. */
+export function withoutTransient(model: Model): Model {
+  const { transient } = model;
+  const lasting = ({ stable, seen }: Footprint): Footprint => ({
+    stable: Object.fromEntries(
+      Object.entries(stable).filter(([fact]) => !transient.includes(effectOf(fact))),
+    ),
+    seen: new Set([...seen, ...transient]),
+  });
+  return { ...model, once: lasting(model.once), twice: lasting(model.twice) };
 }
 
 /** Whether a repetition stores nothing more, be it acknowledged or refused. */
@@ -162,6 +176,7 @@ function learn(
       .reduce((common, each) => common.filter((table) => each.includes(table)));
   return {
     samples,
+    transient: all.flatMap(transientIn),
     views,
     entries: { withAmount: tables('withAmount'), balanced: tables('balanced') },
     once,
@@ -172,6 +187,13 @@ function learn(
     reads: reads.filter(works),
     failedReads: reads.filter((name) => !works(name)),
   };
+}
+
+function transientIn(episode: Episode): readonly string[] {
+  const [early, late] = readingsOf(episode, 'first', 'late').map(({ facts }) => facts);
+  if (early === undefined || late === undefined) return [];
+  const { missing, extra } = compare(footprintOf([early]), late);
+  return [...missing, ...extra].map(effectOf);
 }
 
 /** Later samples are not repeated, but the details that drift in them drift in a repetition too. */

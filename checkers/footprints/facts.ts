@@ -19,7 +19,7 @@ export interface Difference {
   readonly missing: readonly string[];
   readonly extra: readonly string[];
   readonly isSame: boolean;
-  /** None of the stable effects occurred. */
+  /** There are stable effects, and none of them occurred. */
   readonly isNothing: boolean;
   /** A like row was inserted once more, or a number moved twice. */
   readonly isDoubled: boolean;
@@ -92,11 +92,12 @@ export function compare({ stable, seen }: Footprint, facts: Facts): Difference {
     ({ effect, step }) =>
       missing.includes(moveFact(effect, step)) && surplus(moveFact(effect, 2 * step)) > 0,
   );
+  const effects = effectsIn(stable);
   return {
     missing,
     extra,
     isSame: missing.length + extra.length === 0,
-    isNothing: effectsIn(stable).every((effect) => !(effect in facts)),
+    isNothing: effects.length > 0 && effects.every((effect) => !(effect in facts)),
     isDoubled: extra.some(isDuplicate) || hasMovedTwice,
     hasMovedTwice,
   };

@@ -18,6 +18,7 @@ import {
   isBlind,
   type Model,
   readingsOf,
+  withoutTransient,
 } from './episodes.ts';
 import { describeFacts, tablesIn } from './facts.ts';
 import type { Response } from './reading.ts';
@@ -38,7 +39,8 @@ export function assess(episodes: Episodes): Assessment {
     const key = `${trial.action} ${trial.begin.variant}`;
     const model = models.get(key) ?? episodes.modelOf(trial.action, trial.begin.variant);
     models.set(key, model);
-    return { trial, model };
+    const isLate = typeof model !== 'string' && faultOf(trial)?.effect === 'late-reply';
+    return { trial, model: isLate ? withoutTransient(model) : model };
   });
   const optional = new Set(
     trials.flatMap(({ trial, model }) => [

@@ -122,6 +122,12 @@ it('reaches the call of a saved plan that a filled cache would avoid', LONG, asy
   expect((await ordeal(`run disturbed ${flags}`)).exitCode).toBe(0);
 });
 
+nightlyTest('accepts a row that a worker deletes during a late reply', LONG, async () => {
+  const { verdict, footprints } = await sweep(`outbox ${MONEY}`);
+  expect(verdict).toBe('valid');
+  expect(idsOf(footprints.review)).toContain('unconfirmed-not-stored:enqueue');
+});
+
 it.each(['run correct', 'sweep correct --points files'])('refuses %s', async (command) => {
   const { exitCode, stderr } = await ordeal(command);
   expect([exitCode, stderr]).toEqual([254, expect.stringContaining('add checks')]);

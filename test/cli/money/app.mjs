@@ -57,6 +57,8 @@ const routes = {
       throw error;
     }
   },
+  work: () => void setInterval(() => pool.query('DELETE FROM gifts').catch(ignore), 5_000),
+  enqueue: (name) => pool.query('INSERT INTO gifts (name) VALUES ($1)', [name]).then(ignore),
   gift: (name) => gift(name, {}),
   'keyed-gift': (name) => gift(name, { 'Idempotency-Key': randomUUID() }),
   reset: (name) => reset(name, ignore),

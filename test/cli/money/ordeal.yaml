@@ -29,3 +29,9 @@ systems:
       reset:
         steps: [{ post: "/open/{id}" }, { post: "/checked-reset/{id}" }]
         reads: [{ get: "/balance/{id}" }]
+  outbox:
+    compose: ./compose.yaml
+    clientServices: [app]
+    setup: [{ post: /work }]
+    actions:
+      enqueue: { post: "/enqueue/{id}" }

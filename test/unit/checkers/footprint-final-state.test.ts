@@ -151,6 +151,14 @@ describe('amounts', () => {
     expect(classOf(sample, trial)).toBe('half-applied');
   });
 
+  it('ignores a record that a worker also deletes without a fault, but not the others', () => {
+    const rows = [...DEBIT, row('outbox', { amount: 30 })];
+    const control = [...acknowledged(rows), reading('late', DEBIT, [])];
+    expect(classOf(usually(rows, rows), retried(DEBIT))).toBe('half-applied');
+    expect(classOf(usually(rows, rows), retried(DEBIT), control)).toBe('retry-differs');
+    expect(classOf(usually(rows, rows), retried([move(-30)]), control)).toBe('half-applied');
+  });
+
   it.each([30, 0.1])('agrees with counting the parts of a transfer of %d', (amount) => {
     const rowsOf = (debits, credits, records) => [
       ...[-debits, credits].filter(Boolean).map((times) => move(times * amount)),

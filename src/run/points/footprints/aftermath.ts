@@ -9,6 +9,7 @@ import {
   responsesOf,
 } from '../../../../checkers/footprints/classes.ts';
 import {
+  faultOf,
   hasSucceeded,
   isIdempotent,
   type Model,
@@ -178,12 +179,19 @@ export class Aftermath {
     const hasBrokenRead = brokenReads(trial, model).length > 0;
     const { isSame, isNothing } = changesOf(trial, model).difference;
     const isStale = staleReads(trial, model).length > 0;
-    const differs = !(isSame || isNothing) || isHalfApplied(trial, model);
+    const mayHaveAged =
+      isHalfApplied(trial, model) || (!isSame && faultOf(trial)?.effect === 'late-reply');
+    const differs = !(isSame || isNothing) || mayHaveAged;
     if (!isRefused && !hasBrokenRead && !isStale && !differs) return;
     const control = await sampler.control(request.variant);
     this.isServing = control !== null;
     if (control === null) return;
     if (isStale) await this.#read(control);
+    if (mayHaveAged && this.#session.table === null) {
+      // Background work has had time to change the trial's rows, so it gets time for the control's.
+      await this.#withoutRecoveryLimit(() => sampler.stepper.sleep(PATIENCE_MS.final));
+      await sampler.read(control, { stage: 'late' });
+    }
     if (isRefused) await sampler.repeat(request);
     if ((isRefused || hasBrokenRead) && !(await this.#read(request)))
       this.isSpoiled = !(await this.#read(control));
