@@ -26,7 +26,7 @@ import { isAcknowledged } from './responses.ts';
 
 /** Whether the trial's amounts are those of no whole number of requests. */
 export function isHalfApplied(trial: Episode, learned: Model): boolean {
-  const model = withoutTransient(learned);
+  const model = withoutTransient(learned, trial);
   const { facts, entries } = latestChanges(trial) ?? {};
   const responses = responsesIn(trial);
   // Status 202 says that the work is not complete. Older histories have no entries.

@@ -38,7 +38,7 @@ export interface Model {
   readonly reads: readonly string[];
   readonly failedReads: readonly string[];
   readonly samples: readonly Episode[];
-  /** The effects that background work changes later, as a worker deletes the row of an outbox. */
+  /** The facts that background work changes later, as a worker deletes the row of an outbox. */
   readonly transient: readonly string[];
   /** Those that all samples had. */
   readonly entries: Entries;
@@ -47,13 +47,18 @@ export interface Model {
 }
 
 /** The model for changes that are read long after their commit. */
-export function withoutTransient(model: Model): Model {
-  const { transient } = model;
+export function withoutTransient(model: Model, trial: Episode): Model {
+  const { transient, once } = model;
+  const { facts = {} } = latestChanges(trial) ?? {};
+  const isExcused = (fact: string): boolean => {
+    const effect = effectOf(fact);
+    // Among surplus rows, only the details distinguish a failed attempt from a duplicate.
+    const hasUsualCount = facts[effect] === once.stable[effect];
+    return transient.includes(effect) || (transient.includes(fact) && hasUsualCount);
+  };
   const lasting = ({ stable, seen }: Footprint): Footprint => ({
-    stable: Object.fromEntries(
-      Object.entries(stable).filter(([fact]) => !transient.includes(effectOf(fact))),
-    ),
-    seen: new Set([...seen, ...transient]),
+    stable: Object.fromEntries(Object.entries(stable).filter(([fact]) => !isExcused(fact))),
+    seen: new Set([...seen, ...transient.map(effectOf)]),
   });
   return { ...model, once: lasting(model.once), twice: lasting(model.twice) };
 }
@@ -193,7 +198,8 @@ function transientIn(episode: Episode): readonly string[] {
   const [early, late] = readingsOf(episode, 'first', 'late').map(({ facts }) => facts);
   if (early === undefined || late === undefined) return [];
   const { missing, extra } = compare(footprintOf([early]), late);
-  return [...missing, ...extra].map(effectOf);
+  // A new row must still exist if a worker only updates it.
+  return [...missing, ...extra].map((fact) => (fact.startsWith('+') ? fact : effectOf(fact)));
 }
 
 /** Later samples are not repeated, but the details that drift in them drift in a repetition too. */

@@ -40,7 +40,7 @@ export function assess(episodes: Episodes): Assessment {
     const model = models.get(key) ?? episodes.modelOf(trial.action, trial.begin.variant);
     models.set(key, model);
     const isLate = typeof model !== 'string' && faultOf(trial)?.effect === 'late-reply';
-    return { trial, model: isLate ? withoutTransient(model) : model };
+    return { trial, model: isLate ? withoutTransient(model, trial) : model };
   });
   const optional = new Set(
     trials.flatMap(({ trial, model }) => [

@@ -38,7 +38,7 @@ function classOf(sample, [head, ...rest], ...later) {
   const samples = Array.from({ length: SAMPLES }, (_, n) => sample(n + 1));
   const begin = { stage: 'begin', writes: samples[0][0].writes ?? samples[0][0].deliveries };
   const episodes = new Episodes();
-  for (const [index, readings] of [...samples, [{ ...head, fault }, ...rest], ...later].entries()) {
+  for (const [index, readings] of [...samples, [{ fault, ...head }, ...rest], ...later].entries()) {
     for (const each of [begin, ...readings, { stage: 'end', isServing: true }]) {
       const value = { ...each, episode: `e${index}` };
       episodes.add({ type: 'ok', f: READ_FOOTPRINT, key: 'act', value, index });
@@ -157,6 +157,26 @@ describe('amounts', () => {
     expect(classOf(usually(rows, rows), retried(DEBIT))).toBe('half-applied');
     expect(classOf(usually(rows, rows), retried(DEBIT), control)).toBe('retry-differs');
     expect(classOf(usually(rows, rows), retried([move(-30)]), control)).toBe('half-applied');
+  });
+
+  const payment = (status) => row('payments', { amount: 30, status });
+  const [PENDING, SETTLED] = [payment('pending'), payment('settled')];
+  const late = ([head, ...rest]) => [
+    { ...head, fault: { id: 'f', effect: 'late-reply' } },
+    ...rest,
+  ];
+  const refused = (rows) => [reading('first', rows, [500]), reading('repeat', rows, [409])];
+
+  it.each([
+    ['half-applied', 'a second debit', retried([move(-60), SETTLED])],
+    ['half-applied', 'a lone debit', acknowledged([move(-30)])],
+    ['retry-refused', 'a lone debit after a late reply', late(refused([move(-30)]))],
+    ['retry-differs', 'a failed attempt', late(retried([move(-30), payment('failed'), SETTLED]))],
+    ['valid', 'a complete payment', late(refused([move(-30), SETTLED]))],
+  ])('reports %s for %s if a worker only updates the record', (expected, _, trial) => {
+    const rows = (n) => [move(-30 * n), ...copies(n, PENDING)];
+    const control = [...acknowledged(rows(1)), reading('late', [move(-30), SETTLED], [])];
+    expect(classOf(linear(rows), trial, control)).toBe(expected);
   });
 
   it.each([30, 0.1])('agrees with counting the parts of a transfer of %d', (amount) => {
