@@ -24,7 +24,7 @@ export function lacksOnlySession(stored: readonly string[], missing: readonly st
     effect.startsWith('+') && table.test(lastWords(effect));
   return (
     stored.some((effect) => inserts(effect, /\busers?$/)) &&
-    missing.every((effect) => inserts(effect, /\bsessions?$/))
+    missing.every((effect) => inserts(effect, /(?<!(checkout|payment) )\bsessions?$/))
   );
 }
 

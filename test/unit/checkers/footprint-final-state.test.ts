@@ -52,6 +52,7 @@ function classOf(sample, [head, ...rest], ...later) {
 it.each([
   ['partly-stored', '_User', '_Session'],
   ['retry-refused', 'users', 'wallets'],
+  ['retry-refused', 'users', 'checkout_sessions'],
   ['retry-refused', 'deposits', 'sessions'],
 ])('reports %s for a row of %s without one of %s', (expected, stored, missing) => {
   const rows = [row(stored), row(missing)];
