@@ -12,7 +12,7 @@ it.each([
     await lateReply.perform({
       call: { from: 'app', to: 'peer', protocol, role: 'write', release: () => undefined },
       tracked: { name: { name }, strand: { phase: 'action' } },
-      session: { spec: { runtime: 'docker' }, table: {}, notes: new Set() },
+      session: { spec: { runtime: 'docker' }, table: {}, notes: new Set(), replyDelays: null },
       connections: { pendingIn: () => [] },
       load: { timeoutMs: 1_000, stopwatch: () => () => 0, wait, until: (_, ms) => wait(ms) },
       measure: () => undefined,
