@@ -10,7 +10,10 @@ import type { Deciding, ModelStanding } from './standing.ts';
 import { repeatedValue, type TransactionTable, vacuous } from './transactions.ts';
 import { NO_VERSION_ORDER } from './verdicts.ts';
 
-/** How many ways are tried. */
+/**
+ * Their number grows exponentially with the repeated elements, and each needs a full check. A model
+ * that is still open after this many stays undecided.
+ */
 const WAYS_MAX = 1024;
 
 /** The allowance for the models that are not required, in a short history. */

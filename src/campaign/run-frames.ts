@@ -22,7 +22,9 @@ interface CarriedRun {
 
 /** Kubernetes rotates a log at 10 MiB by default, and then serves only the newest part. */
 const LOG_BYTES_MAX = 6_000_000;
+/** Limits the memory for one run, which is read whole before its size in the log is known. */
 const RUN_BYTES_MAX = 48_000_000;
+/** Limits how many runs are read and encoded. One run of each distinct failure comes first. */
 const RUNS_MAX = 20;
 
 /**

@@ -5,7 +5,7 @@ import { createRealClock } from '../../base/clock.ts';
 import type { Kubectl } from '../../runtime/host/kubectl.ts';
 import { CONTAINER } from './manifests.ts';
 
-/** Each stream is a kubectl process. */
+/** Each stream is a kubectl process. Further pods lose their results if they are deleted. */
 export const STREAMS_MAX = 64;
 /** After this time, the next poll opens the stream again. */
 const STREAM_MS_MAX = 24 * 3_600_000;

@@ -8,9 +8,11 @@ import type { Payload } from './segment-trace.ts';
 
 /** Larger than a real segment, since each costs an event, but a large write is still split. */
 const SEGMENT_BYTES = 16 * 1024;
+/** With the send buffer, a peer that does not read causes backpressure after about 512 KiB. */
 export const WINDOW_BYTES = 256 * 1024;
 const SEND_BUFFER_BYTES = 256 * 1024;
 
+/** Linux's defaults: `ETIMEDOUT` after 127 s while connecting, or 15 minutes while sending. */
 const SYN_RETRIES = { firstMs: 1_000, count: 6 };
 const DATA_RETRIES = { firstMs: 200, count: 15 };
 const BACKOFF_MS_MAX = 120_000;

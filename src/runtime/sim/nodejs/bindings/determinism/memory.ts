@@ -8,7 +8,8 @@ export function installMemory(): void {
   wrap(Buffer, 'allocUnsafeSlow', (call) => call().fill(0));
 
   // A target lives as long as its WeakRef. Both are collected together, so the references that
-  // `fetch` creates for a request do not outlive it.
+  // `fetch` creates for a request do not outlive it. A signal that outlives its request, though,
+  // retains about 14 KB for it.
   const targets = new WeakMap<object, unknown>();
   const StrongRef = new Proxy(WeakRef, {
     construct(type, args, subclass): object {
