@@ -1,7 +1,8 @@
 // Decides a whole history: every partition by the cheapest procedure that can, then by both
 // searches side by side with budgets that grow, because neither search is best everywhere. It is a
 // generator so that whoever drives it can look at the clock, or give other work a turn, between two
-// slices of a few milliseconds.
+// slices of a few milliseconds. Partitions take turns, so that a hard one cannot hide an easy
+// invalid one.
 
 import type { OperationColumns } from '../../src/history/columns.ts';
 import { commitmentsOf } from './commitments/of-partition.ts';
