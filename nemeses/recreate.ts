@@ -1,5 +1,6 @@
 // Replaces a service with a new instance at a new address, as `docker compose up --force-recreate` or
 // a rescheduled pod does. It finds callers that resolve a name only once.
+// The instance keeps all its files, because a test stack often declares no volumes.
 
 import { abilityOf } from '../src/faults/vocabulary/ability-of.ts';
 import type { ClusterView } from '../src/faults/vocabulary/cluster-view.ts';

@@ -13,7 +13,10 @@ import { answerReaderFor } from '../http/responses.ts';
 import { type ClientLife, startLife } from './client-life.ts';
 import { Program } from './program.ts';
 
-/** So many may end without one answer to anything before the run is given up. */
+/**
+ * The run is aborted after this many programs have failed before any reply. A few failures can be
+ * chance, but a program that cannot start must not be restarted for the whole run.
+ */
 const FRUITLESS_MAX = 10;
 
 /** Settings for a client that runs as a separate program. */

@@ -16,8 +16,8 @@ import { type Assertion, parseAssertionLine } from './parse.ts';
 /** Bounds the memory for a program that puts unique ids into its assertions' messages. */
 const ASSERTIONS_MAX = 10_000;
 /**
- * Bounds the length of the report. Further failures count as dropped, so that accepting the listed
- * ones does not make the run pass.
+ * One bug usually fails only a few assertions, and a much longer list makes the report unreadable.
+ * Further failures count as dropped, so that accepting the listed ones does not make the run pass.
  */
 const FAILURES_MAX = 20;
 /** Bounds the stored results, because a program may attach its whole state to an assertion. */

@@ -16,7 +16,10 @@ const RETIRED_WRITES = 100;
 const SUSPECT_WRITES = 1_000;
 /** Without evidence of an outage, a longer wait would cost the run its later faults. */
 const BETWEEN_FAULTS_NS = 5e9;
-/** At a low rate, a key's leader may get no write within the limit, so it may grow by this factor. */
+/**
+ * At a low rate, a key's leader may get no write within the limit, so it may grow by this factor.
+ * The factor is small, because a key that stays undecided delays the run for all of that time.
+ */
 const EXTENSION = 3;
 
 export interface ShardRecoveryParts {

@@ -25,10 +25,16 @@ import type { Waits } from './waits.ts';
 const OPERATIONS = 15;
 /** After a trigger or a race, a promotion is not a premise, so it gets fewer attempts. */
 const PROMOTION = {
+  /** Another node can win an election by chance, but each attempt costs a failover. */
   attempts: 3,
   attemptsAfterTrigger: 2,
   attemptsAfterRace: 1,
+  /**
+   * How long only the chosen node receives the leader's writes. A few writes must fit, but the
+   * other followers must not yet start an election.
+   */
   leadFailovers: 0.12,
+  /** An upper limit, with room for split votes. The wait ends as soon as a leader serves. */
   electionFailovers: 4,
 };
 /** A leader retries an unreachable follower with a backoff, which is up to 10 s in hashicorp/raft. */

@@ -23,7 +23,10 @@ import { scenarioPoint } from './scenario-points.ts';
 
 /** Each wait has its own limit, so this one only has to be generous. */
 const LIMIT_FAILOVERS = 10;
-/** Clients must still read a key when the node that a race damaged leads. Keys then last a usual run. */
+/**
+ * Clients must still read a key when the node that a race damaged leads. With the default of 200,
+ * a key was retired after about 30 s, often before that. Five times as many outlast a typical race.
+ */
 const RACE_OPERATIONS_PER_KEY = 1_000;
 
 export interface EventFault extends PointFault {

@@ -7,6 +7,7 @@ import type { Stall } from '../../abilities/remote.ts';
 const TICK_MS = 250;
 /** A round trip to a distant machine may take longer than one tick. */
 const OVERDUE_MS = 2 * TICK_MS;
+/** Far above a round trip, so that a busy engine only stalls, but a dead one ends the run soon. */
 const SILENCE_MS_MAX = 15_000;
 
 interface Peer {
