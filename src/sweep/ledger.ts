@@ -2,7 +2,7 @@
 
 import type { PointEffect, PointFault } from '../faults/vocabulary/point.ts';
 import { classOf, groupOf, levelOf, levelOfPoint } from '../run/points/levels.ts';
-import { combined, isSelected, keyOf } from '../run/points/selection.ts';
+import { combined, isSelected, keyOf, keysOf } from '../run/points/selection.ts';
 import type {
   Explored,
   FaultGroup,
@@ -173,8 +173,8 @@ export class Ledger {
   }
 
   /** No other fault can stand for one that the user has selected as `ID:FAULT`. */
-  #isNamed(key: string): boolean {
-    return this.#selection.only?.includes(key) === true;
+  #isNamed(seen: SeenPoint, effect: PointEffect): boolean {
+    return this.#selection.only?.some((text) => keysOf(seen, effect).includes(text)) === true;
   }
 
   /** By class, the fault that stands for it in `core`. */
@@ -206,7 +206,7 @@ export class Ledger {
         isScenarioLevel(this.#selection) && effect !== 'race'
           ? 'scenarios'
           : (levelOf(seen, effect, settings, representatives.has(key)) ??
-            (this.#injected.has(key) || this.#isNamed(key) ? 'core' : null));
+            (this.#injected.has(key) || this.#isNamed(seen, effect) ? 'core' : null));
       if (level === null) return [];
       const isEligible = !this.#hasFailedCause(seen) && this.#isSelected(seen, effect);
       const isWanted = isEligible && (settings.levels.includes(level) || this.#suspects.has(key));
@@ -230,8 +230,8 @@ export class Ledger {
     return {
       ...this.#settings,
       covered: [...this.#representatives].flatMap(([name, key]) => (isTried(key) ? name : [])),
-      retried: this.trials.flatMap(({ key, status }) =>
-        status === 'pending' && (isTried(key) || this.#isNamed(key)) ? key : [],
+      retried: this.trials.flatMap(({ key, seen, effect, status }) =>
+        status === 'pending' && (isTried(key) || this.#isNamed(seen, effect)) ? key : [],
       ),
     };
   }

@@ -23,13 +23,23 @@ function descriptionsOf(point: Point): readonly string[] {
   return [text, text.replace(', in the action ', ', in ')];
 }
 
+/** The `ID:FAULT` forms that select this fault. */
+export function keysOf(seen: SeenPoint, effect: PointEffect): readonly string[] {
+  return idsOf(seen).map((id) => keyOf({ point: { ...seen.point, id }, effect }));
+}
+
+function idsOf({ point, formerId }: SeenPoint): readonly string[] {
+  return formerId === undefined ? [point.id] : [point.id, formerId];
+}
+
 export function isSelected(
-  { point, isUnsharded }: SeenPoint,
+  seen: SeenPoint,
   effect: PointEffect,
   { only = [], shard }: PointSelection,
 ): boolean {
+  const { point, isUnsharded } = seen;
   const isNamed = (text: string): boolean =>
-    [point.id, keyOf({ point, effect })].includes(text) ||
+    [...idsOf(seen), ...keysOf(seen, effect)].includes(text) ||
     descriptionsOf(point).some((each) =>
       each.includes(text.replace(DIFFERENCE, '').replaceAll('`', '')),
     );

@@ -45,6 +45,8 @@ export type SweepLevel = (typeof sweepLevels)[number];
 /** A point that a run has seen. */
 export interface SeenPoint {
   readonly point: Point;
+  /** Its id before one of its calls was renamed. Set only in a sweep with `only`. */
+  readonly formerId?: string;
   /** The faults that apply to it. */
   readonly effects: readonly PointEffect[];
   /** The class of each fault that the level `core` may need. Without this field, it needs all. */

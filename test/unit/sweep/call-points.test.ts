@@ -10,9 +10,9 @@ import { CLIENT } from '../../../src/runtime/abilities/points.ts';
 import { Ledger } from '../../../src/sweep/ledger.ts';
 import { createVirtualClock } from '../../support/virtual-clock.ts';
 
-function application() {
+function application(selection = {}) {
   const clock = createVirtualClock();
-  const exploration = { group: null, selection: {}, faultsMax: 0, points: [], settled: [] };
+  const exploration = { group: null, selection, faultsMax: 0, points: [], settled: [] };
   const session = new PointSession(
     { exploration, script: null },
     { system: {}, workload: { operations: {} } },
@@ -171,6 +171,63 @@ describe('the level core', () => {
 
   it('does not merge like writes', () => {
     expect(coreOf('W W W')).toEqual([`W ${ALL}`, `W ${ALL}`, `W ${ALL}`]);
+  });
+});
+
+describe('a call whose table has a new name', () => {
+  const NAME = 'INSERT INTO "Order Details"';
+  const FORMER = 'INSERT INTO {id}';
+
+  /** Has a point in a restart, a transaction and a loop. */
+  async function pointsOf(name, formerName, only) {
+    const { session, act, begin, call } = application({ only });
+    const insert = () => begin(name, { formerName })();
+    await session.kill('app');
+    insert();
+    call('RECOVER');
+    act(() => {
+      begin('BEGIN', { role: 'begin' })();
+      call('INSERT INTO orders');
+      insert();
+      begin('COMMIT', { role: 'commit' })();
+    });
+    act(() => [1, 2, 3].forEach(insert), {}, 'fill');
+    return session.table.seen;
+  }
+  const selectedBy = (only, points) => {
+    const ledger = new Ledger({ only });
+    ledger.add({ points, tried: {} });
+    // A resumed sweep has only what was stored.
+    const resumed = new Ledger({ only }, JSON.parse(JSON.stringify(ledger.swept)));
+    expect(resumed.unmatched).toEqual([]);
+    return resumed.trials.filter(({ isEligible }) => isEligible);
+  };
+
+  it('is selected by the former id of each point, as by the new one', async () => {
+    const before = await pointsOf(FORMER);
+    const after = await pointsOf(NAME, FORMER, ['any']);
+    expect(after.map(({ point, formerId }) => formerId ?? point.id)).toEqual(
+      before.map(({ point }) => point.id),
+    );
+    const renamed = after.filter(({ formerId }) => formerId !== undefined);
+    expect(renamed.map(({ point }) => point.call.name)).toEqual([
+      ...[NAME, 'RECOVER'],
+      ...[NAME, 'COMMIT'],
+      ...[NAME, NAME, NAME],
+    ]);
+    for (const { point, formerId } of renamed) {
+      for (const suffix of ['', ':error']) {
+        const [former, current] = [formerId, point.id].map((id) =>
+          selectedBy([id + suffix], after).map(({ key, level }) => [key, level]),
+        );
+        expect(former).not.toEqual([]);
+        expect(former).toEqual(current);
+      }
+    }
+  });
+
+  it('has no former id in a sweep without --only', async () => {
+    expect((await pointsOf(NAME, FORMER)).filter((seen) => 'formerId' in seen)).toEqual([]);
   });
 });
 

@@ -7,7 +7,7 @@ import type { CallName, CallPoint, PointEffect } from '../../../faults/vocabular
 import type { Op } from '../../../history/types.ts';
 import type { NodeId } from '../../../node/types.ts';
 import type { HeldCall } from '../../../runtime/abilities/points.ts';
-import { keyOf, pointId } from '../selection.ts';
+import { keyOf } from '../selection.ts';
 import type { PointSession } from '../session.ts';
 import type { Stepper } from '../stepper.ts';
 import type { Learned, SeenPoint } from '../types.ts';
@@ -108,6 +108,9 @@ export class CallGate {
     const doomed = this.#doomed.get(held.from);
     if (doomed !== undefined) return void doomed.push(held);
     const name = this.names.nameOf(asPlanned(held, this.#planned, this.tracker.background));
+    // Only `--only` uses former ids, so other sweeps neither compute nor store them.
+    if (this.#session.spec.exploration?.selection.only?.length)
+      this.#points.ids.noteFormerName(held, name);
     const tracked = this.tracker.track(held, name);
     const call = this.#connections.watch(held, tracked?.strand);
     if (held !== decoded) this.#numbered.add(call);
@@ -171,7 +174,9 @@ export class CallGate {
   #takeReply(call: HeldCall, tracked: TrackedCall, located: LocatedCall, isEmpty: boolean): void {
     if (this.#doomed.has(call.from)) return void this.#doomed.get(call.from)?.push(call);
     const found = { ...located.point, ...tracked.strand.origin };
-    const point = isEmpty ? { ...found, id: pointId(found.id, 'empty'), isEmpty } : found;
+    const point = isEmpty
+      ? { ...found, id: this.#points.ids.derive(found.id, 'empty'), isEmpty }
+      : found;
     // The caller may have left in the meantime.
     const possible = effectsOf(this.#siteOf(call, tracked));
     const onReply = located.effects.filter((each) => ON_REPLY.includes(each));
@@ -188,7 +193,12 @@ export class CallGate {
   #wanted(located: LocatedCall, { strand }: TrackedCall): readonly PointEffect[] {
     const { phase } = located.point;
     if (this.#resemblesRetry(located.point, strand)) return [];
-    const wanted = this.#session.see({ ...located, ...this.#causeOf(strand) });
+    const formerId = this.#points.ids.formerIdOf(located.point.id);
+    const wanted = this.#session.see({
+      ...located,
+      ...this.#causeOf(strand),
+      ...(formerId && { formerId }),
+    });
     if (phase !== 'start') {
       if (!this.tracker.hasActed) return [];
       if (this.#load.isReady) return wanted;

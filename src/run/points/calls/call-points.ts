@@ -1,10 +1,10 @@
 // Decides which calls are the same point, and which faults apply to each.
 
-import type { CallPoint, Point, PointEffect } from '../../../faults/vocabulary/point.ts';
+import type { CallName, CallPoint, Point, PointEffect } from '../../../faults/vocabulary/point.ts';
 import type { NodeId } from '../../../node/types.ts';
 import type { HeldCall } from '../../../runtime/abilities/points.ts';
 import { BASIC_EFFECTS } from '../levels.ts';
-import { keyOf, pointId } from '../selection.ts';
+import { keyOf } from '../selection.ts';
 import type { PointSession } from '../session.ts';
 import type { SeenPoint } from '../types.ts';
 import { callKey } from './call-names.ts';
@@ -13,6 +13,7 @@ import { classify } from './fault-classes.ts';
 import { Interleaving } from './interleaving.ts';
 import { Loops } from './loops.ts';
 import { OpaqueBranches } from './opaque-branches.ts';
+import { type Naming, PointIds } from './point-ids.ts';
 import { ON_REPLY } from './possible-effects.ts';
 import type { Strand } from './strand.ts';
 
@@ -32,6 +33,7 @@ export interface LocatedCall extends Pick<SeenPoint, 'classes' | 'step'> {
 }
 
 export class CallPoints {
+  readonly ids: PointIds = new PointIds();
   readonly interleaving: Interleaving;
   readonly #loops: Loops;
   readonly #branches: OpaqueBranches;
@@ -41,8 +43,8 @@ export class CallPoints {
 
   constructor(session: PointSession) {
     this.#session = session;
-    this.#branches = new OpaqueBranches(session);
-    this.#loops = new Loops(session);
+    this.#branches = new OpaqueBranches(session, this.ids);
+    this.#loops = new Loops(session, this.ids);
     this.interleaving = new Interleaving(session.spec.exploration?.learned?.interleaved);
     for (const { point, cause } of session.spec.exploration?.points ?? [])
       if (point.kind === 'calls' && cause === undefined) this.#pathsOf(point).add(point.id);
@@ -92,13 +94,18 @@ export class CallPoints {
     const isStart = phase === 'start' || phase === 'restart';
     if (isSession(held)) {
       const point = { ...base, phase: isStart ? phase : ('session' as const), path: [] };
-      return { point: { ...point, id: pointId(contextOf(point)) }, effects: cheap, isMinor };
+      const id = this.ids.create((naming) => [contextOf(point, naming)]);
+      return { point: { ...point, id }, effects: cheap, isMinor };
     }
     if (isStart) {
       // A restart skips the migrations that are done, so the whole path would differ each time.
-      const previous = path.filter((each) => callKey(each) !== callKey(call)).slice(-1);
-      const id = pointId(context, SCHEMA_CHANGE.test(call.name) ? [] : previous.map(callKey));
-      return { point: { ...base, id, path: previous }, effects, isMinor };
+      const id = this.ids.create((naming) => [
+        contextOf(base, naming),
+        SCHEMA_CHANGE.test(call.name)
+          ? []
+          : lastOther(path.map(naming.call), naming.call(call)).map(callKey),
+      ]);
+      return { point: { ...base, id, path: lastOther(path, call) }, effects, isMinor };
     }
     if (fault === null)
       return { point: this.#usualPoint(held, base, path, strand), effects, isMinor };
@@ -109,12 +116,16 @@ export class CallPoints {
     const effect =
       ON_REPLY.includes(fault.effect) && fault.effect !== 'kill' ? 'lost-reply' : fault.effect;
     if (!isKnown && held.role !== 'rollback') {
-      const id = pointId(context, keyOf({ ...fault, effect }));
+      const id = this.ids.create((naming) => [
+        contextOf(base, naming),
+        keyOf({ point: { ...fault.point, id: naming.id(fault.point.id) }, effect }),
+      ]);
       return { point: { ...base, id, path: path.slice(-1) }, effects, isMinor };
     }
     // A retry repeats known calls. What matters is whether the first attempt took effect.
     const isSame = fault.point.kind === 'calls' && callKey(fault.point.call) === callKey(call);
-    const id = pointId(context, 'retry', isSame && effect === 'lost-reply');
+    const isRepeated = isSame && effect === 'lost-reply';
+    const id = this.ids.create((naming) => [contextOf(base, naming), 'retry', isRepeated]);
     return { point: { ...base, id, path: [] }, effects: cheap, isMinor: true };
   }
 
@@ -154,9 +165,13 @@ export class CallPoints {
     strand: Strand,
   ): CallPoint {
     const { phase, call } = base;
-    const keys = path.map(callKey).sort();
-    const transactional = [...keys, callKey(call)].filter((key) => strand.transactional.has(key));
-    const id = pointId(contextOf(base), keys, ...transactional);
+    const isTransactional = (each: CallName): boolean => strand.transactional.has(callKey(each));
+    const id = this.ids.create((naming) => {
+      const keysOf = (calls: readonly CallName[]): readonly string[] =>
+        [...new Set(calls.map(naming.call).map(callKey))].sort();
+      const transactional = [path, [call]].flatMap((each) => keysOf(each.filter(isTransactional)));
+      return [contextOf(base, naming), keysOf(path), ...transactional];
+    });
     const paths = this.#pathsOf(base);
     const pathsMax = phase === 'action' ? PATHS_MAX.action : PATHS_MAX.background;
     if (paths.size < pathsMax || this.#session.table === null) paths.add(id);
@@ -164,7 +179,7 @@ export class CallPoints {
     this.#session.notes.add(
       `some calls of ${call.from} have more than ${pathsMax} paths; the others count as one point for each call`,
     );
-    return { ...base, id: pointId(contextOf(base), 'others'), path };
+    return { ...base, id: this.ids.create((naming) => [contextOf(base, naming), 'others']), path };
   }
 
   #pathsOf(point: Pick<CallPoint, 'phase' | 'action' | 'call'>): Set<string> {
@@ -174,6 +189,13 @@ export class CallPoints {
   }
 }
 
-function contextOf({ phase, action, call }: Pick<CallPoint, 'phase' | 'action' | 'call'>): string {
-  return `${phase} ${phase === 'action' ? action : ''} ${callKey(call)}`;
+function contextOf(
+  { phase, action, call }: Pick<CallPoint, 'phase' | 'action' | 'call'>,
+  naming?: Naming,
+): string {
+  return `${phase} ${phase === 'action' ? action : ''} ${callKey(naming?.call(call) ?? call)}`;
+}
+
+function lastOther(path: readonly CallName[], call: CallName): readonly CallName[] {
+  return path.filter((each) => callKey(each) !== callKey(call)).slice(-1);
 }

@@ -2,9 +2,9 @@
 // two. A loop's length is known only afterwards, so its last iteration is a point in later requests.
 
 import type { CallPoint } from '../../../faults/vocabulary/point.ts';
-import { pointId } from '../selection.ts';
 import type { PointSession } from '../session.ts';
 import type { Boundary } from './boundaries.ts';
+import type { PointIds } from './point-ids.ts';
 import type { Strand } from './strand.ts';
 
 /** Up to this many like writes may well be separate statements of the program. */
@@ -27,11 +27,13 @@ interface Loop {
 
 export class Loops {
   readonly #session: PointSession;
+  readonly #ids: PointIds;
   /** By the id of the point that stands for all later iterations. */
   readonly #loops = new Map<string, Loop>();
 
-  constructor(session: PointSession) {
+  constructor(session: PointSession, ids: PointIds) {
     this.#session = session;
+    this.#ids = ids;
   }
 
   /** Returns the point of this iteration, which may be the given one. */
@@ -40,7 +42,7 @@ export class Loops {
     if (point.phase !== 'action' || !strand.revisits(point.id)) return point;
     const iteration = strand.countOf(point.call);
     if (iteration < 3) return point;
-    const own = { ...point, id: pointId(point.id, iteration), iteration };
+    const own = { ...point, id: this.#ids.derive(point.id, iteration), iteration };
     if (table === null || (boundary === 'commit' && iteration <= LIKE_WRITES_MAX)) return own;
     const isLast = spec.exploration?.group === null && this.#note(point.id, own, strand);
     return isLast || table.get(own.id) !== undefined ? own : point;

@@ -2,8 +2,8 @@
 // branches, but their number often differs. One set of values for each number gets its own points.
 
 import type { CallPoint } from '../../../faults/vocabulary/point.ts';
-import { pointId } from '../selection.ts';
 import type { PointSession } from '../session.ts';
+import type { PointIds } from './point-ids.ts';
 import type { Strand } from './strand.ts';
 
 const BRANCHES_MAX = 6;
@@ -27,11 +27,13 @@ interface Action {
 
 export class OpaqueBranches {
   readonly #session: PointSession;
+  readonly #ids: PointIds;
   readonly #actions = new Map<string | undefined, Action>();
   #request: Request | null = null;
 
-  constructor(session: PointSession) {
+  constructor(session: PointSession, ids: PointIds) {
     this.#session = session;
+    this.#ids = ids;
   }
 
   /** The id of an opaque call's point, if the request's values have their own. */
@@ -39,7 +41,7 @@ export class OpaqueBranches {
     const { table, spec } = this.#session;
     if (table === null || point.phase !== 'action' || strand.fault !== null) return undefined;
     if (spec.exploration?.group === null) this.#count(point, strand);
-    const id = pointId(point.id, valuesOf(point));
+    const id = this.#ids.derive(point.id, valuesOf(point));
     if (table.get(id) !== undefined) return id;
     // The common point must stay reachable with its own values.
     const common = table.get(point.id)?.point as CallPoint | undefined;
