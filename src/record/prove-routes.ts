@@ -35,7 +35,10 @@ export interface Proving {
   remainingMs(): number;
 }
 
-/** Of a route's requests, so many are compared, and so many are tried. The rest are rarely different. */
+/**
+ * Of a route's requests, those with the most writes are compared, and the best of these are tried.
+ * Comparing needs only a draft, but each try needs its own replays, so far fewer are tried.
+ */
 const REQUESTS_MAX = { compared: 24, tried: 3 };
 /** A route must leave time for the others. Finding an action deserves more of it than improving one. */
 const ROUTE_SHARE = { finding: 1 / 2, improving: 1 / 4 };

@@ -10,6 +10,7 @@ import { startProxy } from './proxy.ts';
 import { runTestCommand, type TestCommand } from './test-command.ts';
 import type { WriteWatch } from './write-watch.ts';
 
+/** The recording stays in memory, so it must leave most of the heap for the sweep. */
 const RECORDING_MIB_MAX = 256;
 /** The approximate size of an exchange's objects and traced values. It allows about 30,000 requests. */
 const OVERHEAD_BYTES = 8_192;

@@ -45,6 +45,7 @@ interface ReadDraft extends ReadAction {
   readonly scope: Scope;
 }
 
+/** Generous, because a replay has no faults: a timeout would leave a slow route untested. */
 const STEP_MS = 10_000;
 
 export async function tryAction(

@@ -32,6 +32,7 @@ interface RunningStack {
   readonly reader: ChangeReader;
 }
 
+/** Only keeps a blocked query from stalling the search. A reading usually takes far less. */
 const READ_MS = 10_000;
 
 export class WatchedStack implements ProvingStack {

@@ -9,7 +9,10 @@ import type { SeenWrite } from './exchange.ts';
 const DATABASES: readonly HeldCall['protocol'][] = ['postgresql', 'mysql', 'mongodb'];
 /** A response that does not wait for a write overtakes it within this time. */
 const WRITE_DELAY_MS = 40;
-/** A write this soon after a response may belong to its request. */
+/**
+ * A write this soon after a response may belong to its request. The time must exceed
+ * `WRITE_DELAY_MS`, and each increase attributes more writes of background jobs to requests.
+ */
 const LATE_MS = 100;
 /** Background jobs may keep the database busy forever. */
 const SETTLE = { pauseMs: 25, pausesMax: 12 };

@@ -2,7 +2,11 @@
 
 import { freemem } from 'node:os';
 
-/** Runs mostly wait, so memory limits their number before the processors do. */
+/**
+ * Runs mostly wait, so memory limits their number before the processors do. The size of a copy is
+ * unknown before it starts, so each is assumed to need 2 GiB. Scenarios wait for elections and
+ * restarts, and take little of Ordeal's own processor time, so more of them run at once.
+ */
 const JOBS = { maximum: 4, withScenarios: 8, bytesEach: 2 ** 31 };
 
 export function affordableJobs(hasScenarios: boolean): number {

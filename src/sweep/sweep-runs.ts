@@ -30,7 +30,11 @@ import { type Ending, RunLimit } from './run-limit.ts';
 import { StartQueue } from './start-queue.ts';
 import type { SweepResults, SweepRun } from './types.ts';
 
-/** Scenarios have no fault in their start, so a slow one means that the host needs no further cluster. */
+/**
+ * A start without faults keeps its turn for up to this many usual starts. A slow one means that the
+ * host needs no further cluster. The value is above `STUCK_START.starts`, the slowdown that load
+ * can explain, and only keeps a hanging start from blocking the others.
+ */
 const STARTS_AWAITED = 8;
 /**
  * Stands in for a start that has not been measured yet. It only affects how long the next cluster

@@ -22,7 +22,9 @@ interface KindReader {
   read(at: LocatedValue, context: StepContext, kind: string): StepKind;
 }
 
+/** A script must first start its interpreter or test runner, so it gets longer than a request. */
 const SCRIPT_MS = 10_000;
+/** The share of each other step in such a flow. It equals the default of `--op-timeout`. */
 const STEP_MS = 2_000;
 const COMMON_FIELDS = ['service', 'session', 'capture', 'retries', 'timeout'];
 

@@ -19,7 +19,9 @@ import {
   VERSION_KEY,
 } from './words.ts';
 
+/** Covers a usual page of a list. Each item adds values to the index, which stays in memory. */
 const ITEMS_MAX = 50;
+/** Reaches an id in two nested GraphQL connections, and bounds the recursion for any body. */
 const DEPTH_MAX = 8;
 const WRAPPER = /^(|data|results?|items?|nodes?|edges|records?|rows|content|payload)$/;
 

@@ -31,9 +31,15 @@ import {
   UUID,
 } from './words.ts';
 
+/**
+ * How far back a token is sought in the text of responses, and a password among the chosen ones. A
+ * form or a registration usually comes just before its use, and a search of the whole recording for
+ * each value would take quadratic time.
+ */
 const SEARCHED_RESPONSES = 20;
 /** A token leads to its login, and the login to its registration. */
 const PASSWORD_DEPTH = 2;
+/** DNS allows no longer name, so a longer text need not be split at each of its dots. */
 const DOMAIN_LENGTH_MAX = 255;
 
 /** Completes the calls and their slots. Returns the credentials that it saw, with their keys. */

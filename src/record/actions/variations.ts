@@ -4,7 +4,10 @@ import type { Call, Slot } from './call.ts';
 import { type Choice, type Draft, fieldOf, useOf } from './draft.ts';
 import { isSecret, isSmall, isTrivial, REQUEST_KEY, TEXT_KEY } from './words.ts';
 
-/** A large form must leave attempts for the other kinds of variation. */
+/**
+ * Each field costs one of a search's 40 drafts, and a large form must leave some for the other
+ * kinds of variation.
+ */
 const FIELDS_MAX = 5;
 
 /** A value that looks new may name seeded data, such as a coupon, or have a strict format. */

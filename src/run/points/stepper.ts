@@ -42,12 +42,18 @@ export interface Request {
 
 /** How long a workload may take to offer its next operation. */
 const OFFER_MS = 1_000;
+/** Each poll queries the runtime, so it is made less often than the recovery is checked. */
 const POLL_NS = 500e6;
+/**
+ * The pause grows with the wait: a quick recovery is seen at once, and a slow one costs few
+ * requests.
+ */
 const RETRY_MS = { minimum: 10, maximum: 100 };
 /** After this long or this many refusals, the recovery watch decides. */
 const QUICK_RECOVERY = { ns: 8e9, refusals: 50 };
 /** A run ends at this many events and observed rows, which bounds a sweep's memory. */
 const SIZE_MAX = 400_000;
+/** An event has several fields, so it counts for more memory than one observed row. */
 const EVENT_SIZE = 10;
 
 export class Stepper {

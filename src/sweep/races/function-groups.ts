@@ -6,7 +6,11 @@ import type { RaceParams, RareFunction } from '../../faults/vocabulary/race.ts';
 type Functions = readonly RareFunction[];
 export type Delay = Required<Pick<RaceParams, 'functions' | 'delayMs'>>;
 
-/** The delay of a node that reaches every breakpoint of a group. A call takes only some of its branches. */
+/**
+ * The delay of a node that reaches every breakpoint of a group. A call takes only some of its
+ * branches, so the real delay is shorter. A lower value needs more groups, each with its own run,
+ * and a higher one lengthens every run.
+ */
 const GROUP_DELAY_MS = 15_000;
 export const HOLD_MS = {
   /** At the default rate, a client's request arrives during such a hold. */

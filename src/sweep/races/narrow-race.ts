@@ -8,7 +8,10 @@ import { hasHolds } from './race-points.ts';
 
 /** Each round takes a whole run, so it tries this many parts side by side, which halves the set twice. */
 export const PARTS = 4;
-/** A violation that seems to need more functions than this is rare, and further runs would miss it too. */
+/**
+ * Up to this many functions are left out one at a time. That takes a run for each, and eight can
+ * run at once by default. A violation that seems to need more is rare.
+ */
 const SINGLY_MAX = 8;
 
 /**

@@ -21,8 +21,13 @@ import { runDefaults } from '../../defaults.ts';
 import type { Injection, PointSession } from '../session.ts';
 import type { PreparedRequest, Sampler } from './sampler.ts';
 
-/** How long damage may take to disappear. A confirmation is more patient than an exploring run. */
+/**
+ * How long damage may take to disappear. An exploring run waits after each damaging fault, so it
+ * waits briefly; a false alarm costs only a confirmation. That decides the verdict, so it waits
+ * long enough for two turns of a job that runs every five seconds.
+ */
 const PATIENCE_MS = { tentative: 300, final: 10_000 };
+/** The first pause between readings. Several must fit into `PATIENCE_MS.tentative`. */
 const PAUSE_MS = 50;
 /** No response, or one from a gateway: the service may be restarting. */
 const UNAVAILABLE: readonly unknown[] = [null, 502, 503, 504];

@@ -28,7 +28,10 @@ import { Unobserved } from './unobserved.ts';
 
 /** Long enough to see a job that runs every five seconds. */
 const IDLE_MS = 6_000;
-/** With replicas, only some requests reach a point. */
+/**
+ * With replicas, only some requests reach a point. If one in three does, 20 requests all miss it
+ * with a chance of 0.03 %. Each miss costs the preparation of a request.
+ */
 const MISSES_MAX = 20;
 
 export class FootprintExplorer implements Explorer {

@@ -8,14 +8,21 @@ import type { Stepper } from '../stepper.ts';
 
 /** Also in a simulation, where a longer delay would use up a run for each call. */
 export const DELAY_MS: number = LATE_REPLY_MS.real;
-/** The client waits this much longer, so that the service can retry and respond. */
+/**
+ * The client waits this much longer, so that the service can retry and respond. That allows for one
+ * more attempt with the common timeout of 10 s, and is spent only if no response arrives.
+ */
 const RESPONSE_MS = 10_000;
 /**
  * Each handler may set its own timeout for an HTTP write. If this many have none, they probably
  * share their code, and a full delay in every action would use up the sweep's time.
  */
 const HANDLERS_MAX = 3;
-/** A handler may continue after its response. It has ended once it makes no call for this long. */
+/**
+ * A handler may continue after its response. It has ended once it makes no call for `ns`, which is
+ * far longer than the gap between two statements and short beside the delay itself. A busy service
+ * never pauses, so the wait has a limit.
+ */
 const QUIET = { ns: 300e6, limitMs: 3_000 };
 
 export class LateReplies implements ReplyDelays {
