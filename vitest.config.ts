@@ -45,7 +45,7 @@ const PARALLEL_COMMANDS = [
   ...FAST_COMMANDS,
   'test/cli/{check,simulated}-*.test.ts',
   'test/parity/sim.test.ts',
-  'test/sensitivity/{accepting,cases,correct,topology-broken,*.nightly}.test.ts',
+  'test/sensitivity/{accepting,cases,correct,gate-steps,topology-broken,*.nightly}.test.ts',
   'test/cli/{code-coverage,coverage,express-kv,list,observe,report,workflows}.test.ts',
   'test/cli/{conclude,database-*,rule-evidence,service-lifetimes}.test.ts',
   'test/cli/{build,completion,formats,licence-notices,simulation,soak,tutorials,usage,validate}.test.ts',

@@ -27,7 +27,7 @@ import { counterpartOf, sameFindingAs } from '../../search/shrink/same-finding.t
 import { type Shrunk, shrink } from '../../search/shrink/shrink.ts';
 import { type RunSize, sizeOf } from '../../search/shrink/size.ts';
 import { writtenOut } from '../../search/shrink/written-out.ts';
-import { readStoredFinding, type StoredFinding } from '../../search/trials/stored-finding.ts';
+import type { StoredFinding } from '../../search/trials/stored-finding.ts';
 import { readPlanFile } from '../../spec/plan-file.ts';
 import { nodeNames } from '../../system/node-names.ts';
 import { type Finding, idOf } from '../../verdict/outcome.ts';
@@ -36,6 +36,7 @@ import { type ExitCode, exitCodeOfStatus, exitCodes } from '../exit-codes.ts';
 import { showWork } from '../long-work.ts';
 import { type ShrinkOptions, shrinkDefaults } from '../options/shrink.ts';
 import type { Output } from '../output.ts';
+import { chooseFinding } from '../run/choose-finding.ts';
 import {
   noteChangedSource,
   noteOtherBuild,
@@ -57,7 +58,7 @@ export async function run(
   const { out, id, config } = options;
   const registryOf = (directory: string): Promise<Registry> =>
     registryForRun(out, directory, config);
-  const stored = await readStoredFinding({ out, name, id, registryOf });
+  const stored = await chooseFinding({ out, name, id, registryOf });
   const { run, registry, finding, otherIds } = stored;
   noteOtherBuild(context.output, run);
   noteChangedSource(context.output, run, registry);

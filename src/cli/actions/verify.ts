@@ -3,6 +3,7 @@
 import { hostMonotonicMs } from '../../base/clock.ts';
 import { count } from '../../base/text.ts';
 import { nodeKindOf } from '../../registry/node-kind.ts';
+import { projectFolder } from '../../registry/registry.ts';
 import { span } from '../../report/line.ts';
 import { partsOf } from '../../run/parts.ts';
 import { chooseRuntime } from '../../runtime/choose-runtime.ts';
@@ -12,7 +13,7 @@ import { undecided } from '../../verify/repeat-finding.ts';
 import type { CommandContext } from '../command.ts';
 import { continueInside } from '../continue-inside.ts';
 import type { ExitCode } from '../exit-codes.ts';
-import { prepareGate } from '../gate/prepare.ts';
+import { findKnownFile, prepareGate } from '../gate/prepare.ts';
 import type { VerifyOptions } from '../options/verify.ts';
 import { listUnhealedAtExit } from '../run/unhealed.ts';
 import { reportVerification } from '../verify/report.ts';
@@ -33,7 +34,8 @@ export async function run(
   const subject = await readSubject(name, options);
   const { reproduction, registry } = subject;
   const { spec, finding } = reproduction;
-  const reporting = prepareGate(options, [registry.config?.path, subject.path]);
+  const known = options.known ?? findKnownFile(projectFolder(registry));
+  const reporting = prepareGate({ ...options, known }, [registry.config?.path, subject.path]);
   const kind = nodeKindOf(partsOf(spec, registry).system, spec);
   const { runtime } = await chooseRuntime(spec.runtime, [kind], {
     mayAttach: true,

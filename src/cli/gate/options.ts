@@ -77,4 +77,7 @@ export const campaignGateOptions = optionsWith(reporterNames);
 /** Only the shards of a campaign can be merged, so no other command writes a blob. */
 export const gateOptions = optionsWith(reporterNames.filter((name) => name !== 'blob'));
 
+/** For the commands that read `ordeal.known.yaml` without the flag. */
+export const defaultedKnown = { ...gateOptions.known, shown: 'ordeal.known.yaml, if it exists' };
+
 export type GateOptions = OptionValues<typeof gateOptions>;

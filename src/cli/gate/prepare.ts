@@ -6,6 +6,7 @@ import { hostTimestamp } from '../../base/clock.ts';
 import { messageOf, UsageError } from '../../base/errors.ts';
 import type { AppliedKnown } from '../../campaign/applied-known.ts';
 import { readKnownFile } from '../../campaign/read-file.ts';
+import { KNOWN_FILE } from '../../software/own-output.ts';
 import { shownPath } from '../shown-path.ts';
 import { type GateOptions, gateOptions, type ReporterChoice, STDOUT } from './options.ts';
 
@@ -20,6 +21,11 @@ type Path = string | null | undefined;
 /** The UTC day that decides which known failures have expired. */
 function today(): string {
   return hostTimestamp().slice(0, 10);
+}
+
+/** The default known file of `sweep` and `verify`: in `folder`, or else in the working directory. */
+export function findKnownFile(folder: string): string | undefined {
+  return [resolve(folder, KNOWN_FILE), KNOWN_FILE].find((path) => existsSync(path));
 }
 
 /** No report may overwrite one of the `inputs`. */

@@ -19,7 +19,7 @@ export const shrinkOptions = {
     summary: 'the finding to keep, if there are several',
     parse: anyText,
     initial: null,
-    shown: 'the first',
+    shown: 'the first that its sweep did not accept',
   }),
   budget: valueRow<number | null>({
     placeholder: 'duration',

@@ -1,12 +1,12 @@
 // The options of `ordeal sweep` that accept and report findings.
 
 import { type OptionValues, valueRow } from '../command.ts';
-import { gateOptions } from '../gate/options.ts';
+import { defaultedKnown, gateOptions } from '../gate/options.ts';
 import { anyText } from '../option-values.ts';
 
 export const reportOptions = {
   ...gateOptions,
-  known: { ...gateOptions.known, shown: 'ordeal.known.yaml, if it exists' },
+  known: defaultedKnown,
   junit: valueRow<string | undefined>({
     group: 'Output',
     placeholder: 'file',

@@ -1,7 +1,7 @@
 // The options of `ordeal verify`.
 
 import { flagRow, type OptionValues, type Parsed, valueRow } from '../command.ts';
-import { gateOptions } from '../gate/options.ts';
+import { defaultedKnown, gateOptions } from '../gate/options.ts';
 import { anyText, duration, oneOf, wholeNumber } from '../option-values.ts';
 import { helpGroups } from '../run/help-groups.ts';
 import { runOptions } from '../run/options.ts';
@@ -27,7 +27,7 @@ export const verifyOptions = {
     summary: 'the finding to verify',
     parse: anyText,
     initial: null,
-    shown: 'the first',
+    shown: 'the first that its sweep did not accept',
   }),
   confidence: valueRow({
     group: CHECKS,
@@ -73,6 +73,7 @@ export const verifyOptions = {
     choices: () => switchChoices,
   }),
   ...gateOptions,
+  known: defaultedKnown,
   out: runOptions.out,
   json: flagRow('print the result as JSON', OUTPUT),
 };

@@ -1,10 +1,9 @@
 // What a sweep adds to `--known` and `--reporter`: a default known file, and `--junit`.
 
-import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { KNOWN_FILE } from '../../software/own-output.ts';
 import { gateOptions } from '../gate/options.ts';
-import { prepareGate, type Reporting, requireWritable } from '../gate/prepare.ts';
+import { findKnownFile, prepareGate, type Reporting, requireWritable } from '../gate/prepare.ts';
 import type { ReportOptions } from '../options/sweep-report.ts';
 import { shownPath } from '../shown-path.ts';
 
@@ -19,9 +18,8 @@ export function prepareReporting(
   configPath?: string,
   folder: string = dirname(configPath ?? '.'),
 ): SweepReporting {
-  const preferred = resolve(folder, KNOWN_FILE);
-  const found = known ?? [preferred, KNOWN_FILE].find((path) => existsSync(path));
-  const file = shownPath(resolve(found ?? preferred));
+  const found = known ?? findKnownFile(folder);
+  const file = shownPath(found === undefined ? resolve(folder, KNOWN_FILE) : resolve(found));
   const shared = prepareGate({ known: found, reporter }, [file, configPath]);
   const named = reporter.map(({ name, path }) => (path === null ? name : `${name}=${path}`)).join();
   const flags = [
