@@ -22,6 +22,16 @@ const MAIN_COMMANDS = [
   'help',
 ];
 
+/** The steps of docs/gate.md. */
+const GATE_STEPS: readonly Example[] = [
+  { line: 'init', what: 'describe the cluster' },
+  { line: 'run', what: 'test it once' },
+  { line: 'sweep --level scenarios', what: 'gate pull requests' },
+  { line: 'sweep --budget 1h', what: 'sweep the other levels nightly' },
+  { line: 'shrink latest', what: 'reduce a finding' },
+  { line: 'verify latest', what: 'verify its fix' },
+];
+
 const layout: HelpConfiguration = {
   formatItem: narrowItem,
   subcommandTerm: (command) => command.name(),
@@ -40,6 +50,7 @@ export function programHelp(showsAll: () => boolean): HelpConfiguration {
       new Map([[Object.is(all, program.commands) ? 'Commands:' : 'Options:', visible]]);
     return paragraphs(
       format(program, helper, { visibleCommands: () => shown, groupItems }),
+      examplesHelp(GATE_STEPS, 'To test a cluster:'),
       exitCodeHelp(),
       'All commands: ordeal help --all',
     );
@@ -107,7 +118,7 @@ function narrowItem(
   return `  ${term}\n${below}`;
 }
 
-function examplesHelp(examples: readonly Example[]): string {
+function examplesHelp(examples: readonly Example[], title = 'Examples:'): string {
   const width = Math.max(...examples.map(({ line }) => line.length));
   const isWide = width > helpColumns() - BESIDE_COLUMNS_MIN;
   const lines = examples.flatMap(({ line, what }) => {
@@ -116,7 +127,7 @@ function examplesHelp(examples: readonly Example[]): string {
     const below = wrapLine([`      ${what}`], helpColumns()).map(plainText);
     return [`  ordeal ${line}`, ...below];
   });
-  return ['Examples:', ...lines].join('\n');
+  return [title, ...lines].join('\n');
 }
 
 function exitCodeHelp(): string {

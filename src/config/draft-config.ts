@@ -23,19 +23,24 @@ export interface ConfigDraft {
   readonly seen: string;
   /** For a Compose file: the choice for each service, with its reason. */
   readonly choices?: readonly string[];
-  /** Whether there is a client in it; else only recovery is judged. */
+  /** Without a client, a run checks only recovery. */
   readonly hasClient: boolean;
-  /** Whether the services were recognised as a replicated store. */
-  readonly isCluster?: boolean;
+  /** Whether the nodes are the members of a replicated store. */
+  readonly isCluster: boolean;
+  /** Whether the draft suggests actions and checks in place of a client. */
+  readonly isApplication?: boolean;
 }
 
 /** Where it takes connections cannot be seen. */
 export type AskPort = (program: string) => Promise<number>;
 
+/** The manual, in a project that has installed Ordeal. */
+export const DOCS = 'node_modules/ordeal/docs';
+
 const SCHEMA = '# yaml-language-server: $schema=./node_modules/ordeal/schemas/config.schema.json\n';
 const END = 'export default defineConfig({ systems: [system] });\n';
 const NO_CLIENT = `    # Without a client, a run checks only that the nodes recover from faults.
-    # Define a client here (docs/clients.md):
+    # Define a client here (${DOCS}/gate.md):
     # client:
     #   http:
     #     register:
@@ -49,6 +54,8 @@ const CLUSTER = `    # These services form a cluster. Remove this setting if the
     # roles: [leader, follower]
     # status: { http: /status, role: $.role }
     # automaticFailover: true # false if only an operator replaces a lost leader
+    # A node that does not serve again within this time is then a violation:
+    # recoverWithin: 30s
 `;
 
 const FAILOVER = [
@@ -57,7 +64,7 @@ const FAILOVER = [
 ];
 
 const NO_RULES = `    # Without actions and checks, a run checks only that the services recover from faults.
-    # State your business rules here (docs/business-rules.md):
+    # State your business rules here (${DOCS}/business-rules.md):
     # actions:
     #   order: { post: /orders, body: { id: "{id}" }, fail: [400, 409] }
     # checks:
@@ -108,17 +115,15 @@ function forCompose(folder: string, compose: string, without: readonly string[])
     ...(client === null ? [] : [`client: ${client}`]),
     ...(offersFailover(client, served) || hasReplicatedShards ? FAILOVER : []),
   ];
-  const withoutClient = cluster
-    ? CLUSTER + NO_CLIENT
-    : choice.hasApplication
-      ? NO_RULES
-      : NO_CLIENT;
+  const isApplication = cluster === null && client === null && choice.hasApplication;
+  const withoutClient = isApplication ? NO_RULES : `${cluster ? CLUSTER : ''}${NO_CLIENT}`;
   const advice = client === null ? withoutClient : '';
   return {
     name: 'ordeal.yaml',
     system: name,
     hasClient: client !== null,
     isCluster: cluster !== null,
+    isApplication,
     seen: `${compose} with ${nodes.join(', ')}`,
     choices: explainChoice(project, nodes, clientServices),
     text: `${SCHEMA}systems:\n  ${name}:\n${lines.map((line) => `    ${line}\n`).join('')}${advice}`,
@@ -138,7 +143,7 @@ async function forDockerfile(
 ): Promise<ConfigDraft> {
   const [port = await askPort('the Dockerfile’s program')] = exposedBy(join(folder, 'Dockerfile'));
   return {
-    ...{ name: 'ordeal.yaml', system, seen: 'a Dockerfile', hasClient: false },
+    ...{ name: 'ordeal.yaml', system, seen: 'a Dockerfile', hasClient: false, isCluster: true },
     text: `${SCHEMA}systems:
   ${system}:
     compose:
@@ -165,7 +170,7 @@ function programIn(folder: string): Program | null {
     const { main, scripts } = readManifest(manifest);
     const [, file = main ?? 'index.js'] = /^node\s+(\S+)/.exec(scripts?.start ?? '') ?? [];
     if (!existsSync(join(folder, file))) return null;
-    return { seen: `a project of Node.js that starts ${file}`, command: 'node', args: [file] };
+    return { seen: `a Node.js project that starts ${file}`, command: 'node', args: [file] };
   }
   const found = readdirSync(folder).find((name) => isProgram(join(folder, name)));
   return found === undefined
@@ -207,7 +212,7 @@ async function forProgram(
     ? `command(join(import.meta.dirname, '${command.slice(2)}'))`
     : `command('${command}')`;
   return {
-    ...{ name: 'ordeal.config.ts', system, seen, hasClient: false },
+    ...{ name: 'ordeal.config.ts', system, seen, hasClient: false, isCluster: true },
     text: `import { join } from 'node:path';
 import { command, defineConfig, defineSystem } from 'ordeal';
 
@@ -221,7 +226,7 @@ const system = defineSystem({
     ports: { main: ${port} },
   }),
   // Without a client, a run checks only that the nodes recover from faults.
-  // Define a client here (docs/your-system.md).
+  // Define a client here (${DOCS}/your-system.md).
 });
 
 ${END}`,

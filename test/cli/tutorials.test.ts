@@ -25,9 +25,9 @@ const RUN_ELSEWHERE = {
   'readme.test.ts, with a time limit': /^npm ci && npx ordeal run raft-kv +#/,
   'package.test.ts': /^npm install --save-dev (git\+|\S+\.tgz)|npm ci && npm pack/,
   'test/docker/compose.test.ts': /^npx --no ordeal (init|run)( +#|$)/,
-  'simulated-sweep.test.ts': /^npx --no ordeal sweep +#/,
+  'simulated-sweep.test.ts': /^npx --no ordeal sweep --budget 1h +#/,
   'simulated-events.test.ts': /^npx --no ordeal sweep --level scenarios +#/,
-  'test/docker/sweep-command.test.ts': /^npx --no ordeal sweep -- npm test +#/,
+  'test/sensitivity/gate-steps.test.ts': /^npx --no ordeal (shrink|verify) latest +#/,
 };
 
 const chosen = SEQUENCES.filter(({ isNightly }) => !isNightly || tier === 'nightly');

@@ -1,18 +1,22 @@
-// The project's GitHub workflow, and the example for users.
+// The project's GitHub workflow, and those for users.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, it } from 'vitest';
 import { root } from '../support/imports.ts';
+import { yamlBlocksOf } from '../support/page-commands.ts';
 import { isThere } from '../support/requirements.ts';
 
-const WORKFLOWS = ['.github/workflows/test.yml', 'examples/github/.github/workflows/ordeal.yml'];
+const FILES = ['.github/workflows/test.yml', 'examples/github/.github/workflows/ordeal.yml'];
+const WORKFLOWS = [
+  ...FILES.map((path) => [path, readFileSync(join(root, path), 'utf8')]),
+  ['docs/ci.md', yamlBlocksOf('docs/ci.md')[0]],
+];
 
 it.runIf(isThere('actionlint', 'the workflows')).each(WORKFLOWS)(
   '%s passes actionlint',
-  async (path) => {
-    const input = readFileSync(join(root, path));
+  async (_path, input) => {
     const { exitCode, all } = await execa('actionlint', ['-'], { input, reject: false, all: true });
     expect(exitCode, all).toBe(0);
   },

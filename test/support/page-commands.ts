@@ -13,6 +13,11 @@ export function commandLinesOf(page: string): string[] {
     .filter((line) => /\bnp[mx] /.test(line));
 }
 
+export function yamlBlocksOf(page: string): string[] {
+  const blocks = readFileSync(join(root, page), 'utf8').matchAll(/^```yaml\n([\s\S]*?)^```$/gm);
+  return [...blocks].map(([, body]) => body);
+}
+
 /** Parses `[NAME=VALUE] npx ordeal WORDS # exits N`. Returns null for any other line. */
 export function parseCommand(line: string) {
   const match = /^(?:(\w+)=(\S+) )?npx ordeal (.*?) +# exits (\d+)/.exec(line);

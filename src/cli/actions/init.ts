@@ -10,6 +10,7 @@ import { registryFor } from '../../registry/open.ts';
 import { type Line, span } from '../../report/line.ts';
 import type { CommandContext } from '../command.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
+import { nextSteps } from '../next-steps.ts';
 
 const PORT_DEFAULT = 8080;
 
@@ -38,26 +39,14 @@ export async function run(
       hint: 'run init in the directory of your Compose file, Dockerfile or program; for a demo, try ordeal run raft-kv',
     });
   }
-  const { name, text, system, seen, hasClient, isCluster, choices } = draft;
+  const { name, text, system, seen, choices } = draft;
   if (present !== undefined && present !== name) {
     const hint = `move or delete ${present} first: a directory can have only one config file`;
     throw new UsageError({ message: `cannot write ${name}: ${present} already exists`, hint });
   }
   writeFileSync(join(folder, name), text);
-  const judged = hasClient ? '' : ' to check that it recovers from faults';
   const { systems } = await registryFor([system], join(folder, name));
-  const missing = systems.get(system)?.missingPackages ?? [];
-  const install = span('command', `npm install --save-dev ${missing.join(' ')}`);
-  const gate: Line = [
-    span('command', `npx --no ordeal sweep ${system} --level scenarios`),
-    ` as the gate in CI${hasClient ? '' : ', once the config has a client'}`,
-  ];
-  const steps: readonly Line[] = [
-    ...(missing.length === 0 ? [] : [[install, ' to install the dependencies of the client']]),
-    [span('command', `npx --no ordeal validate ${system}`), ' to test the config'],
-    [span('command', `npx --no ordeal run ${system}`), judged],
-    ...(isCluster ? [gate] : []),
-  ];
+  const steps = nextSteps(draft, systems.get(system)?.missingPackages ?? []);
   output.result([
     [`Found ${seen}; wrote ${name}.`],
     [],

@@ -6,7 +6,7 @@ import { withBudget } from '../options/budget.ts';
 
 export const campaignCommand = defineCommand({
   name: 'campaign',
-  summary: 'run a test matrix from a file, as a CI gate',
+  summary: 'run a matrix of systems and settings from a file, with one exit code',
   description:
     'Runs every cell of a campaign file and exits with the worst result. After an ' +
     'interruption, --resume skips the cells that finished. A cell that did not run counts as ' +

@@ -7,10 +7,11 @@ import { runCommand } from './run.ts';
 
 export const sweepCommand = defineCommand({
   name: 'sweep',
-  summary: 'inject faults at each step or cluster event, and name the one that broke',
+  summary: 'gate CI: inject faults in each scenario or step, and name the one that broke',
   description:
-    'Observes the calls and file operations of a system, or the events of a cluster, and ' +
-    'injects faults at each of these points. A violation is confirmed with its fault alone in a fresh run.',
+    'Runs a cluster through failover and restart scenarios, and then injects faults at their ' +
+    'events. For other systems, injects faults at each call and file operation. A violation is ' +
+    'confirmed in a fresh run.',
   operands: runCommand.operands,
   trailing: {
     name: 'command',
@@ -39,9 +40,9 @@ export const sweepCommand = defineCommand({
     'json',
   ],
   examples: [
-    { line: 'sweep', what: 'sweep the system in your config' },
     { line: 'sweep --level scenarios', what: 'gate the pull requests of a cluster' },
-    { line: 'sweep --level all --budget 2h', what: 'sweep more levels, as in a nightly job' },
+    { line: 'sweep --level core', what: 'gate the pull requests of an application' },
+    { line: 'sweep --budget 1h', what: 'sweep more levels, as in a nightly job' },
     {
       line: 'sweep -- npm test',
       what: 'experimental: sweep your tests, which must use $ORDEAL_URL',

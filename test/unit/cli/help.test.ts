@@ -39,7 +39,7 @@ async function helpOf(line) {
   return help;
 }
 
-const namesIn = (help) => help.match(/(?<=^ {2})[a-z]+(?= )/gm);
+const namesIn = (help) => help.match(/(?<=^ {2})(?!ordeal )[a-z]+(?= )/gm);
 const flagsIn = (help) => help.match(/(?<=^ {2}(-\w, )?)--[a-z-]+/gm);
 
 describe('the short help', () => {
@@ -48,6 +48,7 @@ describe('the short help', () => {
     expect(namesIn(help).join(' ')).toBe(
       'init validate run sweep open explain replay shrink verify campaign doctor help',
     );
+    expect(help).toMatch(/^ {2}ordeal sweep --level scenarios +gate pull requests$/m);
     expect(help).toContain('All commands: ordeal help --all');
   });
 

@@ -55,6 +55,7 @@ describe.each([
   ['docs/writing-a-system.md', 4],
   ['docs/writing-a-workload.md', 2],
   ['docs/workloads.md', 1],
+  ['docs/gate.md', 1],
   ['docs/your-system.md', 5],
   ['docs/clients.md', 3],
   ['docs/configuration.md', 1],
