@@ -24,7 +24,7 @@ export interface SweepSettings {
   /** Default: those that apply. */
   readonly points?: readonly PointKind[] | undefined;
   /**
-   * The levels that must be complete. Each except `scenarios` includes `core`.
+   * The levels that must be complete. Each except `scenarios` and `races` includes `core`.
    * Default: those that fit the time limit.
    */
   readonly levels?: readonly SweepLevel[] | undefined;
