@@ -11,6 +11,7 @@ import {
   byRole,
   Excerpts,
   injectionsOf,
+  isTimed,
   withFewerFaults,
   withFewerSteps,
   withLessLoad,
@@ -174,9 +175,11 @@ class Search {
     if (concurrency === stored.concurrency && keys === stored.keys) {
       for (const plans of withFewerFaults(plan ?? [])) {
         yield ['removing faults', plans.map((fewer) => this.#excerpts.of(fewer))];
-        // A bug may need the data that accumulates before its fault.
+        // A bug may need the data that accumulates before its fault. A scenario ends its run early,
+        // so without any, the run would last for a time limit that was never meant to be reached.
+        const asLong = plans.filter((fewer) => isTimed({ plan: fewer }) === isTimed(spec));
         if (injectionsOf(spec) > 1 || spec.timeLimitMs === stored.timeLimitMs)
-          yield ['removing faults', plans.map((fewer) => ({ ...spec, plan: fewer }))];
+          yield ['removing faults', asLong.map((fewer) => ({ ...spec, plan: fewer }))];
       }
       yield ['removing steps', withFewerSteps(spec)];
       const compact = this.#excerpts.of(plan ?? []);

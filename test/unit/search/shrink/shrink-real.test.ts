@@ -231,6 +231,17 @@ describe('the search', () => {
     );
     expect(spec.plan).toEqual([{ ...scenarios[1], params: { steps: needed } }]);
   });
+
+  it('never waits for the time limit of a scenario that it has removed', async () => {
+    const params = { steps: [{ inject: 'isolate', on: 'leader' }, { await: 'failover' }] };
+    const scenario = { id: 's1', kind: 'scenario', at: 0, until: 600_000, params };
+    const { begun } = await shrink((each) => has(each, 's1'), {
+      spec: { ...stored, plan: [scenario], timeLimitMs: 600_000 },
+      records: [{ ...records[4], id: 's1.1' }],
+    });
+    const withoutFaults = begun.filter((each) => each.plan.length === 0);
+    expect(new Set(withoutFaults.map(({ timeLimitMs }) => timeLimitMs))).toEqual(new Set([10_000]));
+  });
 });
 
 describe('the witness', () => {
