@@ -59,7 +59,8 @@ export class SnapshotWatch {
 
   observe(node: NodeId, event: string, time: number, leader: NodeId | null): void {
     if (!this.#isAway) {
-      if (this.#behind.includes(node) && this.#proves(node, event))
+      // A leader receives no snapshot, but may use the same words for one that it has sent.
+      if (this.#behind.includes(node) && node !== leader && this.#proves(node, event))
         this.install ??= { node, event };
       return;
     }

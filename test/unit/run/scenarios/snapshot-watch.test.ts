@@ -5,13 +5,13 @@ import { logTemplate } from '../../../../src/run/scenarios/log-template.ts';
 import { SnapshotWatch } from '../../../../src/run/scenarios/snapshot-watch.ts';
 
 /** n3 is away, and `node` logs the line after its return. */
-function proves(line, { node = 'n3', isDeclared = false, meanwhile } = {}) {
+function proves(line, { node = 'n3', leader = 'n1', isDeclared = false, meanwhile } = {}) {
   const watch = new SnapshotWatch(isDeclared);
   const event = `logs ${logTemplate(line, [])}`;
   watch.noteAway(['n3']);
   meanwhile?.(watch, event);
   watch.noteAvailable(['n3']);
-  watch.observe(node, event, 1e9, 'n1');
+  watch.observe(node, event, 1e9, leader);
   return watch.install !== undefined;
 }
 
@@ -31,6 +31,7 @@ it.each([
 
 it.each([
   ['another node logs it', { node: 'n2' }],
+  ['the node has become the leader', { leader: 'n3' }],
   ['the node has restarted', { meanwhile: (watch) => watch.noteStopped(['n3']) }],
   [
     'healthy nodes log it too',
