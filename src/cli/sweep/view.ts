@@ -42,6 +42,7 @@ export function startSweepView(output: Output, clock: Clock = createRealClock())
     },
     levels: (levels) => {
       for (const each of levels) {
+        if (each.faults === null && each.estimatedMs === 0) continue;
         const isDecided = each.result === 'valid' || each.result === 'invalid';
         const text = ` ${each.level}: ${isDecided ? `${each.result}, ` : ''}${levelSize(each)}`;
         if (!printedLevels.has(text)) output.progress([span('dim', 'level '), text]);

@@ -31,11 +31,32 @@ export function headlineOf(sweep: ReportedSweep): Headline {
   const headline = knownHeadline(status, results.system) ?? {
     word: verdict,
     style: verdict,
-    text: verdictText({ ...results, verdict }),
+    text: newViolationsText(sweep) ?? verdictText({ ...results, verdict }),
   };
   const { length } = openFindings(sweep).review;
   if (length === 0) return headline;
   return { ...headline, text: `${headline.text}, ${count(length, 'finding')} for review` };
+}
+
+/** Null unless the sweep has both accepted and new violations. */
+function newViolationsText({ results, gate }: ReportedSweep): string | null {
+  const violations = gate?.findings.filter(({ kind }) => kind === 'violation') ?? [];
+  const { length } = violations.filter((each) => !each.isAccepted);
+  if (gate?.status !== 'invalid' || length === violations.length) return null;
+  return `${count(length, 'new violation')} found in ${results.system}`;
+}
+
+/** Moves the accepted violations behind those that fail the gate. */
+export function withNewFirst<Sweep extends ReportedSweep>(sweep: Sweep): Sweep {
+  const { results, gate, repeats, plans } = sweep;
+  const rank = (violation: SweepViolation): number => Number(isAccepted(idOf(violation), gate));
+  const order = [...results.violations.entries()].sort(([, a], [, b]) => rank(a) - rank(b));
+  return {
+    ...sweep,
+    results: { ...results, violations: order.map(([, violation]) => violation) },
+    repeats: order.map(([index]) => repeats[index] ?? null),
+    plans: order.map(([index]) => plans?.[index] ?? null),
+  };
 }
 
 /** Why the sweep is incomplete, even if all of its findings are accepted. */

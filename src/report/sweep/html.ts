@@ -28,6 +28,7 @@ import {
   OTHERS_TITLE,
   REVIEW_TITLE,
   UNTESTED_TITLE,
+  withNewFirst,
 } from './findings.ts';
 import { pointsSection } from './points-section.ts';
 import { stepLists } from './step-words.ts';
@@ -51,7 +52,8 @@ export interface LinkedSweep extends ReportedSweep {
   readonly resumeCommand?: string | null;
 }
 
-export function sweepPage(sweep: LinkedSweep, assets: PageAssets): string {
+export function sweepPage(stored: LinkedSweep, assets: PageAssets): string {
+  const sweep = withNewFirst(stored);
   const { results } = sweep;
   const { system, violations } = results;
   const { word, style, text } = headlineOf(sweep);

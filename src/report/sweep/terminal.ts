@@ -2,7 +2,12 @@
 
 import { displayWidth } from '../../base/display-width.ts';
 import { count, formatNumber } from '../../base/text.ts';
-import { coverageLimits, levelSize, otherNotes } from '../../sweep/coverage-limits.ts';
+import {
+  type CoverageLimit,
+  coverageLimits,
+  levelSize,
+  otherNotes,
+} from '../../sweep/coverage-limits.ts';
 import { otherIdsOf } from '../../sweep/outcome.ts';
 import { PointLabels } from '../../sweep/point-labels.ts';
 import type { SweepResults, SweepViolation, SweptPoint } from '../../sweep/types.ts';
@@ -24,6 +29,7 @@ import {
   openFindings,
   REVIEW_TITLE,
   UNTESTED_TITLE,
+  withNewFirst,
 } from './findings.ts';
 import {
   actionSummaries,
@@ -63,7 +69,8 @@ const LISTED_MAX = 3;
 const gaps: readonly ShownStatus[] = ['inconclusive', 'pending', 'not-reached'];
 
 /** `isVerbose` lists every point and every similar fault. */
-export function terminalSweep(sweep: PrintedSweep, isVerbose = false): Line[] {
+export function terminalSweep(stored: PrintedSweep, isVerbose = false): Line[] {
+  const sweep = withNewFirst(stored);
   const { results, directory, page, resume, extend } = sweep;
   const labels = new PointLabels(results.points);
   const blocks: Line[][] = [
@@ -120,7 +127,9 @@ function headLines(sweep: ReportedSweep, isVerbose: boolean): Line[] {
       isVerbose,
     ),
     ...reasonHints(sweep.gate).map((text) => [text]),
-    ...coverageLimits(results).map(({ text }) => [span('unknown', 'limit: '), text]),
+    ...coverageLimits(results)
+      .filter((limit) => !isUnrequestedLevel(limit, results))
+      .map(({ text }) => [span('unknown', 'limit: '), text]),
   ];
   return [
     [
@@ -134,6 +143,12 @@ function headLines(sweep: ReportedSweep, isVerbose: boolean): Line[] {
     ],
     ...details.filter((line) => line.length > 0).map((line) => indent(line, 2)),
   ];
+}
+
+/** A level that `--level` left out needs no remedy. The verdict line and the table of levels name it. */
+function isUnrequestedLevel({ code, subject }: CoverageLimit, results: SweepResults): boolean {
+  if (code !== 'level-not-covered' || results.selection.levels === undefined) return false;
+  return results.levels?.some(({ level, isRequired }) => level === subject && !isRequired) ?? false;
 }
 
 function violationLines(

@@ -100,7 +100,9 @@ export function delayedText({ rareFunctions }: SweepResults): string | null {
   return `delayed ${formatNumber(delayed)} of ${count(learned, 'rare function')}`;
 }
 
+/** A level with an accepted violation is `violated` too, although the sweep passes. */
 export function levelResultText({ result }: LevelResult): string {
+  if (result === 'invalid') return 'violated';
   return result === 'not-run' ? 'not run' : result;
 }
 

@@ -3,6 +3,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { applyKnown } from '../../../src/campaign/applied-known.ts';
 import { liveLines } from '../../../src/cli/run/live-view.ts';
 import { RunProgress } from '../../../src/cli/run/progress.ts';
 import type { EventPoint } from '../../../src/faults/vocabulary/point.ts';
@@ -15,6 +16,7 @@ import { stepLists } from '../../../src/report/sweep/step-words.ts';
 import { terminalSweep } from '../../../src/report/sweep/terminal.ts';
 import { confirmationText } from '../../../src/report/sweep/words.ts';
 import { terminalReport } from '../../../src/report/terminal.ts';
+import { outcomeOfSweep } from '../../../src/sweep/outcome.ts';
 import type { SweepResults, SweepViolation } from '../../../src/sweep/types.ts';
 import { runSpec } from '../../support/run-spec.ts';
 import { sampleSweep } from '../../support/sweep-results.ts';
@@ -115,6 +117,47 @@ it('summarises scenarios and events in a terminal', () => {
 
     Files   D"
   `);
+});
+
+it('leads with the violation that is not accepted, and its own command', () => {
+  const [first] = results.violations;
+  const second = { ...first, text: 'NEW', signature: 'set/duplicated' };
+  const both = { ...results, violations: [first, second] };
+  const known = [{ signature: first.signature, reason: 'open', expires: '2999-01-01' }];
+  const gate = applyKnown(outcomeOfSweep(both), { file: 'F', known, today: '2026-06-15' });
+  const gated = { ...sweep, results: both, gate, repeats: ['OLD-REPEAT', 'NEW-REPEAT'] };
+  const lines = terminalSweep({ ...gated, page: null, resume: null, extend: null });
+  const page = sweepPage({ ...gated, linkOf: () => null }, { script: '', style: '' });
+  for (const text of [lines.map(plainText).join('\n'), page]) {
+    expect(text).toMatch(
+      /1 new violation found in shop.*1\. NEW.*NEW-REPEAT.*\(accepted\).*run-2\/plan.json/s,
+    );
+    expect(text.indexOf('OLD-REPEAT')).toBeGreaterThan(text.indexOf('NEW-REPEAT'));
+  }
+});
+
+it('gives no remedy for the levels that --level left out', () => {
+  const core = {
+    level: 'core',
+    result: 'not-run',
+    isRequired: false,
+    faults: null,
+    estimatedMs: 0,
+  };
+  const printed = (selection) => {
+    const passed = { ...results, verdict: 'valid', violations: [], selection, levels: [core] };
+    const lines = terminalSweep({
+      ...sweep,
+      results: passed,
+      page: null,
+      resume: null,
+      extend: null,
+    });
+    return lines.map(plainText).join('\n');
+  };
+  expect(printed({})).toContain('limit: level core was not run');
+  expect(printed({ levels: ['scenarios'] })).not.toContain('limit: level');
+  expect(printed({ levels: ['scenarios'] })).toMatch(/not tested: level core.*core +not run/s);
 });
 
 it('tabulates scenarios, and events against faults', () => {

@@ -87,7 +87,7 @@ it('names unfinished levels, opaque links, suspects and equivalent faults', () =
       (background work)  1 point: 1 passed, 1 equivalent, 1 skipped
 
     Levels
-      core        invalid     4 faults
+      core        violated    4 faults
       equivalent  incomplete  8 of 9 faults tried, about 4 s left
       startup     not run     5,463 faults, about 3 h
       files       not run     faults not counted
