@@ -1,9 +1,13 @@
 // Executes one run for a command: shows its progress and writes its report.
 
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { type Execution, executeRun } from '../../launch/execute.ts';
+import { span } from '../../report/line.ts';
 import type { RunOutcome } from '../../run/types.ts';
 import { saveCode } from '../coverage/code.ts';
 import type { Output } from '../output.ts';
+import { shownPath } from '../shown-path.ts';
 import { storeReport } from './report.ts';
 import { startRunView } from './view.ts';
 
@@ -26,5 +30,9 @@ export async function performRun(output: Output, execution: Execution): Promise<
   } finally {
     view.close();
     storeReport(output, execution.directory, outcome?.results);
+    // A run without a result prints no `Files` line, although its error may refer to a log.
+    const logs = join(execution.directory, 'nodes');
+    if (outcome === undefined && existsSync(logs))
+      output.progress([span('dim', 'logs  '), ` ${shownPath(logs)}`]);
   }
 }
