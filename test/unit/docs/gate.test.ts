@@ -24,15 +24,16 @@ it('has the same steps as the README', () => {
 });
 
 it('shows a config and a known file that load', async () => {
-  const [config, known] = yamlBlocksOf('docs/gate.md');
+  const [config, snapshots, known] = yamlBlocksOf('docs/gate.md');
   const node = { image: 'store', expose: [8080] };
   const folder = projectWith({
     'compose.yaml': JSON.stringify({ services: { kv1: node, kv2: node, kv3: node } }),
-    'ordeal.yaml': config,
+    'ordeal.yaml': config + snapshots.replace(/^(?=.)/gm, '    '),
     'ordeal.known.yaml': known,
   });
   const system = (await loadConfig(join(folder, 'ordeal.yaml'))).systems.get('store');
   expect(system.workloads).toEqual(['register']);
+  expect(system.moments).toMatchObject([{ name: 'snapshot-installed' }]);
   expect(system.recovery).toMatchObject({ isApplication: false, automaticFailover: true });
   expect(readKnownFile(join(folder, 'ordeal.known.yaml'))).toMatchObject([
     { signature: 'stale-read' },
