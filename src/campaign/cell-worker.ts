@@ -5,7 +5,7 @@ import { assert } from '../base/errors.ts';
 import { openRegistry } from '../registry/open.ts';
 import type { RegistrySource } from '../registry/registry.ts';
 import { simulateAndConfirm } from '../search/confirm.ts';
-import { endOfError, endOfResults, withHunted } from './run-end.ts';
+import { endOfError, withHunted } from './run-end.ts';
 import type { CellAnswer, CellJob } from './sim-pool.ts';
 
 const port = parentPort;
@@ -22,7 +22,7 @@ async function perform({ spec, directory, found }: CellJob): Promise<CellAnswer>
       found,
       registry: await opening,
     });
-    return withHunted(endOfResults(results), found?.outcome);
+    return withHunted(results, found?.outcome);
   } catch (error) {
     return endOfError(error);
   }

@@ -22,6 +22,7 @@ import {
   merge,
   mergeRepeated,
   noBetterThan,
+  nondeterminismOfFinding,
   type Outcome,
 } from '../verdict/outcome.ts';
 import { nondeterminismOf } from '../verdict/run-facts.ts';
@@ -34,7 +35,7 @@ import type { RunEnd } from './types.ts';
  */
 const TEXT_MAX = 500;
 
-export function endOfResults(results: RunResults): RunEnd {
+export function endOfResults(results: RunResults): RunEnd & { readonly kind: 'judged' } {
   const [first = null, ...rest] = violationsOf(results);
   const others = rest.map(({ signature, summary }) => ({
     signature,
@@ -44,15 +45,13 @@ export function endOfResults(results: RunResults): RunEnd {
   const otherReasons = results.verdict === 'unknown' ? reasonsOf(results).slice(1) : [];
   const outcome = outcomeOfRun(results);
   const [warnings, findings] = [outcome.limits.map(clipped), outcome.otherFindings.map(clipped)];
-  const nondeterminism = nondeterminismOf(results);
-  const note = first === null || nondeterminism === undefined ? '' : ` (${nondeterminism})`;
   return {
     kind: 'judged',
     verdict: results.verdict,
     signature: first?.signature ?? null,
     ...(others.length === 0 ? {} : { others }),
-    ...storedViolations(outcome, note),
-    text: text + note,
+    ...storedViolations(outcome),
+    text: first === null ? text : withNote(text, nondeterminismOf(results)),
     doubts: [...new Set(results.doubts.map(({ code }) => code))],
     ...(findings.length === 0 ? {} : { findings }),
     ...storedGaps(outcome),
@@ -65,18 +64,25 @@ export function endOfResults(results: RunResults): RunEnd {
   };
 }
 
+function withNote(text: string, note: string | undefined): string {
+  return note === undefined ? text : `${text} (${note})`;
+}
+
+/** A campaign reports no gaps beside a violation, so the violation's text names nondeterminism. */
+function storedFindings(findings: readonly Finding[], outcome: Outcome): readonly Finding[] {
+  return findings.map(clipped).map(({ damage, ...finding }) => ({
+    ...finding,
+    text: withNote(finding.text, nondeterminismOfFinding(finding, outcome)),
+  }));
+}
+
 function clipped<T extends { readonly text: string }>(item: T): T {
   return { ...item, text: clip(item.text, TEXT_MAX) };
 }
 
-/** Empty if `signature` and `others` have all that the gate needs. `note` follows each text. */
-export function storedViolations(
-  outcome: Outcome,
-  note = '',
-): { readonly violations?: readonly Finding[] } {
-  const violations = merge([outcome])
-    .violations.map(clipped)
-    .map((each) => ({ ...each, text: each.text + note }));
+/** Empty if `signature` and `others` have all that the gate needs. */
+export function storedViolations(outcome: Outcome): { readonly violations?: readonly Finding[] } {
+  const violations = storedFindings(merge([outcome]).violations, outcome);
   return violations.some(({ id, faultKinds }) => id ?? faultKinds) ? { violations } : {};
 }
 
@@ -102,7 +108,7 @@ export function endOfSweep(results: SweepResults): RunEnd & { readonly kind: 'ju
     summary: clip(text, TEXT_MAX),
   }));
   const outcome = outcomeOfSweep(results);
-  const findings = findingsOf(outcome).map(({ damage, ...finding }) => clipped(finding));
+  const findings = storedFindings(findingsOf(outcome), outcome);
   const {
     gaps: [gap],
     limits,
@@ -128,7 +134,7 @@ export function endOfSweep(results: SweepResults): RunEnd & { readonly kind: 'ju
 /** For the merged trials of a regression test. */
 export function endOfOutcome(outcome: Outcome): RunEnd {
   const [first] = outcome.violations;
-  const findings = findingsOf(outcome).map(clipped);
+  const findings = storedFindings(findingsOf(outcome), outcome);
   const telling = first ?? outcome.gaps[0] ?? findings[0];
   const codes = new Set(outcome.gaps.map(({ code }) => code));
   return {
@@ -172,19 +178,20 @@ export function outcomeOfEnd(end: RunEnd & { readonly kind: 'judged' }): Outcome
   return noBetterThan(verdict, outcome, text);
 }
 
-/** Adds the results of a hunt's run that did not occur again when that run was stored. */
-export function withHunted(end: RunEnd, hunted: Outcome | undefined): RunEnd {
-  if (end.kind !== 'judged' || hunted === undefined) return end;
-  const stored = outcomeOfEnd(end);
+/** The end of a stored run, with the results that only its earlier run in a hunt had. */
+export function withHunted(results: RunResults, hunted: Outcome | undefined): RunEnd {
+  const end = endOfResults(results);
+  if (hunted === undefined) return end;
+  const stored = outcomeOfRun(results);
   const both = mergeRepeated(hunted, stored);
   if (keysOf(both).every((key) => keysOf(stored).includes(key))) return end;
-  const [first, ...others] = both.violations.map(clipped);
+  const [first, ...others] = storedFindings(both.violations, both);
   return {
     ...end,
     verdict: first === undefined ? 'unknown' : 'invalid',
     signature: first?.signature ?? null,
     others: others.map(({ signature, text }) => ({ signature, summary: text })),
-    text: end.text || clip((first ?? both.gaps[0])?.text ?? '', TEXT_MAX),
+    text: first?.text ?? (end.text || clip(both.gaps[0]?.text ?? '', TEXT_MAX)),
     doubts: [...new Set(both.gaps.map(({ code }) => code))],
     ...storedViolations(both),
     findings: both.otherFindings.map(clipped),

@@ -140,6 +140,14 @@ export function mergeRepeated(earlier: Outcome, later: Outcome): Outcome {
   ]);
 }
 
+/** How a replay of a run with this violation differed, if one did. */
+export function nondeterminismOfFinding(finding: Finding, { gaps }: Outcome): string | undefined {
+  if (finding.kind !== 'violation') return undefined;
+  return gaps.find(
+    ({ code, signatures }) => code === 'nondeterminism' && signatures?.includes(idOf(finding)),
+  )?.text;
+}
+
 export function findingsOf({ violations, otherFindings }: Outcome): readonly Finding[] {
   return [...violations, ...otherFindings];
 }

@@ -7,6 +7,7 @@ import { frameBlob } from '../../../src/campaign/blob-frames.ts';
 import { mergeBlobs } from '../../../src/campaign/merge.ts';
 import { outcomeOfEnd, withHunted } from '../../../src/campaign/run-end.ts';
 import { Submission } from '../../../src/campaign/submission.ts';
+import { resultsOfHistory } from '../../../src/check/history-results.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { judged, planOfSeeds, ran, summaryOf } from './support/campaigns.ts';
 
@@ -19,6 +20,9 @@ const cells = withKnown(plan.cells, applied);
 const stale = judged('invalid', { signature: 'c/stale' });
 const alsoLost = { ...stale, others: [{ signature: 'c/lost', summary: 'lost' }] };
 const alsoDown = { ...stale, doubts: ['no-recovery'] };
+const anomalies = [{ kind: 'stale', summary: 'stale', ops: [] }];
+const staleRun = resultsOfHistory({ c: { verdict: 'invalid', anomalies } }, [], []);
+const passedRun = (...doubts) => resultsOfHistory({ c: { verdict: 'valid' } }, [], doubts);
 const blobOf = (end) =>
   makeBlob({ plan, shard: '1/1', startedAt: '', wallMs: 1, results: [ran(cell.id, end)] });
 
@@ -47,16 +51,16 @@ it("a strict entry of --known fails although the campaign's own entry accepts a 
 });
 
 it.each([
-  ['the same violation', 'known', stale, stale],
-  ['a second violation', 'invalid', alsoLost, stale],
-  ['two violations', 'invalid', alsoLost, judged('unknown')],
-  ['an outage beside a violation', 'unknown', alsoDown, stale],
-  ['an outage', 'unknown', judged('unknown', { doubts: ['no-recovery'] }), judged('valid')],
+  ['the same violation', 'known', stale, staleRun],
+  ['a second violation', 'invalid', alsoLost, staleRun],
+  ['two violations', 'invalid', alsoLost, passedRun({ code: 'faults-met-nothing', text: '' })],
+  ['an outage beside a violation', 'unknown', alsoDown, staleRun],
+  ['an outage', 'unknown', judged('unknown', { doubts: ['no-recovery'] }), passedRun()],
   [
     'an undecided check',
     'valid',
     judged('unknown', { doubts: ['checker-undecided'] }),
-    judged('valid'),
+    passedRun(),
   ],
 ])('a hunt that saw %s before it stored the run is %s', (_, status, hunted, stored) => {
   const results = [ran(cell.id, withHunted(stored, outcomeOfEnd(hunted)))];

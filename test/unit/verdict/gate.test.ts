@@ -92,7 +92,7 @@ describe('a known entry', () => {
       const inSearch = outcomeOfSearch([result], 'complete', [
         { result, outcome: outcomeOfRun(rerun) },
       ]);
-      const inCampaign = outcomeOfEnd(withHunted(endOfResults(rerun), result.outcome));
+      const inCampaign = outcomeOfEnd(withHunted(rerun, result.outcome));
       for (const outcome of [inSearch, inCampaign])
         expect(statusOf(outcome, entry('c/crash', { reasons }))).toBe(status);
     },
