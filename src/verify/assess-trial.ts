@@ -5,11 +5,13 @@ import { PANIC } from '../../checkers/panic.ts';
 import { RECOVERY } from '../../checkers/recovery.ts';
 import { RESTART } from '../../checkers/restart.ts';
 import { mayHideViolation } from '../run/distortions.ts';
-import { showsFinding } from '../run/findings.ts';
+import { findingsShow, showsFinding } from '../run/findings.ts';
 import { outcomeOfRun } from '../run/outcome.ts';
 import type { RunResults } from '../run/types.ts';
 import type { Trial } from '../search/trials/run-trials.ts';
 import { wasOverloaded } from '../verdict/assess/causes.ts';
+import type { Policy } from '../verdict/gate.ts';
+import { gateFindings, matches } from '../verdict/known.ts';
 import { type Finding, idOf, mergeRepeated, type Outcome, PASSED } from '../verdict/outcome.ts';
 import { wasInterrupted } from '../verdict/run-facts.ts';
 import { premisesOf } from './premises.ts';
@@ -36,6 +38,24 @@ export function assessTrial(trial: Trial, reproduction: Reproduction): AssessedT
     return { result: 'failed', reason: null, directory, outcome, isCancelled };
   const reason = obstacleOf(results, whole, reproduction);
   return { result: reason === null ? 'passed' : 'inconclusive', reason, directory, outcome };
+}
+
+/**
+ * An accepted violation that may be the finding in another form: its diagnosis fits both, or it can
+ * mask the finding and has the same entry. Further trials cannot show that it was something else.
+ */
+export function acceptedLookalike(
+  trials: readonly AssessedTrial[],
+  wanted: Reproduction['finding'],
+  { known, today }: Policy,
+): Finding | undefined {
+  const finding: Finding = { ...wanted, kind: 'violation', text: '' };
+  const violations = trials.flatMap(({ outcome }) => outcome.violations);
+  return gateFindings(violations, known, today).find((other) => {
+    if (!other.isAccepted || other.known === null) return false;
+    if (findingsShow([other], wanted) === 'maybe') return true;
+    return mayMask(other, wanted) && matches(other.known, finding);
+  });
 }
 
 function obstacleOf(

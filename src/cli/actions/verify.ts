@@ -2,12 +2,14 @@
 
 import { hostMonotonicMs } from '../../base/clock.ts';
 import { count } from '../../base/text.ts';
+import { policyOf } from '../../campaign/applied-known.ts';
 import { nodeKindOf } from '../../registry/node-kind.ts';
 import { projectFolder } from '../../registry/registry.ts';
 import { span } from '../../report/line.ts';
 import { partsOf } from '../../run/parts.ts';
 import { chooseRuntime } from '../../runtime/choose-runtime.ts';
 import { idOf } from '../../verdict/outcome.ts';
+import { acceptedLookalike } from '../../verify/assess-trial.ts';
 import { lacksRate, rateOf, trialsFor } from '../../verify/confidence.ts';
 import { undecided } from '../../verify/repeat-finding.ts';
 import type { CommandContext } from '../command.ts';
@@ -57,10 +59,11 @@ export async function run(
   const began = hostMonotonicMs();
   const tried = await performTrials(output, subject, { ...options, runtime, needed, measures });
   const durationMs = Math.round(hostMonotonicMs() - began);
-  const verification =
-    isUnrated && tried.answer === 'gone'
-      ? undecided(tried, `${count(needed, 'trial')} ${NO_RATE}`)
-      : tried;
+  const lookalike = acceptedLookalike(tried.trials, finding, policyOf(reporting));
+  const doubt = isUnrated
+    ? `${count(needed, 'trial')} ${NO_RATE}`
+    : lookalike && `${idOf(lookalike)} is accepted, but may be another form of ${idOf(finding)}`;
+  const verification = doubt && tried.answer === 'gone' ? undecided(tried, doubt) : tried;
   const regression = saveResults(subject, measures ? tried.measurement : null, {
     isGone: verification.answer === 'gone',
     savesTest: options.save === 'on',

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { HarnessError } from '../../../src/base/errors.ts';
 import { gate } from '../../../src/verdict/gate.ts';
+import { acceptedLookalike } from '../../../src/verify/assess-trial.ts';
 import { premisesOf } from '../../../src/verify/premises.ts';
 import { repeatFinding } from '../../../src/verify/repeat-finding.ts';
 import { runSpec } from '../../support/run-spec.ts';
@@ -64,6 +65,20 @@ it.each([
   ['another diagnosis', [violated('lost-write'), PASS], 'gone', 'invalid', 3],
 ])('decides after %s', async (_, runs, answer, status, length) => {
   expect(await verify(runs)).toMatchObject({ answer, status, trials: { length } });
+});
+
+it.each([
+  ['an ambiguous id', violated('lost-write-or-stale-read'), 'lost-write-or-stale-read', true],
+  ['an anomaly without a diagnosis', violated(null), 'linearizable/bad', true],
+  ['a crash under an entry for everything', violated(null, 'panic'), null, true],
+  ['a crash with a separate entry', violated(null, 'panic'), 'panic/bad', false],
+  ['another diagnosis', violated('lost-write'), 'linearizable/bad', false],
+])('decides whether accepting %s can hide the finding', async (_, run, signature, hides) => {
+  const { answer, trials } = await verify([run, PASS]);
+  const known = [{ signature, reason: 'open', expires: '2999-01-01', strict: false }];
+  const finding = { signature: 'linearizable/bad', id: 'stale-read' };
+  const lookalike = acceptedLookalike(trials, finding, { known, today: '2026-06-15' });
+  expect([answer, lookalike !== undefined]).toEqual(['gone', hides]);
 });
 
 it.each([
