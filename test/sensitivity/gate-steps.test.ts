@@ -23,6 +23,9 @@ it('shrinks and verifies a second bug while the first is accepted', async () => 
   const { stderr } = await ordealIn(folder, 'shrink latest --attempts 1');
   expect(stderr).toContain(`shrinking ${second};`);
 
+  // The shrunk run is now `latest`.
+  expect(await json('verify latest --budget 1s --save off')).toMatchObject({ id: second });
+
   const verify = `verify ${directory} --confidence 50`;
   expect(await json(verify)).toMatchObject({ exitCode: 1, id: second, answer: 'still-there' });
   plant(first.split('-')[0]);

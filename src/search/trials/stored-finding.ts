@@ -9,6 +9,7 @@ import type { Registry } from '../../registry/registry.ts';
 import { findingsOfRun } from '../../run/findings.ts';
 import { partsOf } from '../../run/parts.ts';
 import { DEFAULT_CHECK_MEMORY_BYTES, DEFAULT_CHECK_TIME_MS } from '../../run/run-checkers.ts';
+import { parseStoredJson } from '../../run/stored-json.ts';
 import { findRun, isRun, RunFile, readStoredRun, type StoredRun } from '../../run/stored-run.ts';
 import type { RunResults, RunSpec } from '../../run/types.ts';
 import { checkPlan, readPlanFile } from '../../spec/plan-file.ts';
@@ -21,7 +22,7 @@ export interface FindingQuery {
   readonly out: string;
   /** A run as for `findRun`, or a sweep. */
   readonly name: string;
-  /** An id or a signature. Default: the first finding. */
+  /** An id or a signature. Default: the first finding, or the one that the run was shrunk for. */
   readonly id?: string | null;
   /** Loads the system of the run in this directory. */
   readonly registryOf: (directory: string) => Promise<Registry>;
@@ -51,8 +52,9 @@ export async function readStoredFinding(query: FindingQuery): Promise<StoredFind
     const run = await readDiagnosedRun(directory, name, registry);
     const findings = findingsOfRun(run.results);
     const listed = violations.filter((each) => each.directory === directory);
-    const main = listed[0] && findingNamed(findings, idOf(listed[0].violation));
-    const finding = id == null ? (main ?? findings[0]) : findingNamed(findings, id);
+    const wanted = id ?? (listed[0] ? idOf(listed[0].violation) : shrunkIdOf(directory));
+    const named = wanted === undefined ? undefined : findingNamed(findings, wanted);
+    const finding = id == null ? (named ?? findings[0]) : named;
     for (const each of findings) ids.add(idOf(each));
     if (finding === undefined) continue;
     const own = listed.find(({ violation }) => findingNamed([finding], idOf(violation)));
@@ -90,6 +92,14 @@ function sourcesOf({ out, name, id }: FindingQuery): Sources {
     .filter(isRun);
   const listed = violations.map(({ directory }) => directory);
   return { directories: [...new Set([...listed, ...others])], violations };
+}
+
+/** A shrunk run may still have other findings, and list one of them first. */
+function shrunkIdOf(directory: string): string | undefined {
+  const path = join(directory, RunFile.shrunk);
+  if (!existsSync(path)) return undefined;
+  const { id, signature } = (parseStoredJson(path) ?? {}) as Partial<Finding>;
+  return id ?? signature;
 }
 
 function findingNamed(findings: readonly Finding[], id: string): Finding | undefined {

@@ -1,5 +1,6 @@
 // Finds the findings of runs and sweeps that earlier releases stored.
 
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { registryForRun } from '../../../../src/cli/run/repeatable-run.ts';
@@ -28,6 +29,20 @@ it('diagnoses a run without changing it, and selects by id or signature', async 
   await expect(read(directory, 'other')).rejects.toMatchObject({
     hint: expect.stringContaining(finding.id),
   });
+});
+
+it('takes the finding that a run was shrunk for', async () => {
+  const { directory, results } = unpack('stored-1362ddd').runs.find(
+    ({ test, results }) => results.verdict === 'invalid' && test.spec.script !== null,
+  );
+  const write = (file, content) => writeFileSync(join(directory, file), JSON.stringify(content));
+  const first = Object.values(results.checkers).find(({ verdict }) => verdict === 'invalid');
+  write('results.json', { ...results, checkers: { ...results.checkers, second: first } });
+  const signature = `second/${first.anomalies[0].kind}`;
+  write('shrunk.json', { signature });
+  expect((await read(directory)).finding.signature).toBe(signature);
+  write('shrunk.json', { id: 'absent' });
+  expect((await read(directory)).finding.id).toContain('stale-read');
 });
 
 slowTest('takes the run of a sweep’s first violation', async () => {
