@@ -53,7 +53,8 @@ it.each(yamlBlocksOf('docs/ci.md'))(
     const published = recipe.jobs
       ? recipe.jobs.sweep.steps.at(-1).with.path.trim().split('\n')
       : recipe['.ordeal'].artifacts.paths;
-    expect(published).toEqual(['junit.xml', 'runs/']);
+    // GitHub follows links, and a directory named `latest` would never be replaced by a newer run.
+    expect(published).toEqual(['junit.xml', 'runs/', ...(recipe.jobs ? ['!runs/latest'] : [])]);
   },
 );
 
