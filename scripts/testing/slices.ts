@@ -3,7 +3,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { FileResult } from './reports.ts';
 
-export const SLICE_COUNT = 24;
+/** An average slice then takes about five minutes, which is what CI's time limit leaves for it. */
+export const SLICE_COUNT = 48;
 
 /** Seconds by file. Outdated values make the slices uneven, but never leave a file out. */
 export type Durations = Readonly<Record<string, number>>;

@@ -163,7 +163,7 @@ describe('a replay', () => {
     expect(asked(replayed)).toEqual(asked(stored));
   });
 
-  it('of a run whose plan was damaged is refused by file and path', async () => {
+  nightlyTest('of a run whose plan was damaged is refused by file and path', async () => {
     await ordeal(words('--time-limit', '2s', '--nemesis', 'kill', '--seed', '6'));
     const path = join(latest(), 'plan.json');
     const plan = JSON.parse(readFileSync(path, 'utf8'));

@@ -156,7 +156,7 @@ describe('a program that reads a changing host file', () => {
     }
   });
 
-  it('keeps a violation of a search that the stored run does not repeat', async () => {
+  nightlyTest('keeps a violation of a search that the stored run does not repeat', async () => {
     const { run, stored } = project();
     const { exitCode, stdout } = await run('fails-once', 'none', '--seeds', '1');
     expect(exitCode).toBe(1);
@@ -172,7 +172,7 @@ describe('a program that reads a changing host file', () => {
     });
   });
 
-  it('counts a violation that only the stored run of a search has', async () => {
+  nightlyTest('counts a violation that only the stored run of a search has', async () => {
     const { folder, config, run } = project();
     const later = readFileSync(config, 'utf8').replace("'0' : '777777'", "'777777' : '0'");
     writeFileSync(config, later);

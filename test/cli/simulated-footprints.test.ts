@@ -62,17 +62,21 @@ it('counts a POST as a read only if it returns data and no write follows', LONG,
   expect(footprints.skipped).toMatchObject([{ name: 'POST /search/{id} (no write seen)' }]);
 });
 
-it('sees work after a 202, a second table, and a write that does not recur', LONG, async () => {
-  const { verdict, footprints } = await sweep('indirect --level core');
-  expect([verdict, footprints.swept]).toEqual(['unknown', ['accepted', 'joined', 'queued']]);
-  expect(idsOf(footprints.untested)).toEqual(['untested:once']);
-  expect(footprints.skipped.map(({ name }) => name)).toContain('INSERT INTO audit');
-  expect(idsOf(footprints.review)).toEqual([
-    'apparent-success:accepted',
-    'no-timeout:app-to-db',
-    'partly-doubled:notes',
-  ]);
-});
+nightlyTest(
+  'sees work after a 202, a second table, and a write that does not recur',
+  LONG,
+  async () => {
+    const { verdict, footprints } = await sweep('indirect --level core');
+    expect([verdict, footprints.swept]).toEqual(['unknown', ['accepted', 'joined', 'queued']]);
+    expect(idsOf(footprints.untested)).toEqual(['untested:once']);
+    expect(footprints.skipped.map(({ name }) => name)).toContain('INSERT INTO audit');
+    expect(idsOf(footprints.review)).toEqual([
+      'apparent-success:accepted',
+      'no-timeout:app-to-db',
+      'partly-doubled:notes',
+    ]);
+  },
+);
 
 nightlyTest(
   'finds out that a row is optional, even if its write is not selected',
@@ -89,7 +93,7 @@ nightlyTest(
 
 const MONEY = '--config ../money/ordeal.yaml --level core';
 
-it('finds half a transfer, a double charge and a stale cache', LONG, async () => {
+nightlyTest('finds half a transfer, a double charge and a stale cache', LONG, async () => {
   const { violations } = await sweep(`broken ${MONEY}`);
   const found = violations.map(({ signature, isConfirmed, damage }) => [
     signature,
@@ -107,10 +111,14 @@ it('finds half a transfer, a double charge and a stale cache', LONG, async () =>
   ]);
 });
 
-it('passes a whole transfer, a charge with a key and a checked invalidation', LONG, async () => {
-  const { verdict, footprints } = await sweep(`correct ${MONEY}`);
-  expect([verdict, footprints.swept]).toEqual(['valid', ['transfer', 'gift', 'reset']]);
-});
+nightlyTest(
+  'passes a whole transfer, a charge with a key and a checked invalidation',
+  LONG,
+  async () => {
+    const { verdict, footprints } = await sweep(`correct ${MONEY}`);
+    expect([verdict, footprints.swept]).toEqual(['valid', ['transfer', 'gift', 'reset']]);
+  },
+);
 
 nightlyTest('omits a read that would do the work of its request', LONG, async () => {
   const { verdict, footprints } = await sweep(`disturbed ${MONEY}`);

@@ -64,7 +64,7 @@ describe('a generated plan', () => {
     expect(kinds.sort().join()).toBe('connection,http,kill,partition,pause,recreate,restart');
   });
 
-  it('does not cure a dead pool with an upgrade', async () => {
+  nightlyTest('does not cure a dead pool with an upgrade', async () => {
     const versions = [{ name: 'v1' }, { name: 'v2', services: { app: { environment: { V: 2 } } } }];
     const system = { versions, nodes: ['app', 'store'], recoverWithin: '8s' };
     const { anomaly } = await run(project('dead-pool', { system }), KILLS.with(1, 'upgrade,kill'));
@@ -106,7 +106,7 @@ describe('after the last fault', () => {
     expect((await startOrdeal(['check', 'latest'], {}, folder)).exitCode).toBe(1);
   });
 
-  it('an application that recovers and then dies is invalid', async () => {
+  nightlyTest('an application that recovers and then dies is invalid', async () => {
     const { anomaly } = await run(project('dies-later'), KILL_STORE.with(-1, '12s'));
     expect(anomaly.summary).toMatch(/f1 \(kill store\).*out of connections/);
   });
@@ -122,7 +122,7 @@ describe('after the last fault', () => {
     ]);
   });
 
-  it('a written plan that never lets the system serve is unknown', async () => {
+  nightlyTest('a written plan that never lets the system serve is unknown', async () => {
     const plan = planned(...[1, 3, 5, 7].map((at) => kill(`f${at}`, 'store', at * 1_000)));
     const { verdict, doubts } = await run(project('slow-recovery'), plan);
     expect(verdict).toBe('unknown');
@@ -163,7 +163,7 @@ describe('a crash under a fault', () => {
     expect([verdict, doubts[0].text]).toEqual(['unknown', expect.stringContaining('in a row')]);
   });
 
-  it('is invalid if it repeats, although no check observes the service', async () => {
+  nightlyTest('is invalid if it repeats, although no check observes the service', async () => {
     const system = { recoverWithin: '8s', checks: { added: { ...FINISHED, get: '/added' } } };
     const { anomaly } = await run(project('crash-loop', { restart: 'always', system }), KILL_STORE);
     expect(anomaly.kind).toBe('crash-loop');
@@ -224,7 +224,7 @@ describe('a database', () => {
 });
 
 describe('bad input', () => {
-  it('a service that never stays up ends the run with its error', async () => {
+  nightlyTest('a service that never stays up ends the run with its error', async () => {
     const { exitCode, error } = await run(project('never-starts', { restart: 'always' }), KILLS);
     expect(exitCode).toBe(254);
     expect(error.message).toMatch(/worker.*unreadable state/s);

@@ -47,7 +47,7 @@ function runs(): readonly string[] {
 }
 
 describe('run --seeds', () => {
-  it('says where all that failed is outside of the promise', async () => {
+  nightlyTest('says where all that failed is outside of the promise', async () => {
     const args = ['run', 'redlock', '--runtime', 'sim', '--seeds', '2', '--seed', '1'];
     const asked = ['--bug', 'free-anything', '--nemesis', 'clock', ...inFolder];
     const { stdout } = await ordeal([...args, ...asked]);
@@ -71,7 +71,7 @@ describe('run --seeds', () => {
     );
   });
 
-  it('finds the same with two threads as with one', async () => {
+  nightlyTest('finds the same with two threads as with one', async () => {
     const words = ['run', 'raft-kv', '--runtime', 'sim', '--time-limit', '3s', '--seed', '5'];
     const [one, two] = await Promise.all(
       ['1', '2'].map((jobs) =>
@@ -113,21 +113,24 @@ describe('a swarm', () => {
     expect(JSON.parse(replayed.stdout).comparison).toMatchObject({ same: true });
   });
 
-  it('shows it of every failing seed, and of the run that its command repeats', async () => {
-    const { stdout } = await ordeal([...words, ...inFolder]);
-    const [, failed = ''] = /^lost-write-or-stale-read {2}\d seeds?: (.*)$/m.exec(stdout) ?? [];
-    const told = [...stdout.matchAll(/^ {2}seed (\d+): .*; faults .*; latency .*; sync .*$/gm)];
-    expect(told.map(([, seed]) => seed).join(', ')).toBe(failed);
-    const [, repeat = ''] = /^ {2}Repeat {2}npx --no ordeal (.*)$/m.exec(stdout) ?? [];
-    const [, files = ''] = /^ {2}Files {3}(.*)$/m.exec(stdout) ?? [];
-    expect(repeat).toContain('--world swarm');
-    const again = await ordeal([...repeat.split(' '), '--json', ...inFolder]);
-    expect(again.stderr).toContain(`sample ${told[0]?.[0].replace(/^ +seed \d+: /, '')}`);
-    const { directory } = JSON.parse(again.stdout);
-    const history = (path: string): string =>
-      readFileSync(join(realpathSync(path), 'history.jsonl'), 'utf8');
-    expect(history(directory)).toBe(history(files));
-  });
+  nightlyTest(
+    'shows it of every failing seed, and of the run that its command repeats',
+    async () => {
+      const { stdout } = await ordeal([...words, ...inFolder]);
+      const [, failed = ''] = /^lost-write-or-stale-read {2}\d seeds?: (.*)$/m.exec(stdout) ?? [];
+      const told = [...stdout.matchAll(/^ {2}seed (\d+): .*; faults .*; latency .*; sync .*$/gm)];
+      expect(told.map(([, seed]) => seed).join(', ')).toBe(failed);
+      const [, repeat = ''] = /^ {2}Repeat {2}npx --no ordeal (.*)$/m.exec(stdout) ?? [];
+      const [, files = ''] = /^ {2}Files {3}(.*)$/m.exec(stdout) ?? [];
+      expect(repeat).toContain('--world swarm');
+      const again = await ordeal([...repeat.split(' '), '--json', ...inFolder]);
+      expect(again.stderr).toContain(`sample ${told[0]?.[0].replace(/^ +seed \d+: /, '')}`);
+      const { directory } = JSON.parse(again.stdout);
+      const history = (path: string): string =>
+        readFileSync(join(realpathSync(path), 'history.jsonl'), 'utf8');
+      expect(history(directory)).toBe(history(files));
+    },
+  );
 });
 
 describe('a hunt', () => {
@@ -156,7 +159,7 @@ it('a hunt goes on from the corpus of the last one, and says what it left out', 
   expect(JSON.parse(other.stdout).corpus).toMatchObject({ read: 0, damaged: 1 });
 });
 
-it('a hunt in a system without moments and invariants says what it lacks', async () => {
+nightlyTest('a hunt in a system without moments and invariants says what it lacks', async () => {
   const config = join(root, 'examples/my-raft/ordeal.config.ts');
   const words = ['hunt', 'my-raft', '--config', config, '--bug', 'stale-reads', '--bail'];
   const { exitCode, stderr } = await ordeal([...words, '--seed', '1', ...inFolder]);
@@ -179,7 +182,7 @@ describe('an interrupted search', () => {
     return child;
   }
 
-  it('keeps and tells what it had found', async () => {
+  nightlyTest('keeps and tells what it had found', async () => {
     const { exitCode, stdout, stderr } = await interrupted(hunt);
     expect(stderr).toContain('interrupted: saving the results so far');
     expect(exitCode, stderr).toBe(1);
@@ -251,7 +254,7 @@ describe('replay', () => {
     }
   });
 
-  it('of a run by another version names that version', async () => {
+  nightlyTest('of a run by another version names that version', async () => {
     const copy = copyOfRun('other-version');
     edit(join(copy, 'test.json'), (text) =>
       text.replace(/"version": "[^"]+"/, '"version": "9.8.7"'),

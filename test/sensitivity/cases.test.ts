@@ -47,7 +47,7 @@ describe('a failover that loses data', () => {
     expect(run.topology).toEqual({ kind: 'leader', source: 'writes', leaders: ['n1'] });
   });
 
-  it('slow-failover: fails a campaign, which waits for it', async () => {
+  nightlyTest('slow-failover: fails a campaign, which waits for it', async () => {
     const { exitCode, junit } = await gate('slow-failover');
     expect(exitCode, junit).toBe(1);
     expect(junit).toMatch(/<failure.*list-append/s);
@@ -69,7 +69,7 @@ describe('one broken node', () => {
     expect(run.summaries).toContain('n3');
   });
 
-  it('diverged-replica: gets a final read', async () => {
+  nightlyTest('diverged-replica: gets a final read', async () => {
     const flags = '--rate 15 --time-limit 10s --keys 1 --concurrency 9';
     const run = await simulate(`diverged-replica ${restart} ${flags}`);
     expectViolation(run, LOST_ELEMENT);
