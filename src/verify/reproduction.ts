@@ -1,6 +1,7 @@
 // Takes the plan, the premises and the measured rates of a finding from its stored run.
 
 import { join } from 'node:path';
+import { readHistoryFile } from '../history/jsonl.ts';
 import { partsOf } from '../run/parts.ts';
 import { RunFile } from '../run/stored-run.ts';
 import type { RunSpec } from '../run/types.ts';
@@ -29,10 +30,19 @@ export function reproductionOf(stored: StoredFinding): Reproduction {
 
 /** Writes out what the seed has chosen, so that other seeds get the same faults and conditions. */
 function writtenSpec({ run, registry }: StoredFinding): RunSpec {
-  const { exploration: _exploration, ...spec } = run.test.spec;
+  const { exploration, ...spec } = run.test.spec;
   const { system } = partsOf(spec, registry);
   const plan = readPlanFile(join(run.directory, RunFile.plan), { ...spec, system });
-  return { ...spec, plan, profile: spec.profile && profileOf(spec), stopOnViolation: false };
+  // A sweep ends a run without faults long before its time limit, but nothing would end a trial.
+  const timeLimitMs = exploration && plan.length === 0 ? lengthMsOf(run) : spec.timeLimitMs;
+  const profile = spec.profile && profileOf(spec);
+  return { ...spec, plan, timeLimitMs, profile, stopOnViolation: false };
+}
+
+/** On the cluster's clock, which in a simulation is not that of `durationsMs`. */
+function lengthMsOf({ directory, test }: StoredFinding['run']): number {
+  const last = readHistoryFile(join(directory, RunFile.history)).at(-1);
+  return last === undefined ? test.spec.timeLimitMs : Math.ceil(last.time / 1e9) * 1_000;
 }
 
 /** A sweep reports the faults because they failed once, so that cluster does not count. */

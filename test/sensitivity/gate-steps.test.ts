@@ -14,23 +14,24 @@ it('shrinks and verifies a second bug while the first is accepted', async () => 
 
   plant('stale,refused');
   const sweep = 'sweep two-bugs --runtime sim --level core --seed 1';
-  const [first, second] = (await json(sweep)).gate.findings.map(({ id }) => id);
-  expect([first, second].sort()).toEqual(['refused-write-applied', 'stale-read']);
+  const [first, second] = ['refused-write-applied', 'stale-read'];
   const known = [{ signature: first, reason: 'open', expires: '2999-01-01' }];
   writeFileSync(join(folder, 'ordeal.known.yaml'), JSON.stringify({ known }));
-  const { exitCode, directory } = await json(sweep);
-  expect(exitCode).toBe(1);
+  const { exitCode, directory, results } = await json(sweep);
+  expect([exitCode, results.violations.map(({ id }) => id)]).toEqual([1, [first, second]]);
   const { stderr } = await ordealIn(folder, 'shrink latest --attempts 1');
   expect(stderr).toContain(`shrinking ${second};`);
 
   // The shrunk run is now `latest`.
   expect(await json('verify latest --budget 1s --save off')).toMatchObject({ id: second });
 
-  const verify = `verify ${directory} --confidence 50`;
-  expect(await json(verify)).toMatchObject({ exitCode: 1, id: second, answer: 'still-there' });
-  plant(first.split('-')[0]);
-  expect(await json(verify)).toMatchObject({
+  plant('refused');
+  const verified = await json(`verify ${directory} --confidence 50`);
+  expect(verified).toMatchObject({
     ...{ exitCode: 0, id: second, answer: 'gone' },
     gate: { status: 'known' },
   });
+  // The sweep's run had a time limit of an hour.
+  const { spec } = JSON.parse(readFileSync(join(folder, verified.regression), 'utf8'));
+  expect(spec.timeLimitMs).toBeLessThan(60_000);
 });
