@@ -357,6 +357,7 @@ export const layers: readonly Layer[] = [
       'checkers/recovery.ts',
       'checkers/restart.ts',
       'src/faults/capabilities.ts',
+      'src/history/jsonl.ts',
       'src/launch/execute.ts',
       'src/run/',
       'src/search/simulate.ts',
