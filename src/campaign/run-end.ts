@@ -146,6 +146,7 @@ export function endOfOutcome(outcome: Outcome): RunEnd {
     doubts: [...codes, ...(outcome.ending === 'interrupted' ? [outcome.ending] : [])],
     ...storedGaps(outcome),
     ...(!outcome.isWhole && { isPartial: true }),
+    ...(outcome.limits.length > 0 && { warnings: outcome.limits.map(clipped) }),
     operations: 0,
     latencyMs: null,
   };

@@ -68,10 +68,12 @@ async function runOne(state: SweepState, regression: Regression): Promise<void> 
   state.gaps.setOfFault(`regression ${name}`, gaps.slice(0, closable));
   state.gaps.add(...gaps.slice(closable), ...unconfirmed);
   const runs = trials.flatMap((trial) => (trial.directory ? basename(trial.directory) : []));
-  state.regressions.set(name, { name, digest, result: RESULTS[answer], runs });
-  if (answer === 'gone')
+  for (const limit of outcome.limits) state.warnings.add(limit);
+  const result = outcome.limits.length > 0 ? 'inconclusive' : RESULTS[answer];
+  state.regressions.set(name, { name, digest, result, runs });
+  if (result === 'passed')
     state.notes.add(`the regression test ${name} passed ${count(needed, 'trial')}`);
-  if (answer === 'still-there') state.notes.add(`the regression test ${name} failed`);
+  if (result === 'failed') state.notes.add(`the regression test ${name} failed`);
   state.announce(state.violations.all.filter(({ run }) => runs.includes(run)));
 }
 

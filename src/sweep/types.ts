@@ -210,6 +210,7 @@ export interface SweepWarning extends Omit<RunWarning, 'code'> {
     | 'races-omitted'
     | 'race-not-reached'
     | 'regression-skipped'
+    | 'regression-ambiguous'
     | 'points-not-swept'
     | 'start-abandoned';
 }

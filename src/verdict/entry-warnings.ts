@@ -1,5 +1,6 @@
 // Warnings about known entries that accept more, or less, than their author may expect.
 
+import { hypothesesOf } from '../../checkers/diagnosis/hypotheses.ts';
 import { type GatedFinding, isBroad, type KnownFailure, labelOf, matches } from './known.ts';
 import type { Limit } from './limits.ts';
 import { idOf } from './outcome.ts';
@@ -29,7 +30,9 @@ function broadEntry(entry: KnownFailure, accepted: readonly GatedFinding[]): rea
 
 function ambiguous(finding: GatedFinding, entries: readonly KnownFailure[]): readonly Limit[] {
   const { known, alsoFits = [] } = finding;
-  const unlisted = alsoFits.filter((id) => entries.every(({ signature }) => signature !== id));
+  const hypotheses = hypothesesOf(idOf(finding));
+  const fitting = new Set([...(hypotheses.length > 1 ? hypotheses : []), ...alsoFits]);
+  const unlisted = [...fitting].filter((id) => entries.every(({ signature }) => signature !== id));
   if (known === null || isBroad(known, finding) || unlisted.length === 0) return [];
   const subject = idOf(finding);
   const text = `some anomalies that were accepted as ${subject} also fit ${unlisted.join(' or ')}`;

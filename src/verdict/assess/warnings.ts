@@ -21,6 +21,7 @@ const scopes: Readonly<Partial<Record<SweepWarning['code'], Scope>>> = {
   'rule-untested': 'workload',
   'check-warning': 'workload',
   'regression-skipped': 'attempt',
+  'regression-ambiguous': 'attempt',
   'scenario-not-reached': 'attempt',
   'race-not-reached': 'attempt',
   'repeats-finding': 'attempt',

@@ -1,9 +1,12 @@
 import { expect, it } from 'vitest';
 import { HarnessError } from '../../../src/base/errors.ts';
+import { endOfOutcome, outcomeOfEnd } from '../../../src/campaign/run-end.ts';
 import { gate } from '../../../src/verdict/gate.ts';
+import { limitsClause } from '../../../src/verdict/limits.ts';
 import { acceptedLookalike } from '../../../src/verify/assess-trial.ts';
 import { premisesOf } from '../../../src/verify/premises.ts';
 import { repeatFinding } from '../../../src/verify/repeat-finding.ts';
+import { ambiguitiesOf } from '../../../src/verify/run-regression.ts';
 import { runSpec } from '../../support/run-spec.ts';
 
 const plan = [
@@ -79,6 +82,22 @@ it.each([
   const finding = { signature: 'linearizable/bad', id: 'stale-read' };
   const lookalike = acceptedLookalike(trials, finding, { known, today: '2026-06-15' });
   expect([answer, lookalike !== undefined]).toEqual(['gone', hides]);
+});
+
+it.each([
+  ['an ambiguous id', [violated('lost-write-or-stale-read'), PASS], true],
+  ['an anomaly without a diagnosis', [violated(null), PASS], true],
+  ['another diagnosis', [violated('lost-write'), PASS], false],
+  ['a crash', [violated(null, 'panic'), PASS], false],
+  ['the finding itself', [violated('lost-write-or-stale-read'), FAIL], false],
+])('says in a gate whether %s leaves a regression test undecided', async (_, runs, isOpen) => {
+  const verification = await verify(runs);
+  const finding = { signature: 'linearizable/bad', id: 'stale-read' };
+  const limits = ambiguitiesOf({ name: 'old', finding }, verification);
+  const stored = JSON.parse(JSON.stringify(endOfOutcome({ ...verification.outcome, limits })));
+  expect(limitsClause(outcomeOfEnd(stored).limits)).toBe(
+    isOpen ? 'not tested: regression test old' : null,
+  );
 });
 
 it.each([
