@@ -2,13 +2,14 @@
 
 import { type ConfigDraft, DOCS } from '../config/draft-config.ts';
 import { type Line, span } from '../report/line.ts';
+import { commandLine } from '../report/repeat-command.ts';
 
 export function nextSteps(
   { name, system, hasClient, isCluster, isApplication }: ConfigDraft,
   missingPackages: readonly string[],
 ): readonly Line[] {
-  const ordeal = (command: string, flags: string, purpose: string): Line => [
-    span('command', `npx --no ordeal ${command} ${system}${flags}`),
+  const ordeal = (command: string, flags: readonly string[], purpose: string): Line => [
+    span('command', commandLine([command, system, ...flags])),
     ` ${purpose}`,
   ];
   const install = span('command', `npm install --save-dev ${missingPackages.join(' ')}`);
@@ -18,10 +19,10 @@ export function nextSteps(
   return [
     ...(hasClient ? [] : [[`add ${lacking} to ${name}; until then, only recovery is checked`]]),
     ...(missingPackages.length === 0 ? [] : [[install, ' to install the client’s dependencies']]),
-    ordeal('validate', '', 'to check the config'),
-    ordeal('run', '', 'for a first test under faults'),
-    ordeal('sweep', ` --level ${isCluster ? 'scenarios' : 'core'}`, 'to gate pull requests'),
-    ordeal('sweep', ' --budget 1h', 'every night'),
+    ordeal('validate', [], 'to check the config'),
+    ordeal('run', [], 'for a first test under faults'),
+    ordeal('sweep', ['--level', isCluster ? 'scenarios' : 'core'], 'to gate pull requests'),
+    ordeal('sweep', ['--budget', '1h'], 'every night'),
     [`read ${DOCS}/${guide} for each step, and what to do with a finding`],
   ];
 }
