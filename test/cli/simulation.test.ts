@@ -306,6 +306,17 @@ describe('shrink', () => {
     expect(realpathSync(shrunkFrom)).toBe(failing);
   });
 
+  nightlyTest('keeps the chosen finding if it has no diagnosis, and is not the first', async () => {
+    const json = async (words) =>
+      JSON.parse((await ordeal([...words.split(' '), '--json', ...inFolder])).stdout);
+    const bug = '--workload atomic-commit --bug unilateral-abort --time-limit 3s --rate 30';
+    const ran = await json(`run two-phase-commit --runtime sim ${bug} --world swarm --seed 11`);
+    const second = ran.gate.findings[1].signature;
+    const shrunk = await json(`shrink ${ran.directory} --id ${second} --attempts 1`);
+    expect(shrunk.signature).toBe(second);
+    expect((await json(`verify ${shrunk.directory} --budget 1s --save off`)).id).toBe(second);
+  });
+
   it('does not take the limit of a run in real time', async () => {
     const { exitCode, stderr } = await ordeal(['shrink', failing, '--budget', '1m', ...inFolder]);
     expect(exitCode).toBe(254);

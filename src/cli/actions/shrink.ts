@@ -231,9 +231,11 @@ async function store(
     keepMessages: true,
   });
   const { attempts } = shrunk;
-  const id = counterpartOf(finding, findingsOfRun(outcome.results))?.id;
+  const { signature, id } = counterpartOf(finding, findingsOfRun(outcome.results)) ?? {};
+  // Without an id, only the signature tells `verify` which finding the run was shrunk for.
+  const own = id === undefined ? signature : undefined;
   const report = {
-    signature: signatureOf(outcome.results) ?? finding.signature,
+    signature: own ?? signatureOf(outcome.results) ?? finding.signature,
     ...(id !== undefined && { id }),
     before: sizeOf(spec),
     after: sizeOf(shrunk.spec),
