@@ -1,5 +1,6 @@
 // Takes the plan, the premises and the measured rates of a finding from its stored run.
 
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { readHistoryFile } from '../history/jsonl.ts';
 import { partsOf } from '../run/parts.ts';
@@ -41,7 +42,8 @@ function writtenSpec({ run, registry }: StoredFinding): RunSpec {
 
 /** On the cluster's clock, which in a simulation is not that of `durationsMs`. */
 function lengthMsOf({ directory, test }: StoredFinding['run']): number {
-  const last = readHistoryFile(join(directory, RunFile.history)).at(-1);
+  const path = join(directory, RunFile.history);
+  const last = existsSync(path) ? readHistoryFile(path).at(-1) : undefined;
   return last === undefined ? test.spec.timeLimitMs : Math.ceil(last.time / 1e9) * 1_000;
 }
 

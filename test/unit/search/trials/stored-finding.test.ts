@@ -1,10 +1,11 @@
 // Finds the findings of runs and sweeps that earlier releases stored.
 
-import { writeFileSync } from 'node:fs';
+import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { registryForRun } from '../../../../src/cli/run/repeatable-run.ts';
 import { readStoredFinding } from '../../../../src/search/trials/stored-finding.ts';
+import { reproductionOf } from '../../../../src/verify/reproduction.ts';
 import { slowTest } from '../../../support/tiers.ts';
 import { readJson, unpack } from '../../compatibility/released.ts';
 
@@ -43,6 +44,17 @@ it('takes the finding that a run was shrunk for', async () => {
   expect((await read(directory)).finding.signature).toBe(signature);
   write('shrunk.json', { id: 'absent' });
   expect((await read(directory)).finding.id).toContain('stale-read');
+});
+
+it('keeps the time limit of a run without faults whose history was removed', async () => {
+  const { directory } = unpack('stored-1362ddd').runs.find(
+    ({ results }) => results.verdict === 'invalid',
+  );
+  const stored = await read(directory);
+  stored.run.test.spec.exploration = {};
+  writeFileSync(join(directory, 'plan.json'), '[]');
+  rmSync(join(directory, 'history.jsonl'));
+  expect(reproductionOf(stored).spec.timeLimitMs).toBe(stored.spec.timeLimitMs);
 });
 
 slowTest('takes the run of a sweep’s first violation', async () => {
