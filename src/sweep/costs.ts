@@ -78,11 +78,18 @@ export class Costs {
         starts * start +
         (this.#isSimulated ? 0 : idleMs);
       const count = faults.filter((fault) => fault.group === group).length;
-      // Only events use several clusters at once.
-      const turns = group === 'events' ? count / this.#jobs : count;
+      const turns = group === 'events' ? count / this.#eventSpeedUp : count;
       return count === 0 ? 0 : start + turns * (this.#faults.get(group)?.value ?? guess);
     });
     return Math.round(Math.max(...times, times.reduce((a, b) => a + b) / this.#parallel));
+  }
+
+  /**
+   * Only events use several clusters at once. The first scenario runs alone, so the measurements
+   * include the cost of sharing the machine only once every job could have added one.
+   */
+  get #eventSpeedUp(): number {
+    return (this.#faults.get('events')?.size ?? 0) > this.#jobs ? this.#jobs : this.#parallel;
   }
 }
 
@@ -93,6 +100,10 @@ class Median {
 
   add(value: number): void {
     if (this.#samples.push(value) > SAMPLES_MAX) this.#samples.shift();
+  }
+
+  get size(): number {
+    return this.#samples.length;
   }
 
   get value(): number | null {
