@@ -65,7 +65,7 @@ export const campaignOptions = {
     summary: 'parallel Docker or process runs',
     parse: wholeNumber(1, 64),
     initial: null,
-    shown: '1; up to 6 in a sweep of events',
+    shown: '1; up to 8 in a sweep of events',
   }),
   retries: valueRow({
     group: WHAT,
