@@ -14,6 +14,9 @@ import { idOf } from '../verdict/outcome.ts';
 import { premisesOf } from './premises.ts';
 import type { Measurement, Reproduction } from './types.ts';
 
+/** Operations start at random times, so without a margin half of the trials would have too few. */
+const OPERATIONS_MARGIN = 2;
+
 export function reproductionOf(stored: StoredFinding): Reproduction {
   const { run, finding } = stored;
   const spec = writtenSpec(stored);
@@ -40,11 +43,17 @@ function writtenSpec({ run, registry }: StoredFinding): RunSpec {
   return { ...spec, plan, timeLimitMs, profile, stopOnViolation: false };
 }
 
-/** On the cluster's clock, which in a simulation is not that of `durationsMs`. */
-function lengthMsOf({ directory, test }: StoredFinding['run']): number {
+/**
+ * Long enough for the run's time and for its operations, which a sweep sends without a rate limit.
+ * The time is on the cluster's clock, which in a simulation is not that of `durationsMs`.
+ */
+function lengthMsOf({ directory, test, results }: StoredFinding['run']): number {
+  const { rate, timeLimitMs } = test.spec;
   const path = join(directory, RunFile.history);
   const last = existsSync(path) ? readHistoryFile(path).at(-1) : undefined;
-  return last === undefined ? test.spec.timeLimitMs : Math.ceil(last.time / 1e9) * 1_000;
+  if (last === undefined) return timeLimitMs;
+  const loadSeconds = rate ? (OPERATIONS_MARGIN * results.operations.invoked) / rate : 0;
+  return Math.ceil(Math.max(last.time / 1e9, loadSeconds)) * 1_000;
 }
 
 /** A sweep reports the faults because they failed once, so that cluster does not count. */

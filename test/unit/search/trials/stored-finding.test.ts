@@ -57,6 +57,24 @@ it('keeps the time limit of a run without faults whose history was removed', asy
   expect(reproductionOf(stored).spec.timeLimitMs).toBe(stored.spec.timeLimitMs);
 });
 
+it.each([
+  ['its length', 100, 7_000],
+  ['twice the time that its operations take at the rate', 5, 50_000],
+  ['its length if the rate is unlimited', null, 7_000],
+  ['its length if the rate is 0', 0, 7_000],
+])('gives the trials of a sweep’s run without faults %s', async (_, rate, timeLimitMs) => {
+  const { directory } = unpack('stored-1362ddd').runs.find(
+    ({ results }) => results.verdict === 'invalid',
+  );
+  const stored = await read(directory);
+  Object.assign(stored.run.test.spec, { exploration: {}, rate });
+  stored.run.results.operations.invoked = 125;
+  const last = { index: 0, time: 6.5e9, type: 'invoke', process: 0, f: 'read' };
+  writeFileSync(join(directory, 'plan.json'), '[]');
+  writeFileSync(join(directory, 'history.jsonl'), `${JSON.stringify(last)}\n`);
+  expect(reproductionOf(stored).spec.timeLimitMs).toBe(timeLimitMs);
+});
+
 slowTest('takes the run of a sweep’s first violation', async () => {
   const { folder, printed } = unpack('stored-da5d940');
   const { directory, results } = printed('sweep-finished');
