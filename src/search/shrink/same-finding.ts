@@ -9,6 +9,8 @@ import { type Finding, idOf } from '../../verdict/outcome.ts';
  */
 export function counterpartOf(wanted: Finding, findings: readonly Finding[]): Finding | undefined {
   return (
+    // Another finding of the run can share its signature, or one of its hypotheses.
+    findings.find((each) => idOf(each) === idOf(wanted)) ??
     findings.find((each) => findingsShow([each], wanted) === 'yes') ??
     findings.find(
       ({ alsoFits, ...each }) => each.id !== undefined && findingsShow([each], wanted) === 'maybe',

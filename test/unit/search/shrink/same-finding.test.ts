@@ -1,7 +1,7 @@
 // Which simulated candidates count as the same bug.
 
 import { expect, it } from 'vitest';
-import { sameFindingAs } from '../../../../src/search/shrink/same-finding.ts';
+import { counterpartOf, sameFindingAs } from '../../../../src/search/shrink/same-finding.ts';
 
 const signature = 'linearizable/nonlinearizable';
 const stale = { signature, id: 'stale-read' };
@@ -27,4 +27,11 @@ it('an unclassified anomaly does not shrink to the stale read beside it', () => 
   const isSame = sameFindingAs({ signature }, [stale, { signature }]);
   expect(isSame(signature, [stale])).toBe(false);
   expect(isSame(signature, [stale, { signature }])).toBe(true);
+});
+
+it.each([
+  ['an unclassified anomaly', { signature }],
+  ['a tie', { signature, id: 'lost-write-or-stale-read' }],
+])('takes %s itself as its counterpart, not an earlier finding that fits it', (_, wanted) => {
+  expect(counterpartOf(wanted, [stale, wanted])).toBe(wanted);
 });
