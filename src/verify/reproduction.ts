@@ -23,7 +23,7 @@ export function reproductionOf(stored: StoredFinding): Reproduction {
   const recorded = readRecurrences(run.directory, idOf(finding));
   return {
     finding: { signature: finding.signature, ...(finding.id && { id: finding.id }) },
-    premises: premisesOf(spec.plan ?? [], run.results),
+    premises: [...premisesOf(spec.plan ?? [], run.results), ...unplannedOf(stored)],
     measurements: [
       ...(recorded.some(({ source }) => source === 'sweep') ? [] : confirmationsOf(stored)),
       ...recorded.map(({ source, hits, of }) => ({ source, hits, of })),
@@ -54,6 +54,15 @@ function lengthMsOf({ directory, test, results }: StoredFinding['run']): number 
   if (last === undefined) return timeLimitMs;
   const loadSeconds = rate ? (OPERATIONS_MARGIN * results.operations.invoked) / rate : 0;
   return Math.ceil(Math.max(last.time / 1e9, loadSeconds)) * 1_000;
+}
+
+/** The search for file points runs these commands, but no plan does, so no trial can pass. */
+function unplannedOf({ run, registry }: StoredFinding): readonly string[] {
+  const { spec } = run.test;
+  const findsFiles = spec.exploration?.group === null && spec.exploration.kinds.includes('files');
+  if (!findsFiles) return [];
+  const { maintenance = [] } = partsOf(spec, registry).system;
+  return maintenance.map(({ name }) => `maintenance command ${name}`);
 }
 
 /** A sweep reports the faults because they failed once, so that cluster does not count. */

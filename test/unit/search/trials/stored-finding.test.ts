@@ -4,6 +4,7 @@ import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { registryForRun } from '../../../../src/cli/run/repeatable-run.ts';
+import { partsOf } from '../../../../src/run/parts.ts';
 import { readStoredFinding } from '../../../../src/search/trials/stored-finding.ts';
 import { reproductionOf } from '../../../../src/verify/reproduction.ts';
 import { slowTest } from '../../../support/tiers.ts';
@@ -73,6 +74,23 @@ it.each([
   writeFileSync(join(directory, 'plan.json'), '[]');
   writeFileSync(join(directory, 'history.jsonl'), `${JSON.stringify(last)}\n`);
   expect(reproductionOf(stored).spec.timeLimitMs).toBe(timeLimitMs);
+});
+
+it.each([
+  [{ group: null, kinds: ['files'] }, ['maintenance command compact']],
+  [{ group: null, kinds: ['calls'] }, []],
+  [{ group: 'files', kinds: ['files'] }, []],
+])('requires the maintenance commands that the run %j had', async (exploration, premises) => {
+  const { directory } = unpack('stored-1362ddd').runs.find(
+    ({ results }) => results.verdict === 'invalid',
+  );
+  const stored = await read(directory);
+  const { spec } = stored.run.test;
+  const system = { ...partsOf(spec, stored.registry).system, maintenance: [{ name: 'compact' }] };
+  const registry = { ...stored.registry, systems: new Map([[spec.system, system]]) };
+  spec.exploration = exploration;
+  const all = reproductionOf({ ...stored, registry }).premises;
+  expect(all.filter((premise) => premise.startsWith('maintenance'))).toEqual(premises);
 });
 
 slowTest('takes the run of a sweep’s first violation', async () => {
