@@ -42,8 +42,13 @@ export function ordealIn(cwd: string, command: string, env: Environment = {}) {
   return execa(process.execPath, words, { cwd, env, reject: false, timeout: 280_000 });
 }
 
-export async function runIn(folder: string, flags: string, env: Environment = {}): Promise<Run> {
-  const command = `run ${flags} --seed ${SEED}`;
+export async function runIn(
+  folder: string,
+  flags: string,
+  env: Environment = {},
+  seed = SEED,
+): Promise<Run> {
+  const command = `run ${flags} --seed ${seed}`;
   const { stdout, stderr, exitCode } = await ordealIn(folder, `${command} --json`, env);
   expect(stdout, `ordeal ${command}\n${stdout}${stderr}`).toContain('"results"');
   const { results, limits }: { results: RunResults; limits: { code: string }[] } =
