@@ -12,6 +12,7 @@ import type { Model } from '../model.ts';
 import { operationOf } from '../tables/classes.ts';
 import { selectRows } from './prefix.ts';
 import { reachableStates } from './reachable.ts';
+import { withWriters } from './reason.ts';
 import { type Patience, Situations } from './situations.ts';
 
 /** Rows, ascending, and whether it is certain that none of them can be left out. */
@@ -121,16 +122,34 @@ function smallestAtEnd<State>(
 
 /** `undefined` unless the rows from `first` on contradict one another. */
 function smallestFrom(
-  { size, outcome }: OperationColumns,
+  columns: OperationColumns,
   first: number,
   patience: Patience,
   contradict: (kept: readonly number[]) => boolean,
 ): SmallestRows | undefined {
+  const { size, outcome } = columns;
   const latest = Array.from({ length: size - first }, (_, i) => first + i).filter(
     (row) => outcome[row] !== OUTCOME_INFO && outcome[row] !== OUTCOME_FAIL,
   );
   if (!contradict(latest)) return undefined;
-  return { ...withoutSpare(latest, Infinity, contradict, {}), isSmallest: patience.steps > 0 };
+  const { rows } = withoutSpare(latest, Infinity, contradict, {});
+  const writers = withWriters(columns, rows).filter(
+    (row) => latest.includes(row) && !rows.includes(row),
+  );
+  return { rows: besideWriters(rows, writers, contradict), isSmallest: patience.steps > 0 };
+}
+
+/** An explanation also lists these writers, and one of them can make its reader unnecessary. */
+function besideWriters(
+  rows: readonly number[],
+  writers: readonly number[],
+  contradict: (kept: readonly number[]) => boolean,
+): readonly number[] {
+  if (writers.length === 0) return rows;
+  const beside = (kept: readonly number[]): number[] => [...kept, ...writers].sort((a, b) => a - b);
+  const needed = withoutSpare(rows, Infinity, (kept) => contradict(beside(kept)), {}).rows;
+  if (needed.length === rows.length) return rows;
+  return withoutSpare(beside(needed), Infinity, contradict, {}).rows;
 }
 
 function withoutSpare(

@@ -85,6 +85,20 @@ describe('the operations that are named', () => {
     }
   });
 
+  it('do not include a read that the writer of its value replaces', () => {
+    const { model } = SUBJECTS.find((subject) => subject.model.name === 'sloppy-register');
+    const columns = columnsOf([
+      write(4, 0, 1),
+      { f: 'read', output: 4, call: 2, returned: 3 },
+      write(0, 4, 5),
+      { f: 'read', output: 0, call: 6, returned: 7 },
+      { f: 'read', output: 0, call: 8, returned: 9 },
+      { f: 'read', output: 4, call: 10, returned: 11 },
+    ]);
+    const { core } = explain(columns, model, checkSync(columns, model));
+    expect(core.operations.map(({ row }) => row)).toEqual([0, 2, 5]);
+  });
+
   it.each(SUBJECTS.map((subject, nth) => ({ name: `${nth} ${subject.model.name}`, subject })))(
     'of a $name are a smallest contradiction',
     ({ subject: { model }, subject }) => {
