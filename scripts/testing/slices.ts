@@ -3,7 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { FileResult } from './reports.ts';
 
-/** An average slice then takes about five minutes, which is what CI's time limit leaves for it. */
+/** An average slice then takes about seven minutes, which is what the time limit of CI leaves. */
 export const SLICE_COUNT = 48;
 
 /** Seconds by file. Outdated values make the slices uneven, but never leave a file out. */
