@@ -56,7 +56,7 @@ function lengthMsOf({ directory, test, results }: StoredFinding['run']): number 
   return Math.ceil(Math.max(last.time / 1e9, loadSeconds)) * 1_000;
 }
 
-/** The search for file points runs these commands, but no plan does, so no trial can pass. */
+/** The search for file points runs these commands, but a trial does not, so none can pass. */
 function unplannedOf({ run, registry }: StoredFinding): readonly string[] {
   const { spec } = run.test;
   const findsFiles = spec.exploration?.group === null && spec.exploration.kinds.includes('files');

@@ -28,7 +28,7 @@ export async function runRegression(
   const verification = await repeatFinding(regression, { ...options, perform, needed, jobs });
   const { outcome } = verification;
   const gaps = outcome.gaps.map((gap) => ({ ...gap, text: `${label}: ${gap.text}` }));
-  // One plan leaves most of a system untested, which is no limit of the gate that runs it.
+  // The trials' limits are dropped: one plan leaves most of a system untested, but a gate does not.
   const limits = ambiguitiesOf(regression, verification);
   return { ...verification, outcome: { ...outcome, gaps, limits } };
 }

@@ -19,6 +19,10 @@ function read(name: string, id: string | null = null, config: string | null = nu
   });
 }
 
+function failingRun() {
+  return unpack('stored-1362ddd').runs.find(({ results }) => results.verdict === 'invalid');
+}
+
 it('diagnoses a run without changing it, and selects by id or signature', async () => {
   const { directory, results } = unpack('stored-1362ddd').runs.find(
     ({ test, results }) => results.verdict === 'invalid' && test.spec.script !== null,
@@ -48,9 +52,7 @@ it('takes the finding that a run was shrunk for', async () => {
 });
 
 it('keeps the time limit of a run without faults whose history was removed', async () => {
-  const { directory } = unpack('stored-1362ddd').runs.find(
-    ({ results }) => results.verdict === 'invalid',
-  );
+  const { directory } = failingRun();
   const stored = await read(directory);
   stored.run.test.spec.exploration = {};
   writeFileSync(join(directory, 'plan.json'), '[]');
@@ -64,9 +66,7 @@ it.each([
   ['its length if the rate is unlimited', null, 7_000],
   ['its length if the rate is 0', 0, 7_000],
 ])('gives the trials of a sweep’s run without faults %s', async (_, rate, timeLimitMs) => {
-  const { directory } = unpack('stored-1362ddd').runs.find(
-    ({ results }) => results.verdict === 'invalid',
-  );
+  const { directory } = failingRun();
   const stored = await read(directory);
   Object.assign(stored.run.test.spec, { exploration: {}, rate });
   stored.run.results.operations.invoked = 125;
@@ -81,9 +81,7 @@ it.each([
   [{ group: null, kinds: ['calls'] }, []],
   [{ group: 'files', kinds: ['files'] }, []],
 ])('requires the maintenance commands that the run %j had', async (exploration, premises) => {
-  const { directory } = unpack('stored-1362ddd').runs.find(
-    ({ results }) => results.verdict === 'invalid',
-  );
+  const { directory } = failingRun();
   const stored = await read(directory);
   const { spec } = stored.run.test;
   const system = { ...partsOf(spec, stored.registry).system, maintenance: [{ name: 'compact' }] };
