@@ -4,6 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, it } from 'vitest';
+import { expectCorrectRun } from '../support/correct-run.ts';
 import { root } from '../support/imports.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { nightlyTest } from '../support/tiers.ts';
@@ -20,8 +21,7 @@ it('runs without the default pause, and says so', async () => {
     'run raft-kv --nodes 3 --time-limit 4s --seed 5 --json',
   );
   expect(stderr).toContain(NOTE);
-  // A busy machine may leave a fault without evidence.
-  expect([0, 2], stdout + stderr).toContain(exitCode);
+  expectCorrectRun({ exitCode, stdout, stderr }, out);
   expect(stdout).toContain('--nemesis partition,kill,clock ');
 });
 

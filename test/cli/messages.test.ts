@@ -5,6 +5,7 @@ import { existsSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { MessageEvent } from '../../src/runtime/observation/message-trace.ts';
+import { expectCorrectRun } from '../support/correct-run.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { ordeal } from './support/ordeal.ts';
 
@@ -28,13 +29,11 @@ const linesOf = <T>(file: string): T[] =>
 async function recordRun(plan: readonly object[]) {
   const file = join(folder, 'plan.json');
   writeFileSync(file, JSON.stringify(plan));
-  const { exitCode, stderr } = await ordeal([
+  const { exitCode, stdout, stderr } = await ordeal([
     ...['run', 'raft-kv', '--runtime', 'process', '--nodes', '3', '--seed', '4', '--messages'],
     ...['--time-limit', '4s', '--plan', file, '--out', folder],
   ]);
-  // A machine that is busy with other things may leave a fault without evidence; a violation is
-  // never right.
-  expect([0, 2], stderr).toContain(exitCode);
+  expectCorrectRun({ exitCode, stdout, stderr }, folder);
   const fault = linesOf<Healed>('faults.jsonl').find(
     ({ event, id }) => event === 'heal' && id === 'f1',
   );

@@ -12,6 +12,7 @@ import {
   type Transcript,
   transcripts,
 } from '../../scripts/transcripts.ts';
+import { expectCorrectRun } from '../support/correct-run.ts';
 import { root } from '../support/imports.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { ordeal } from './support/ordeal.ts';
@@ -90,7 +91,9 @@ describe('the transcripts', () => {
       const { typed, printed, exitCode } = shownIn(transcript);
       expect({ typed, exitCode }).toEqual({ typed: transcript.command, exitCode: 0 });
       const small = ['--runtime', 'process', '--nodes', '3', '--out', folder];
-      const { stdout, stderr } = await ordeal([...argumentsOf(typed), ...small]);
+      const run = await ordeal([...argumentsOf(typed), ...small]);
+      expectCorrectRun(run, folder);
+      const { stdout, stderr } = run;
       const verdict = /^(valid|unknown) /m;
       expect(stdout, stderr).toMatch(verdict);
       const at = printed.search(verdict);

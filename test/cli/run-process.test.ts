@@ -4,6 +4,7 @@
 import { existsSync, readdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { expectCorrectRun } from '../support/correct-run.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { nightlyTest } from '../support/tiers.ts';
 import { ordeal, startOrdeal } from './support/ordeal.ts';
@@ -47,9 +48,7 @@ describe('a run that ends by itself', () => {
     const { exitCode, stdout, stderr } = await ordeal(
       words('--nemesis', 'partition,kill,pause', '--time-limit', '5s', '--seed', '3'),
     );
-    // A machine that is busy with other things may leave a fault without evidence; a violation is
-    // never right.
-    expect([0, 2], stdout).toContain(exitCode);
+    expectCorrectRun({ exitCode, stdout, stderr }, folder);
     expect(stdout).toMatch(/^(valid|unknown) {2}/);
     expect(stdout).toMatch(/^ {2}f1 {2}\d+\.\d{3}s to \d+\.\d{3}s {2}(partition|kill|pause) /m);
     expect(stderr).toMatch(/^fault {2}f1 /m);
@@ -87,12 +86,12 @@ describe('a run that ends by itself', () => {
 
   it('carries out a plan from a file, and says so in the command that repeats it', async () => {
     const first = await ordeal(words('--time-limit', '4s', '--nemesis', 'kill', '--seed', '5'));
-    expect([0, 2], first.stderr).toContain(first.exitCode);
+    expectCorrectRun(first, folder);
     const plan = join(latest(), 'plan.json');
-    const { exitCode, stdout } = await ordeal(
+    const { exitCode, stdout, stderr } = await ordeal(
       words('--time-limit', '4s', '--plan', plan, '--json'),
     );
-    expect([0, 2], stdout).toContain(exitCode);
+    expectCorrectRun({ exitCode, stdout, stderr }, folder);
     const { repeat, spec } = JSON.parse(stdout) as { repeat: string; spec: { plan: unknown } };
     expect(spec.plan).toEqual(JSON.parse(readFileSync(plan, 'utf8')));
     expect(repeat).toContain(` --plan ${join(latest(), 'plan.json')} `);
@@ -101,11 +100,11 @@ describe('a run that ends by itself', () => {
 
 describe('a generated plan with partitions', () => {
   it('opens with a failover, and is stored with the resolved times', async () => {
-    const { stdout, stderr } = await ordeal(
+    const { exitCode, stdout, stderr } = await ordeal(
       words('--nemesis', 'partition,pause', '--time-limit', '15s', '--seed', '3'),
     );
     const read = (name: string): string => readFileSync(join(latest(), name), 'utf8');
-    expect(stdout).toMatch(/^(valid|unknown) {2}/);
+    expectCorrectRun({ exitCode, stdout, stderr }, folder);
     expect(stderr).toMatch(/^healed f0 .*; n\d was the new leader at /m);
     expect(stdout).toMatch(/^ {2}\d+ failovers? seen; measured failover time: \S+$/m);
     expect(read('report.html')).toMatch(
@@ -124,7 +123,7 @@ describe('a replay', () => {
     const first = await ordeal(
       words('--time-limit', '4s', '--nemesis', 'partition,kill', '--seed', '6', '--json'),
     );
-    expect([0, 2], first.stderr).toContain(first.exitCode);
+    expectCorrectRun(first, folder);
     const stored = latest();
     const before = JSON.parse(first.stdout);
     const file = (directory: string, name: string) =>
@@ -133,9 +132,7 @@ describe('a replay', () => {
     expect(plan).not.toEqual([]);
 
     const { exitCode, stdout, stderr } = await ordeal(['replay', stored, '--out', folder]);
-    // A machine that is busy with other things may leave a fault without evidence; a violation is
-    // never right.
-    expect([0, 2], stdout).toContain(exitCode);
+    expectCorrectRun({ exitCode, stdout, stderr }, folder);
     expect(stderr).toContain('process runs are not deterministic: the spec, plan and seed');
     expect(stdout).toMatch(/^Replay {2}of .*-6$/m);
     expect(stdout).toMatch(

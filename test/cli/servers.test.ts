@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { findPrivilege } from '../../src/runtime/process/privilege.ts';
+import { expectCorrectRun } from '../support/correct-run.ts';
 import { root } from '../support/imports.ts';
 import { cannotTest } from '../support/requirements.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
@@ -132,7 +133,7 @@ function startRun(prefix: readonly string[]) {
 
 describe.each(Object.entries(users))('servers of %s', (_, { prefix, can }) => {
   it.runIf(can)('bear faults that leave evidence, and nothing stays behind', async () => {
-    const { stdout, stderr, exitCode } = await startRun(prefix);
+    const { exitCode, stdout, stderr } = await startRun(prefix);
     const { results } = JSON.parse(stdout);
     const byId = (a, b) => a.id.localeCompare(b.id);
     const evidence = results.faults
@@ -154,8 +155,7 @@ describe.each(Object.entries(users))('servers of %s', (_, { prefix, can }) => {
       { from: 'n2', to: 'n1', ports: [8080] },
       { from: 'n3', to: 'n1', ports: [8080] },
     ]);
-    // A busy machine may leave the rest of a run without worth; a violation is never right.
-    expect([0, 2], stderr).toContain(exitCode);
+    expectCorrectRun({ exitCode, stdout, stderr }, join(folder, 'runs'));
     expect(processesNaming(temporary, undefined)).toEqual([]);
     expect(filesLeft()).toEqual([]);
   });

@@ -4,6 +4,7 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { expectCorrectRun } from '../support/correct-run.ts';
 import { root } from '../support/imports.ts';
 import { isThere } from '../support/requirements.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
@@ -43,9 +44,8 @@ describe('docs/your-system.md', () => {
     writeFileSync(join(folder, 'ordeal.config.ts'), config);
     for (const { line, exitCode } of typed) {
       const finished = await startOrdeal(line.split(' '), {}, folder);
-      // A machine that is busy with other things may leave a fault without evidence.
-      const allowed = exitCode === 0 ? [0, 2] : [exitCode];
-      expect(allowed, finished.stdout + finished.stderr).toContain(finished.exitCode);
+      expect(exitCode).toBe(0);
+      expectCorrectRun(finished, join(folder, 'runs'));
     }
   });
 });

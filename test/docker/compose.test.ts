@@ -5,6 +5,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import { startOrdeal } from '../cli/support/ordeal.ts';
+import { expectCorrectRun } from '../support/correct-run.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { nightlyTest } from '../support/tiers.ts';
 import { describeWithEngine, engine } from './support/engine.ts';
@@ -66,7 +67,7 @@ describeWithEngine('a Compose file', () => {
 
   it('is a system, whose nodes come back after faults', async () => {
     const { exitCode, stdout, stderr } = await type('run', './compose.yaml', '--time-limit', '4s');
-    expect([0, 2], stdout + stderr).toContain(exitCode);
+    expectCorrectRun({ exitCode, stdout, stderr }, join(folder.path, 'runs'));
     expect(stdout).toContain('whether all health checks succeed again after faults');
   });
 

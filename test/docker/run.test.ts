@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
 import { findLeftovers } from '../../src/runtime/docker/clean.ts';
 import { ordeal, startOrdeal } from '../cli/support/ordeal.ts';
+import { expectCorrectRun } from '../support/correct-run.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { nightlyTest } from '../support/tiers.ts';
 import { describeWithEngine, engine } from './support/engine.ts';
@@ -52,7 +53,7 @@ describeWithEngine('a run in containers', () => {
   nightlyTest(
     'under four kinds of faults finds no violation, shows evidence, and leaves nothing',
     async () => {
-      const { exitCode, stdout } = await ordeal(
+      const { exitCode, stdout, stderr } = await ordeal(
         words(
           ...[
             '--nemesis',
@@ -66,9 +67,7 @@ describeWithEngine('a run in containers', () => {
         ),
         withEngine(),
       );
-      // A machine that is busy with other things may leave a fault without evidence; a violation is
-      // never right.
-      expect([0, 2], stdout).toContain(exitCode);
+      expectCorrectRun({ exitCode, stdout, stderr }, folder);
       expect(stdout).toMatch(
         /register, 5 nodes on docker, partition, kill, pause, clock, 8s, seed 7/,
       );
