@@ -23,7 +23,7 @@ const PAGES_WITH_SERVERS = ['docs/your-application.md', 'docs/your-system.md'];
 const RUN_ELSEWHERE = {
   '.ci/run': /^npm ci( && npm test)? +#/,
   'readme.test.ts, with a time limit': /^npm ci && npx ordeal run raft-kv +#/,
-  'package.test.ts': /^npm install --save-dev (git\+|\S+\.tgz)|npm ci && npm pack/,
+  'package*.test.ts': /^npm install --save-dev (git\+|\S+\.tgz)|npm ci && npm pack/,
   'test/docker/compose.test.ts': /^npx --no ordeal (init|run)( +#|$)/,
   'simulated-sweep.test.ts': /^npx --no ordeal sweep --budget 1h +#/,
   'simulated-events.test.ts': /^npx --no ordeal sweep --level scenarios +#/,

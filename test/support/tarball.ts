@@ -1,7 +1,17 @@
 // Packs the work tree with `npm pack`, and installs the tarball as a user would.
 
-import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
+import { deserialize, serialize } from 'node:v8';
 import { execa } from 'execa';
 import { expect } from 'vitest';
 import { root } from './imports.ts';
@@ -13,8 +23,20 @@ const LEFT_OUT = new Set(['.git', 'coverage', 'dist', 'node_modules', 'reports',
 /** Trying an example leaves such files behind. Git ignores them, but `npm pack` does not. */
 const LEFTOVERS = ['examples/shop/runs/test.json', 'examples/shop/node_modules/pg/index.js'];
 
+/** The scripts of `npm pack` must leave these files of a checkout as a normal build has them. */
+const PRESERVED = ['package.json', 'dist/linearizable.mjs', 'dist/cli.mjs'];
+
+export interface Tarball {
+  readonly bytes: Buffer;
+  readonly paths: string[];
+  /** The commit of the checkout that was packed. */
+  readonly commit: string;
+  /** The texts of the `PRESERVED` files after packing, by path. */
+  readonly afterPacking: Record<string, string>;
+}
+
 /** The files of one worker share a tarball. It is kept in memory, because their folders are removed. */
-let lastPacked: Buffer | undefined;
+let lastPacked: Tarball | undefined;
 
 /** Makes a new repository of the work tree, with its uncommitted changes. Returns the only commit. */
 export async function createCheckout(checkout: string): Promise<string> {
@@ -42,18 +64,40 @@ export async function pack(checkout: string): Promise<string[]> {
   const { stdout } = await at(checkout, 'npm', ['pack', '--json', '--pack-destination', folder]);
   // The output of the package's scripts comes before the JSON.
   const [{ filename, files }] = JSON.parse(stdout.slice(stdout.search(/^\[$/m)));
-  lastPacked = readFileSync(join(folder, filename));
-  return files.map(({ path }) => path);
+  lastPacked = {
+    bytes: readFileSync(join(folder, filename)),
+    paths: files.map(({ path }) => path),
+    commit: (await at(checkout, 'git', ['rev-parse', 'HEAD'])).stdout.trim(),
+    afterPacking: Object.fromEntries(
+      PRESERVED.map((path) => [path, readFileSync(join(checkout, path), 'utf8')]),
+    ),
+  };
+  return lastPacked.paths;
+}
+
+/**
+ * Packs the work tree on first use. Several vitest processes share the result through the file that
+ * ORDEAL_TEST_TARBALL names. Nothing detects an outdated file, so each test run needs a new one.
+ */
+export async function sharedTarball(): Promise<Tarball> {
+  const cache = process.env['ORDEAL_TEST_TARBALL'];
+  if (cache && existsSync(cache)) lastPacked ??= deserialize(readFileSync(cache));
+  if (lastPacked !== undefined) return lastPacked;
+  const checkout = join(temporaryFolder('tarball'), 'checkout');
+  await createCheckout(checkout);
+  await pack(checkout);
+  if (cache) {
+    // Another process must not read a partly written file.
+    writeFileSync(`${cache}.${process.pid}`, serialize(lastPacked));
+    renameSync(`${cache}.${process.pid}`, cache);
+  }
+  return lastPacked;
 }
 
 /** Makes a project with the tarball and these other packages. */
 export async function installTarball(project: string, ...packages: string[]): Promise<void> {
   const folder = temporaryFolder('tarball');
-  if (lastPacked === undefined) {
-    await createCheckout(join(folder, 'checkout'));
-    await pack(join(folder, 'checkout'));
-  }
-  writeFileSync(join(folder, 'ordeal.tgz'), lastPacked);
+  writeFileSync(join(folder, 'ordeal.tgz'), (await sharedTarball()).bytes);
   await install(project, join(folder, 'ordeal.tgz'), ...packages);
 }
 
