@@ -1,4 +1,4 @@
-// Crashes and recovery in containers. test/cli/simulated-recovery.test.ts has the other cases.
+// Crashes and recovery in containers. test/cli/simulated-recovery*.test.ts have the other cases.
 
 import { expect, it } from 'vitest';
 import { ensureNodeImage } from '../../src/runtime/docker/node-image.ts';

@@ -1,6 +1,7 @@
-// Each textbook failure of a replicated store is `invalid` with default flags.
+// Textbook failures of reads and forwarding are `invalid` with default flags.
 
 import { it } from 'vitest';
-import { DEFAULTS, expectInvalid, flaws } from './matrix.ts';
+import { flawsOf } from './flaw-topics.ts';
+import { DEFAULTS, expectInvalid } from './matrix.ts';
 
-it.each(flaws)('%s is invalid', (flaw) => expectInvalid(flaw, DEFAULTS));
+it.each(flawsOf('other'))('%s is invalid', (flaw) => expectInvalid(flaw, DEFAULTS));

@@ -1,6 +1,7 @@
-// The remaining cells of broken.test.ts with client functions.
+// The remaining cells of broken.test.ts with client functions: flaws of reads and forwarding.
 
 import { it } from 'vitest';
-import { expectInvalidEarly, remainingCells } from './matrix.ts';
+import { remainingCellsOf } from './flaw-topics.ts';
+import { expectInvalidEarly } from './matrix.ts';
 
-it.each(remainingCells('functions'))('%s is invalid: %s', expectInvalidEarly);
+it.each(remainingCellsOf('other', 'functions'))('%s is invalid: %s', expectInvalidEarly);

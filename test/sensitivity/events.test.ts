@@ -4,8 +4,8 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { describeWithEngine, engine } from '../docker/support/engine.ts';
-import { nightlyTest } from '../support/tiers.ts';
-import { copyProject, expectViolation, runIn, sweepIn } from './run-project.ts';
+import { sweep } from './event-sweep.ts';
+import { copyProject, expectViolation, runIn } from './run-project.ts';
 
 async function expectStaleLock(runtime, data, env = {}) {
   const folder = copyProject('store');
@@ -28,10 +28,6 @@ async function expectStaleLock(runtime, data, env = {}) {
   expectViolation(await runIn(folder, `mapping ${flags}`, env), /^panic\//);
 }
 
-function sweep(flags) {
-  return sweepIn(copyProject('store'), `mapping --points events ${flags}`);
-}
-
 it('kills a simulated node between two file operations', () => expectStaleLock('sim', '/data'));
 
 it('sweeps a scenario of a correct store in local processes', async () => {
@@ -44,25 +40,4 @@ it('sweeps a scenario of a correct store in local processes', async () => {
 describeWithEngine('in Docker', () => {
   it('kills a node between two file operations', () =>
     expectStaleLock('docker', '/var/lib/ordeal', { DOCKER_HOST: engine().address }));
-});
-
-nightlyTest('a sweep reduces a scenario to any power loss, and names the file', async () => {
-  const { violations } = await sweep(
-    '--runtime sim --rate 10 --option flaw=unsynced-id --only majority-loses-power',
-  );
-  expect(violations).toMatchObject([
-    {
-      text: 'A node cannot start after any power loss',
-      diagnosis: { summary: expect.stringContaining('node-id') },
-    },
-  ]);
-});
-
-nightlyTest('a sweep learns that event, and names it', async () => {
-  const { violations } = await sweep(
-    '--runtime sim --rate 15 --nemesis pause,kill --option flaw=stale-lock --only create --bail',
-  );
-  expect(violations[0].text).toMatch(
-    /^A node cannot start if .* just after `create \/data\/store\/repair.lock`/,
-  );
 });

@@ -1,4 +1,4 @@
-// Systems for simulated-clients.test.ts, which runs a copy of this folder.
+// Systems for simulated-clients*.test.ts, which run a copy of this folder.
 import { existsSync, writeFileSync } from 'node:fs';
 import { defineConfig, defineSystem, type Links, nodeProgram, processClient } from 'ordeal';
 

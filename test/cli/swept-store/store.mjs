@@ -1,4 +1,4 @@
-// Sets in a snapshot and a log, for sweep-files.test.ts. BUG plants one bug.
+// Sets in a snapshot and a log, for sweep-files*.test.ts. BUG plants one bug.
 
 import fs from 'node:fs';
 import { createServer } from 'node:http';
