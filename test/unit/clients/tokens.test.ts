@@ -31,6 +31,25 @@ it('hides words that look like a received token, and no others', () => {
   expect(JSON.parse(redacted)).toEqual(['\n[redacted]', '[redacted]', ...kept]);
 });
 
+it.each([
+  ...['\x1b[32m', '\x1b[1;38;5;208m', '\x1b[m', '\x1b[2K', '\x1b(B', '\x9b32m', '\\u001b[32m'],
+  ...['#033[32m', 'Bearer%20', 'token%3d', '%2520', '\\n', '\\u003d', '\\x20', '\\040', '#012'],
+  // These only look like the start of an escape.
+  ...["LIKE '%", '[', '(', 'C:\\', '#'],
+])('hides a lookalike after %j', (before) => {
+  const text = 'Bq7-x2Lk9Zr4Tn8Vw1Yc5_Hd3Jf6Gm0P';
+  const redact = lookalikeRedactor([TOKEN, JWT, text]);
+  const logged = (word: string) => JSON.stringify({ text: `${before}${word}\x1b[0m` });
+  for (const token of ['b6d767d2f8ed5d21a44b0e5886680cb9', `${JWT}x`, text.replace('7', '8')])
+    expect(redact(logged(token))).toBe(logged('[redacted]'));
+  const commit = logged(`${TOKEN}0a1b2c3d`);
+  expect(redact(commit)).toBe(commit);
+});
+
+it('hides a lookalike that is part of a name', () => {
+  expect(lookalikeRedactor([TOKEN])(`"sess_${TOKEN}-1.lock"`)).toBe('"sess_[redacted]-1.lock"');
+});
+
 it('bounds the search of a response, and the secrets of a run', () => {
   expect(tokensIn({ token: Array(50_000).fill(TOKEN) }).length).toBeLessThan(1_000);
   const secrets = new Secrets({ values: ['x'.repeat(17e6), TOKEN], names: [] });
