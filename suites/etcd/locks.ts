@@ -1,7 +1,7 @@
 // The locks of etcd: whose key below the name of a lock is the oldest has it, for as long as the
 // lease of that key lasts.
 
-import { attempt, type Call, fail, type LockOwner, type LockRequest, ok } from 'ordeal';
+import { attempt, type Call, fail, info, type LockOwner, type LockRequest, ok } from 'ordeal';
 import { base64, NOT_FOUND, post } from './gateway.ts';
 import type { MemberLinks } from './transport.ts';
 
@@ -55,7 +55,9 @@ export class Locks {
     if (held?.owner !== owner) return fail('not-held');
     const request = { ID: held.lease };
     const { result } = await post(this.#links, 'lease/keepalive', request, signal);
-    return result?.TTL === undefined ? fail('not-held') : this.#told(held);
+    // Old gateways report the error of a stream, such as a timeout, with status 200.
+    if (result === undefined) return info('no-result', 'the renewal ended without a result');
+    return result.TTL === undefined ? fail('not-held') : this.#told(held);
   }
 
   /** The key goes with its lease. */

@@ -12,5 +12,11 @@ export async function connect({ address }: Pick<Links, 'address'>): Promise<Nats
   });
 }
 
-/** The subject had no subscriber, so no server received the message. */
-export const hasNoResponders = (error: unknown): boolean => (error as NatsError).code === '503';
+/**
+ * The subject had no subscriber, so no server received the message. JetStream's error replies use
+ * the same code, for example if the leader cannot store a message that it has already replicated.
+ */
+export function hasNoResponders(error: unknown): boolean {
+  const { code, api_error: reply } = error as NatsError;
+  return code === '503' && reply === undefined;
+}

@@ -48,10 +48,20 @@ export async function roleOf(client: Client): Promise<Role> {
 
 export const readFrom = (table: string) => `SELECT value FROM ${table} WHERE key = $1`;
 
-/** The server's own word for why it rolled back: five characters. All else came on the way. */
+/** The SQLSTATE classes that report a rollback. */
 const REFUSALS = /^(22|23|25|40|55)...$/;
-const isRefusal = (error: unknown) =>
-  REFUSALS.test((error as { readonly code?: string }).code ?? '');
+/**
+ * The exceptions: `statement_completion_unknown`, which is CockroachDB's ambiguous commit, and
+ * `transaction_timeout`, which ends the session asynchronously, as a shutdown does.
+ */
+const AMBIGUOUS: readonly string[] = ['40003', '25P04'];
+/** YugabyteDB can report a committed transaction as expired, with the code of a conflict. */
+const EXPIRED = /operation expired|expired or aborted|expired transaction/i;
+
+function isRefusal(error: unknown): boolean {
+  const { code = '', message } = error as Error & { readonly code?: string };
+  return REFUSALS.test(code) && !AMBIGUOUS.includes(code) && !EXPIRED.test(message);
+}
 
 /** Connects to a node with a role, or to the home node in any role, and reconnects after an error. */
 export class Session {
