@@ -13,8 +13,9 @@
 //	}
 //
 // Write one function for each operation of the workload, and return the result. Return a Fail if
-// the operation definitely had no effect. A refused connection also counts as a failure; any other
-// error is indeterminate. Printed output goes to stderr, because stdout carries the protocol.
+// the operation definitely had no effect. A refused connection also counts as a failure, unless
+// Request has already reached a server during the operation. Any other error is indeterminate.
+// Printed output goes to stderr, because stdout carries the protocol.
 //
 // Standard library only, Go 1.18 or newer.
 package main
@@ -28,8 +29,10 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"net/http/httptrace"
 	"os"
 	"sync"
+	"sync/atomic"
 	"syscall"
 	"time"
 )
@@ -177,8 +180,16 @@ func (c *Client) perform(operations Operations, call Call) (any, error) {
 	timeout := time.Duration(call.TimeoutMs) * time.Millisecond
 	limited, cancel := context.WithTimeout(context.Background(), timeout)
 	defer cancel()
-	c.context = limited
-	return operation(call)
+	var connections int32
+	c.context = httptrace.WithClientTrace(limited, &httptrace.ClientTrace{
+		GotConn: func(httptrace.GotConnInfo) { atomic.AddInt32(&connections, 1) },
+	})
+	value, err := operation(call)
+	if errors.Is(err, syscall.ECONNREFUSED) && atomic.LoadInt32(&connections) > 0 {
+		// Not wrapped, so that it is indeterminate: the earlier request may have taken effect.
+		err = fmt.Errorf("after an earlier request: %v", err)
+	}
+	return value, err
 }
 
 type answer map[string]any

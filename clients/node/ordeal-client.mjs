@@ -10,9 +10,10 @@
 //
 // Write one function for each operation of the workload. It receives the key and the value, if the
 // operation has them, then `{ signal, timeoutMs }`, and returns the result. Throw a `Fail` if the
-// operation definitely had no effect. A refused connection also counts as a failure. A TypeError or
-// ReferenceError without a `cause` ends the process; any other error is indeterminate. Do not write
-// to stdout, which carries the protocol.
+// operation definitely had no effect. A refused connection also counts as a failure, unless
+// `request` has already reached a server during the operation. A TypeError or ReferenceError without
+// a `cause` ends the process; any other error is indeterminate. Do not write to stdout, which
+// carries the protocol.
 //
 // No dependencies, Node.js 20 or newer.
 
@@ -54,14 +55,14 @@ export function serve(open) {
 
 /** Creates a client. Operations that arrive before it is ready wait for it. */
 function openOne(open, about) {
-  const client = { signal: undefined };
+  const client = { signal: undefined, requests: { sent: 0 } };
   /** Returns a node's address. Defaults: the `home` node and its first port. */
   const address = (port, node = about.home) =>
     port === undefined ? Object.values(about.nodes[node])[0] : about.nodes[node][port];
   /** Sends an HTTP request and returns the JSON response. Throws `HttpError` on an error status. */
   const request = async (method, path, body, { port, node } = {}) => {
     const to = address(port, node);
-    const response = await fetch(`http://${to.host}:${to.port}${path}`, {
+    const response = await send(client.requests, `http://${to.host}:${to.port}${path}`, {
       ...{ method, signal: client.signal, headers: { 'content-type': 'application/json' } },
       ...(body === undefined ? {} : { body: JSON.stringify(body) }),
     });
@@ -74,9 +75,27 @@ function openOne(open, about) {
   return client;
 }
 
+/** Like `fetch`, but counts the requests that may have arrived, including redirected ones. */
+async function send(requests, url, options, redirects = 0) {
+  requests.sent++;
+  const response = await fetch(url, { ...options, redirect: 'manual' }).catch((error) => {
+    if (error.cause?.code === 'ECONNREFUSED') requests.sent--;
+    throw error;
+  });
+  const { status, headers } = response;
+  if (![301, 302, 303, 307, 308].includes(status) || !headers.has('location')) return response;
+  await response.body?.cancel();
+  // The limit and the change of method are those of `fetch`.
+  if (redirects === 20) throw new Error('too many redirects');
+  const isGet = status === 303 || (status < 303 && /^post$/i.test(options.method));
+  const next = isGet ? { signal: options.signal } : options;
+  return send(requests, new URL(headers.get('location'), url), next, redirects + 1);
+}
+
 async function perform(client, operations, { f, timeoutMs, ...message }) {
   if (operations[f] === undefined) return outcome('fail', 'not-offered', `the client has no ${f}`);
   client.signal = AbortSignal.timeout(timeoutMs);
+  client.requests = { sent: 0 };
   const words = ['key', 'value'].filter((name) => name in message).map((name) => message[name]);
   try {
     const value = await operations[f](...words, { signal: client.signal, timeoutMs });
@@ -87,8 +106,8 @@ async function perform(client, operations, { f, timeoutMs, ...message }) {
     if (isSlip && error.cause === undefined) throw error;
     if (error instanceof Fail) return outcome('fail', error.message, error.message);
     const reason = error.cause ?? error;
-    // The connection was refused, so the request was never sent.
-    const kind = reason.code === 'ECONNREFUSED' ? 'fail' : 'info';
+    // A refused request was never sent, but an earlier one may have taken effect.
+    const kind = reason.code === 'ECONNREFUSED' && client.requests.sent === 0 ? 'fail' : 'info';
     return outcome(kind, String(reason.code ?? reason.name), String(reason.message));
   }
 }

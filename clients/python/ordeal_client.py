@@ -13,9 +13,9 @@
 
 Write one method for each operation of the workload. It receives the key and the value, if the
 operation has them, and returns the result. Raise `Fail` if the operation definitely had no effect.
-A refused connection also counts as a failure. An AttributeError, ImportError, NameError or
-TypeError ends the process; any other error is indeterminate. Printed output goes to stderr, because
-stdout carries the protocol.
+A refused connection also counts as a failure, unless `request` has already reached a server during
+the operation. An AttributeError, ImportError, NameError or TypeError ends the process; any other
+error is indeterminate. Printed output goes to stderr, because stdout carries the protocol.
 
 Standard library only, Python 3.8 or newer.
 """
@@ -37,6 +37,8 @@ class Fail(Exception):
 class Client:
     """One client of a run. `process` is its number, and `home` its preferred node."""
 
+    _has_sent = False  # whether a request of the current operation may have arrived
+
     def __init__(self, process, home, nodes, workload, options):
         self.process, self.home, self.nodes = process, home, nodes
         self.workload, self.options = workload, options
@@ -55,8 +57,17 @@ class Client:
         headers = {"Content-Type": "application/json"}
         url = f"http://{host}:{number}{path}"
         request = urllib.request.Request(url, data, headers, method=method)
-        with _opener.open(request, timeout=self.timeout) as response:
-            return json.loads(response.read() or b"null")
+        is_unsent = False
+        try:
+            with _opener.open(request, timeout=self.timeout) as response:
+                return json.loads(response.read() or b"null")
+        except urllib.error.URLError as error:
+            is_redirected = hasattr(request, "redirect_dict")
+            is_unsent = isinstance(error.reason, ConnectionRefusedError) and not is_redirected
+            raise
+        finally:
+            if not is_unsent:
+                self._has_sent = True
 
     def close(self):
         """Called when the client is no longer needed."""
@@ -109,6 +120,7 @@ def _perform(client, message):
     if operation is None:
         return _outcome("fail", "not-offered", f"the client has no {message['f']}")
     client.timeout = message["timeoutMs"] / 1000
+    client._has_sent = False
     try:
         words = [message[name] for name in ("key", "value") if name in message]
         return {"type": "ok", "value": operation(*words)}
@@ -118,8 +130,9 @@ def _perform(client, message):
         raise
     except Exception as error:
         reason = getattr(error, "reason", error)
-        # The connection was refused, so the request was never sent.
-        kind = "fail" if isinstance(reason, ConnectionRefusedError) else "info"
+        # A refused request was never sent, but an earlier one may have taken effect.
+        is_refused = isinstance(reason, ConnectionRefusedError)
+        kind = "fail" if is_refused and not client._has_sent else "info"
         return _outcome(kind, type(reason).__name__, str(error))
 
 

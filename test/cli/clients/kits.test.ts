@@ -1,7 +1,9 @@
 // The kits: a small client in each language does what one in TypeScript would.
 
 import { execFileSync } from 'node:child_process';
+import { once } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
+import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { processClient } from '../../../src/library/ordeal.ts';
@@ -23,6 +25,25 @@ const kits = {
   python: { needs: 'python3', example: 'example.py', command: ['python3', 'example.py'] },
 };
 
+/** The outcomes of three writes. The server stops while it redirects the second one to a receipt. */
+async function outcomesAroundStop(command: string[], folder: string): Promise<string[]> {
+  const server = createServer((request, response) => {
+    if (request.url === '/kv/second/cas') server.close();
+    const status = request.method === 'GET' ? 204 : 303;
+    response.writeHead(status, { location: '/receipt', connection: 'close' }).end();
+  });
+  await once(server.listen(0, '127.0.0.1').unref(), 'listening');
+  const address = { host: '127.0.0.1', port: server.address().port };
+  const settings = { workload: 'register', folder, address, timeoutMs: 10_000 };
+  const clients = clientsOf(processClient({ command, per: 'run' }), settings);
+  const client = await clients.open(0);
+  const outcomes = [];
+  for (const key of ['first', 'second', 'third'])
+    outcomes.push((await client.invoke({ f: 'cas', key, value: [1, 2] })).type);
+  clients.end();
+  return outcomes;
+}
+
 it('there is one for each language', () => {
   expect(readdirSync(join(root, 'clients')).sort()).toEqual(Object.keys(kits));
 });
@@ -43,6 +64,7 @@ it.each(Object.entries(kits))('%s', async (language, { needs, example, command }
   await Promise.all(two.map((client, process) => tellStory(client, `k${process}`)));
   clients.end();
   expect([...clients.misspoken, ...clients.why]).toEqual([]);
+  expect(await outcomesAroundStop(command, folder)).toEqual(['ok', 'info', 'fail']);
 });
 
 it('examples/etcd-in-python runs, by a client of at most 40 lines', async () => {
