@@ -41,7 +41,7 @@ import {
   MODEL_CONTRACT,
 } from './model-contract.ts';
 import { hintForFunctions, type ModelChoice, modelFor } from './model-names.ts';
-import { checkModelShapes, withIndeterminateRows } from './model-shapes.ts';
+import { checkModelShapes, uncheckedResultNotes, withIndeterminateRows } from './model-shapes.ts';
 import { failureWarningsOfColumns } from './mostly-failed.ts';
 import {
   type CheckObserver,
@@ -187,6 +187,7 @@ async function judge(
   }
   if (decided.verdict === 'invalid') return diagnosed(columns, decided);
   if (decided.verdict === 'unknown') return judged(decided);
+  notes.push(...uncheckedResultNotes(columns, settings.model, file));
   const detail =
     replies.mismatch ??
     (settings.allowEmpty ? null : (failedReads(columns, model) ?? failedWrites(columns)));

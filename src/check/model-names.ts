@@ -11,7 +11,7 @@ import { quoted } from '../history/place.ts';
 /** What may be said about a model besides its name. */
 export interface ModelChoice {
   readonly name: string;
-  /** A refused operation says something about the state. */
+  /** Refusals, and the result `true` of a set's update, constrain the state. */
   readonly isStrict: boolean;
   /** What the object holds at the beginning; `undefined`: nothing. */
   readonly initial: Json | undefined;
@@ -54,7 +54,7 @@ export function checkModelChoice({ name, isStrict, initial }: ModelChoice): void
     );
     throw new UsageError({
       message: `--strict is not supported for ${name}`,
-      hint: `it applies to ${strict.join(', ')} and semaphore, whose operations can be refused`,
+      hint: `it applies to ${strict.join(', ')} and semaphore`,
     });
   }
 }

@@ -2,8 +2,9 @@
 
 import { type Json, objectIn } from '../base/json.ts';
 import { type OperationColumns, OUTCOME_INFO, OUTCOME_OK } from '../history/columns.ts';
-import type { ResultShape } from '../history/replies.ts';
-import { type MalformedResults, ShapeCheck } from '../history/result-shapes.ts';
+import { quoted } from '../history/place.ts';
+import { isAcknowledgement, type ResultShape } from '../history/replies.ts';
+import { type MalformedResults, reportsFailure, ShapeCheck } from '../history/result-shapes.ts';
 import { ABSENT, FALSE, TRUE } from '../history/value-pool.ts';
 import type { ModelChoice } from './model-names.ts';
 
@@ -58,6 +59,35 @@ export function checkModelShapes(
     check.returned(f, shape, result, row);
   }
   return check.finish();
+}
+
+/** A note on the first result of an update that may reveal the state, but that the model ignores. */
+export function uncheckedResultNotes(
+  { functions, values, f, input, output, outcome, returnLine, size }: OperationColumns,
+  { name, isStrict }: ModelChoice,
+  file: string,
+): readonly string[] {
+  const isChecked = functions.map(
+    (each) => RESULTS[name]?.[each] !== undefined || (name === 'owned-lock' && each === 'acquire'),
+  );
+  for (let row = 0; row < size; row++) {
+    const id = f[row] as number;
+    if (isChecked[id] || outcome[row] !== OUTCOME_OK || output[row] === input[row]) continue;
+    const update = functions[id] as string;
+    const result = values.value(output[row] as number) ?? null;
+    const isSetResult = name === 'set' && typeof result === 'boolean';
+    const isIgnored = isSetResult
+      ? result && !isStrict
+      : result !== null && !isAcknowledgement(result) && !reportsFailure(update, result);
+    if (!isIgnored) continue;
+    const remedy = isSetResult
+      ? 'if true means that the set changed, use --strict'
+      : 'checking them needs a custom model';
+    return [
+      `${file}:${returnLine[row]}: ${update} returned ${quoted(result)}, and such results were not checked; ${remedy}`,
+    ];
+  }
+  return [];
 }
 
 /** A copy in which the operations in `rows` have an unknown outcome. */

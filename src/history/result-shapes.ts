@@ -15,7 +15,16 @@ const STATUS_LENGTH_MAX = 12;
 /** The readers keep a number that a double would round as a string. */
 const WIDE_NUMBER = /^(?:-?\d{16,}|-?\d+(?:e-?|\/)\d+|##-?Inf)$/;
 /** A collection's method may return `false` for an element that it did not take. */
-const INSERTIONS: ReadonlySet<string> = new Set(['add', 'append', 'broadcast', 'enqueue', 'push']);
+const INSERTIONS: ReadonlySet<string> = new Set([
+  'add',
+  'append',
+  'broadcast',
+  'enqueue',
+  'insert',
+  'push',
+  'push-back',
+  'push-front',
+]);
 
 const HINT =
   'an ok event holds the data that was read or written; record a status as a fail or info event, or in another field';

@@ -52,6 +52,8 @@ describe('a status or an id', () => {
     ['--model stack', 'pop nil -> false; push 1 -> 1', 2],
     ['--model priority-queue', 'delete-min nil -> :empty', 2],
     ['--model deque', 'pop-back nil -> :empty', 2],
+    ['--model deque', 'push-back 1 -> false; pop-back nil -> nil', 2],
+    ['--model priority-queue', 'insert 1 -> false; delete-min nil -> nil', 2],
     ['--model mutex', 'acquire nil -> true; acquire nil -> false', 4],
     ['--model semaphore:1', 'acquire 1 -> true; acquire 2 -> :timeout', 4],
     ['--model owned-lock', 'holder nil -> :none', 2],
@@ -106,6 +108,47 @@ describe('a status or an id', () => {
     const history =
       operationLine('add', '1', 'null', 1) + operationLine('read', 'null', '"busy"', 3);
     expect((await check(history, '--workload g-set')).failure?.message).toContain('history:2: ');
+  });
+});
+
+describe.each([
+  ['events', edn],
+  [
+    'whole operations',
+    (operations: string): string =>
+      operations
+        .split('; ')
+        .map((operation, at) => {
+          const [f, request, , result] = operation.replaceAll('nil', 'null').split(' ');
+          return operationLine(f, request, result, 2 * at);
+        })
+        .join(''),
+  ],
+])('the result of an update, in a file of %s', (_, fileOf) => {
+  const removedTwice = 'add 1 -> true; remove 1 -> true; remove 1 -> true; contains 1 -> false';
+  const exact = 'add 1 -> true; add 1 -> false; remove 1 -> true; remove 1 -> false';
+
+  it.each([
+    ['invalid', 'set', 'add 1 -> false; contains 1 -> true', undefined],
+    ['invalid', 'set', 'add 1 -> 1; remove 1 -> false; contains 1 -> false', undefined],
+    ['valid', 'set', removedTwice, '--strict'],
+    ['invalid', 'set --strict', removedTwice, undefined],
+    ['invalid', 'set --strict', 'add 1 -> true; add 1 -> true', undefined],
+    ['valid', 'set', exact, '--strict'],
+    ['valid', 'set --strict', exact, undefined],
+    ['valid', 'set --strict', 'add 1 -> 1; add 1 -> nil; add 1 -> "OK"', undefined],
+    ['valid', 'set', 'add false -> false; contains false -> true', undefined],
+    ['valid', 'set --strict', 'add 5 -> 0; contains 5 -> true', 'custom model'],
+    ['valid', 'counter', 'add 1 -> 7; read nil -> 1', 'custom model'],
+    ['valid', 'kv', 'put "a" -> "a"; delete nil -> false; get nil -> nil', 'custom model'],
+    ['valid', 'append-log', 'append 1 -> 7; read nil -> [1]', 'custom model'],
+    ['valid', 'mutex', 'acquire nil -> 7', 'custom model'],
+    ['valid', 'owned-lock', 'acquire "a" -> 7', undefined],
+    ['valid', 'queue', 'enqueue [1] -> [1]; enqueue 2 -> true; dequeue nil -> [1]', undefined],
+  ])('is %s with --model %s: %s', async (verdict, model, operations, remedy) => {
+    const { text } = await check(fileOf(operations), `--model ${model}`);
+    expect(text).toMatch(new RegExp(`^${verdict} `, 'm'));
+    expect(/history:\d+: .* not checked; .*(--strict|custom model)/.exec(text)?.[1]).toBe(remedy);
   });
 });
 

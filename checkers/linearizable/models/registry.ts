@@ -15,10 +15,7 @@ import { counter, elementSet } from './sets.ts';
 export interface ModelEntry {
   /** Its operations, in a few words. */
   readonly summary: string;
-  /**
-   * Whether it has the option `strict`: operations can be refused, and a refusal says something
-   * about the state.
-   */
+  /** Whether it has the option `strict`, with which more results constrain the state. */
   readonly hasStrict: boolean;
   /** Makes it from the options of its function, as JSON. */
   readonly make: (options: JsonObject) => unknown;
@@ -34,7 +31,7 @@ export const MODELS: Readonly<Record<string, ModelEntry>> = {
   stack: entry('push and pop', () => stack()),
   'priority-queue': entry('insert, and delete-min of the smallest element', () => priorityQueue()),
   deque: entry('push and pop at the front and at the back', () => deque()),
-  set: entry('add, remove and contains of one element', () => elementSet()),
+  set: strict('add, remove and contains of one element', (options) => elementSet(options)),
   counter: entry('add and read', (options) => counter(options)),
   'multi-register': entry('read and write of several registers at once', (options) =>
     multiRegister((options['initial'] ?? {}) as JsonObject),

@@ -2,25 +2,30 @@
 // a counter. Counterparts: knossos.model/set for one element; jepsen.checker/counter, but exact.
 
 import type { Json } from '../../../src/base/json.ts';
-import type { Model } from '../model.ts';
+import type { Model, Operation } from '../model.ts';
 import { unknownFunction } from './same-json.ts';
 
 /**
  * A set with `add`, `remove` and `contains` (which returns a boolean), each on one element. State:
- * whether that element is present.
+ * whether that element is present. An update that returns `false` found nothing to change. `true`
+ * is only an acknowledgement, unless `strict` is set: then the update changed the set.
  */
-export function elementSet(): Model<boolean> {
+export function elementSet(options: { readonly strict?: boolean } = {}): Model<boolean> {
+  const strict = options.strict === true;
   return {
     name: 'set',
-    recipe: { name: 'set', options: {} },
+    recipe: { name: 'set', options: strict ? { strict } : {} },
     initial: () => false,
     partition: ({ key, input }) => [key ?? null, input ?? null],
-    step(state, { f, output }) {
-      if (f === 'add') return true;
-      if (f === 'remove') return false;
-      return output === state ? state : undefined;
+    step(state, operation) {
+      const { f, output } = operation;
+      if (f === 'contains') return output === state ? state : undefined;
+      const next = f === 'add';
+      const result = resultOf(operation);
+      const isWrong = next === state ? strict && result === true : result === false;
+      return isWrong ? undefined : next;
     },
-    observes: ({ f }) => f === 'contains',
+    observes: (operation) => operation.f === 'contains' || resultOf(operation) === false,
     complaint({ f, input, output, outcome }) {
       const unknown = unknownFunction('set', f, ['add', 'remove', 'contains']);
       if (unknown !== undefined) return unknown;
@@ -30,6 +35,11 @@ export function elementSet(): Model<boolean> {
     },
     describeState: (state) => (state ? 'in the set' : 'not in the set'),
   };
+}
+
+/** In Jepsen's histories, an update repeats its element, which may be a boolean. */
+function resultOf({ input, output }: Operation): Json | undefined {
+  return output === input ? undefined : output;
 }
 
 /** A counter with `add` (an integer, default 1) and `read`. State: the count. */

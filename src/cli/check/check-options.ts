@@ -33,7 +33,10 @@ export const modelOptions = {
     shown: 'detected',
     choices: () => Object.keys(FORMATS),
   }),
-  strict: flagRow("require that a rejected operation's precondition was false", GROUP),
+  strict: flagRow(
+    "require that a rejected operation's precondition was false; in a set, that an update returning true changed it",
+    GROUP,
+  ),
   explain: flagRow('explain each violation step by step', GROUP),
   keyed: valueRow<(typeof KEYED)[number]>({
     placeholder: KEYED.join('|'),

@@ -148,6 +148,13 @@ export const SUBJECTS: readonly Subject[] = [
     draft: (draw) => ({ f: oneOf(draw, 'add', 'remove', 'contains', 'contains'), input: 1 }),
     answer: (state: boolean, f) => (f === 'contains' ? state : undefined),
   },
+  ...[false, true].map(
+    (strict): Subject => ({
+      model: elementSet({ strict }) as Model<unknown>,
+      draft: (draw) => ({ f: oneOf(draw, 'add', 'remove', 'contains'), input: 1 }),
+      answer: (state: boolean, f) => (f === 'add' ? !state : state),
+    }),
+  ),
   {
     model: counter() as Model<unknown>,
     draft: (draw) => (draw(2) === 0 ? { f: 'read' } : { f: 'add', input: 1 + draw(2) }),
