@@ -29,7 +29,7 @@ export interface ReleasedConfig extends DocumentedConfig {
   readonly folder: string;
 }
 
-const RELEASES = ['1eb1e10', '1362ddd', '7bfbb3a', '607d7da', 'da5d940'];
+const RELEASES = ['1eb1e10', '1362ddd', '7bfbb3a', '607d7da', 'da5d940', 'f3d970f'];
 const SIMULATE = 'run --runtime sim --seed 1 --time-limit 6s --rate 10';
 const ON_ETCD = 'run --runtime process --seed 1 --time-limit 10s --rate 20';
 
@@ -80,6 +80,9 @@ export const NOT_RUN: Readonly<Record<string, readonly string[]>> = {
   'an existing cluster': ['pages/attach-1.yaml', 'pages/attach-kubernetes-1.yaml'],
   'a stand-in for their program': [
     'pages/clusters-1.yaml',
+    'pages/clusters-2.yaml',
+    'pages/gate-1.yaml',
+    'pages/gate-2.ts',
     'pages/maelstrom-1.ts',
     'pages/sweep-footprints-1.yaml',
     'pages/writing-a-workload-1.ts',

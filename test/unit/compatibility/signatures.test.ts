@@ -22,6 +22,7 @@ const RELEASES = {
   '7bfbb3a': [],
   '607d7da': [],
   da5d940: [],
+  f3d970f: [],
 };
 
 function breaksIn({ checker, exportsOf }, released, current) {
