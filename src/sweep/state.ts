@@ -15,7 +15,7 @@ import { CheckerVerdicts } from './checker-verdicts.ts';
 import { Costs } from './costs.ts';
 import { Decisions } from './decisions.ts';
 import type { ClusterFacts } from './events/cluster-facts.ts';
-import { resumedCluster } from './events/resumed-cluster.ts';
+import { resumedCluster, resumedPoints } from './events/resumed-cluster.ts';
 import { FootprintFindings } from './footprint-findings.ts';
 import { Gaps, reasonsOf } from './gaps.ts';
 import { Ledger, type Trial, wasInjected } from './ledger.ts';
@@ -105,7 +105,7 @@ export class SweepState {
     for (const warning of unsweptParts(sweep)) this.warnings.add(warning);
     this.ledger = new Ledger(
       selection,
-      stored?.points,
+      stored ? resumedPoints(stored) : [],
       stored?.resume?.suspects,
       stored?.resume?.provisional,
     );

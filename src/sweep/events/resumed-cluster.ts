@@ -1,9 +1,25 @@
-// Decides which turns of its scenarios a resumed sweep keeps.
+// Decides which turns and passes of its scenarios a resumed sweep keeps.
 
 import type { PointSelection } from '../../run/points/types.ts';
 import { isScenarioLevel } from '../required-levels.ts';
-import type { SweepResults } from '../types.ts';
+import type { SweepResults, SweptPoint } from '../types.ts';
 import type { ClusterFacts } from './cluster-facts.ts';
+
+/**
+ * Before 0.5, a scenario passed even if its premise did not occur. Since then, every finished turn
+ * stores `unreached`.
+ */
+function lacksPremises({ resume }: SweepResults): boolean {
+  const cluster = resume?.cluster as ClusterFacts | undefined;
+  return cluster?.unreached === undefined && Object.keys(cluster?.turns ?? {}).length > 0;
+}
+
+export function resumedPoints(stored: SweepResults): readonly SweptPoint[] {
+  if (!lacksPremises(stored)) return stored.points;
+  return stored.points.map((swept) =>
+    swept.trials.scenario === 'passed' ? { ...swept, trials: { scenario: 'pending' } } : swept,
+  );
+}
 
 export function resumedCluster(
   stored: SweepResults,
@@ -11,6 +27,7 @@ export function resumedCluster(
 ): ClusterFacts | undefined {
   const cluster = stored.resume?.cluster as ClusterFacts | undefined;
   if (cluster === undefined) return undefined;
+  if (lacksPremises(stored)) return { ...cluster, turns: {}, sightings: cluster.sightings && {} };
   // The level `scenarios` has learned no events, so `core` begins with the first turns again.
   if (isScenarioLevel(stored.selection) && !isScenarioLevel(selection))
     return { ...cluster, turns: {}, sightings: {} };

@@ -185,13 +185,28 @@ describe('coverage', () => {
   });
 });
 
+async function expectRunsToOpen({ ordeal, folder, runs, out, serving }, version) {
+  const config = ['--config', join(folder, 'ordeal.yaml')];
+  for (const { directory, test, results } of runs) {
+    const { verdict, operations } = results;
+    for (const words of [['check'], ['explain', '--quick']]) {
+      const { json } = await ordeal(...words, directory, ...config, '--json');
+      expect(json).toMatchObject({ verdict, spec: test.spec, results: { operations } });
+    }
+    expect((await ordeal('report', directory)).exitCode).toBe(0);
+    const page = await serving((get) => get(`/runs/${relative(out, directory)}/`));
+    expect(page.text).toContain(`<dt>Ordeal</dt><dd>${version}`);
+  }
+}
+
 describe.each([
   ['stored-7bfbb3a', '0.2.0', 8],
   ['stored-607d7da', '0.3.0', 7],
   ['stored-da5d940', '0.4.0', 7],
 ])('%s', (name, version, runCount) => {
   it('lists, checks, explains, reports and serves every run', async () => {
-    const { ordeal, folder, printed, runs, out, serving } = unpack(name);
+    const stored = unpack(name);
+    const { ordeal, folder, printed, runs } = stored;
     const listed = (await ordeal('runs', '--json')).json.runs;
     expect(listed).toHaveLength(runCount);
     // The archive of 0.4.0 does not have the output of `runs`.
@@ -201,17 +216,7 @@ describe.each([
       ).toMatchObject(printed('runs').runs);
     }
     expect(runs).toHaveLength(runCount);
-    const config = ['--config', join(folder, 'ordeal.yaml')];
-    for (const { directory, test, results } of runs) {
-      const { verdict, operations } = results;
-      for (const words of [['check'], ['explain', '--quick']]) {
-        const { json } = await ordeal(...words, directory, ...config, '--json');
-        expect(json).toMatchObject({ verdict, spec: test.spec, results: { operations } });
-      }
-      expect((await ordeal('report', directory)).exitCode).toBe(0);
-      const page = await serving((get) => get(`/runs/${relative(out, directory)}/`));
-      expect(page.text).toContain(`<dt>Ordeal</dt><dd>${version}`);
-    }
+    await expectRunsToOpen(stored, version);
     const { json } = await ordeal('coverage', '--json');
     expect(json.systems.map(({ system }) => system)).toEqual(['raft-kv', 'till']);
   });
@@ -324,5 +329,31 @@ describe('the interrupted cluster sweep of stored-da5d940', () => {
 
   nightlyTest('completes', { timeout: 600_000 }, async () => {
     expect(await resume('10m')).toMatchObject({ exitCode: 0, results: { counts: { pending: 0 } } });
+  });
+});
+
+it('repeats a scenario that 0.4.0 passed without its premise', async () => {
+  const { ordeal, folder, printed } = unpack('upgrade-da5d940');
+  const { directory, results } = printed('sweep');
+  expect(results).toMatchObject({ verdict: 'valid', counts: { passed: 1 } });
+  const { json } = await ordeal(
+    ...['sweep', 'raft-kv', '--nodes', '2', '--rate', '5', '--jobs', '1', '--json'],
+    ...['--resume', join(folder, directory)],
+  );
+  expect(json).toMatchObject({ exitCode: 2, results: { counts: { passed: 0, 'not-reached': 1 } } });
+});
+
+describe('stored-f3d970f', () => {
+  it('lists, checks, explains, reports and serves every run', async () => {
+    const stored = unpack('stored-f3d970f');
+    expect((await stored.ordeal('runs', '--json')).json.runs).toHaveLength(6);
+    await expectRunsToOpen(stored, '0.5.0');
+  });
+
+  it('merges its blobs', async () => {
+    const { ordeal, folder, printed } = unpack('stored-f3d970f');
+    const blobs = [join(folder, 'blob-1.json'), join(folder, 'blob-2.json')];
+    const { json } = await ordeal('merge', ...blobs, '--json');
+    expect(json).toMatchObject({ exitCode: 0, cells: cellsOf(printed('merge')) });
   });
 });
