@@ -3,6 +3,7 @@
 
 import { HookError, InputError, messageOf, OrdealError } from '../base/errors.ts';
 import { keysOf, problemIn, withDottedPath } from '../schema/problem.ts';
+import { awaitsLeader, isLeaderRole } from '../system/roles.ts';
 import { resultSchemas } from './definition-schema.ts';
 import { type FoundFile, firstPlaceIn, placeOfPath } from './place-in.ts';
 
@@ -105,6 +106,9 @@ export class Guard {
 /** Whether a server that is starting, or has no leader, can explain this invalid part of a result. */
 function mayBeIncomplete(value: unknown, isWhole: boolean): boolean {
   if (!value || value === -1) return true;
+  // A word such as 'starting' is a placeholder. A role, or a text with digits, is a real answer.
+  if (typeof value === 'string')
+    return !(/\d/.test(value) || isLeaderRole(value) || awaitsLeader(value));
   // A list of names may be empty, or have gaps and duplicates.
   if (Array.isArray(value)) return value.every((each) => !each || typeof each === 'string');
   if (typeof value !== 'object' || value.constructor?.name !== 'Object') return false;

@@ -65,6 +65,7 @@ it.each([
   ['run', "node.exec('ls -l')", 'expected a list of words'],
   ['status', "'leader'", 'invalid result'],
   ['status', '{ role: 7 }', 'invalid result'],
+  ['clock', "'2026-01-01'", 'invalid result'],
   ['clock', 'new Date()', 'invalid result'],
   ['members', "[{ name: 'n1' }]", 'invalid result'],
 ])('%s: %s is a mistake', async (hook, expression, message) => {
@@ -77,6 +78,9 @@ it.each([
   ['status', "JSON.parse('starting')"],
   ['status', "node.url('client', JSON.parse('{}').leader ?? 'none')"],
   ['status', 'false'],
+  ['status', "'starting'"],
+  ['clock', "'not ready'"],
+  ['members', "'no leader'"],
   ['status', "{ role: 'follower', leader: 0 }"],
   ['clock', 'undefined'],
   ['members', '[]'],
