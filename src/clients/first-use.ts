@@ -14,7 +14,7 @@ export const DOUBTFUL_MS = 2_000;
 /** For a refusal that may be an application's regular answer. Less than the default time limit. */
 export const PERSISTENT_MS = 10_000;
 
-type State = 'accepted' | { readonly refusedAt: number };
+type State = 'accepted' | { readonly refusedAt: number; pendingId?: string };
 
 const runs = new WeakMap<object, Map<unknown, State>>();
 
@@ -37,16 +37,32 @@ export class FirstUse {
   }
 
   accept(): void {
+    const state = this.#states.get(this.#subject);
     this.#states.set(this.#subject, 'accepted');
+    if (state !== 'accepted' && state?.pendingId !== undefined)
+      tlsContextOf(this.#links).noteRefusal?.(state.pendingId, null);
   }
 
-  /** Ends the run if the subject was never accepted, and was first refused at least `graceMs` ago. */
-  refuse(node: NodeId, problem: AccessProblem, graceMs = 0): void {
-    const { startingAt: now, giveUp } = tlsContextOf(this.#links);
+  /**
+   * Ends the run if the subject was never accepted, and was first refused at least `graceMs` ago.
+   * A new server may still be creating its accounts, so a refused login stays pending until
+   * `startWithin` has passed, or `defaultStartMs` if the config has none.
+   */
+  refuse(node: NodeId, problem: AccessProblem, graceMs = 0, defaultStartMs = 0): void {
+    const context = tlsContextOf(this.#links);
+    const { startingAt: now, isAttached, startWithinMs = defaultStartMs } = context;
     if (now === null) return;
-    const state = this.#states.get(this.#subject) ?? { refusedAt: now };
+    const state: State = this.#states.get(this.#subject) ?? { refusedAt: now };
     if (state === 'accepted') return;
     this.#states.set(this.#subject, state);
-    if (now - state.refusedAt >= graceMs * 1e6) giveUp?.(new AccessError(node, problem));
+    const refusedMs = (now - state.refusedAt) / 1e6;
+    if (refusedMs < graceMs) return;
+    const error = new AccessError(node, problem);
+    const mayBeStarting = problem.kind === 'login' && !isAttached && refusedMs < startWithinMs;
+    if (!mayBeStarting) context.giveUp?.(error);
+    else if (state.pendingId === undefined) {
+      state.pendingId = `${[...this.#states.keys()].indexOf(this.#subject)} ${error.message}`;
+      context.noteRefusal?.(state.pendingId, error);
+    }
   }
 }

@@ -1,6 +1,5 @@
 // Reads a system's `http` setting: the TLS and the login of its HTTP ports.
 
-import { parseDuration } from '../base/duration.ts';
 import { InputError, messageOf } from '../base/errors.ts';
 import type { JsonObject } from '../base/json.ts';
 import { namesCredential } from '../base/secrets/credential-name.ts';
@@ -52,7 +51,7 @@ export const httpAccessSchema: JsonObject = {
 
 /** The definition must match its schema. Throws an `InputError` that names the line. */
 export function withHttpAccess(own: OwnSystem): OwnSystem {
-  const { http, node: nodes, stubs = {}, startWithin } = own.definition;
+  const { http, node: nodes, stubs = {} } = own.definition;
   // An attached cluster may need a setting that its config lacks, which its requests then report.
   if (http === undefined && !('attach' in nodes)) return own;
   const variables = new ConfigVariables(own.folder);
@@ -64,8 +63,6 @@ export function withHttpAccess(own: OwnSystem): OwnSystem {
     ...own,
     variables: [...(own.variables ?? []), ...variables.used],
     http: {
-      startWithinMs:
-        startWithin === undefined ? undefined : (parseDuration(startWithin) ?? undefined),
       find: (node, port) =>
         entries.find(
           ({ services, ports }) =>

@@ -9,6 +9,7 @@ import type { ClientMaker } from '../clients/client-maker.ts';
 import { scrape } from '../clients/hooks/scrape.ts';
 import { clientNodesOf, openClient } from '../clients/open-client.ts';
 import { isSlip } from '../clients/own-client.ts';
+import { startWithinMsOf } from '../clients/tls/context.ts';
 import type { NodeAccess } from '../system/node-access.ts';
 import { usualNodes } from '../system/node-names.ts';
 import type { OwnFault } from '../system/own-fault.ts';
@@ -157,7 +158,9 @@ async function setUp(
     );
   try {
     const { setupMs = 0 } = (own.definition.client ?? {}) as Partial<ClientMaker>;
-    await within(access.clock, SETUP_MS + setupMs, work, signal);
+    // A bundled client retries a refused login until `startWithin` has passed.
+    const clientMs = setupMs && Math.max(setupMs, startWithinMsOf(own) ?? 0);
+    await within(access.clock, SETUP_MS + clientMs, work, signal);
   } catch (error) {
     if (signal.aborted) return;
     if (error instanceof HookError) throw error;

@@ -171,6 +171,7 @@ export class LiveRun {
       mayAbandon: () => this.stopped !== null,
       giveUp: (error) => this.failures.failClient(error),
     });
+    hook(this.monitor, 'noteRefusal', (id, error) => this.failures.noteRefusal(id, error));
     hook(this.monitor, 'giveUp', (error) => this.failures.failClient(error));
     hook(this.monitor, 'warn', (warning) => warn(run, warning));
     hook(this.monitor, 'onPoll', (polled) => {

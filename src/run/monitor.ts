@@ -39,6 +39,7 @@ export class Monitor {
   beginPreparation: NodeAccess['beginPreparation'];
   /** Receives the mistakes of hooks. */
   giveUp: NodeAccess['giveUp'];
+  noteRefusal: NodeAccess['noteRefusal'];
   warn: NodeAccess['warn'];
   /** Once `status` has worked for a whole start, an error in a rare state is only a failed poll. */
   hasStarted = false;
@@ -157,6 +158,7 @@ export class Monitor {
       secrets: this.#secrets,
       beginPreparation: this.beginPreparation,
       giveUp: this.giveUp,
+      noteRefusal: this.noteRefusal,
       warn: this.warn,
       connect: (other = node) => this.#connect(other),
       endpoint: (port, other = node) => endpointOf(this.#cluster, MONITOR, other, port),

@@ -25,6 +25,8 @@ export interface NodeAccess {
   readonly beginPreparation?: ((services: readonly NodeId[]) => () => void) | undefined;
   /** Ends the run, because a hook has a mistake. */
   readonly giveUp?: ((error: OrdealError) => void) | undefined;
+  /** Reports a refused login. The run fails with it, unless a later call with null withdraws it. */
+  readonly noteRefusal?: ((id: string, error: OrdealError | null) => void) | undefined;
   /** Set if the hook runs in a simulated process. */
   readonly isSimulated?: true;
   /** Adds a warning to the run, once for each text. */

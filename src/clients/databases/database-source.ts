@@ -1,5 +1,6 @@
 // Performs a database step on the current members of its service, or on the hosts of its URL.
 
+import { START_WITHIN_MS } from '../../base/start-limit.ts';
 import type { HookLinks } from '../../config/definition.ts';
 import type { NodeId } from '../../node/types.ts';
 import { DOUBTFUL_MS, FirstUse } from '../first-use.ts';
@@ -104,6 +105,7 @@ async function open(
       instance.node,
       { ...problem, hint },
       problem.kind === 'tls' ? 0 : loginGraceMs(cluster, step),
+      START_WITHIN_MS,
     );
     throw problem.kind === 'tls' ? new UnsentError(problem.message, { cause }) : cause;
   }

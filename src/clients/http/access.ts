@@ -15,8 +15,6 @@ export interface PortAccess {
 }
 
 export interface HttpAccess {
-  /** The system's `startWithin`. */
-  readonly startWithinMs: number | undefined;
   find(node: NodeId, port: string): PortAccess | undefined;
 }
 

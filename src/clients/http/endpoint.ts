@@ -74,7 +74,7 @@ export class Endpoint {
     const links = this.#links;
     if ('process' in links || tlsContextOf(links).isAttached) return DOUBTFUL_MS;
     // The cause must be reported before the start times out.
-    return Math.max(DOUBTFUL_MS, (links[HTTP_ACCESS]?.startWithinMs ?? 2 * STARTING_MS) / 2);
+    return Math.max(DOUBTFUL_MS, (tlsContextOf(links).startWithinMs ?? 2 * STARTING_MS) / 2);
   }
 
   async #send(...[request, signal, bytesMax]: Parameters<Send>): Promise<HttpResponse> {

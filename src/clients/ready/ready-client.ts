@@ -200,8 +200,9 @@ export function readyClientWith(
     async setup(cluster: HookLinks, signal: AbortSignal) {
       const clock = createRealClock();
       const end = clock.now() + SETUP_MS * 1e6;
-      const { isAttached } = tlsContextOf(cluster);
-      const loginEnd = isAttached ? clock.now() + ATTACHED_LOGIN_MS * 1e6 : end;
+      const { isAttached, startWithinMs = 0 } = tlsContextOf(cluster);
+      const loginMs = isAttached ? ATTACHED_LOGIN_MS : Math.max(SETUP_MS, startWithinMs);
+      const loginEnd = clock.now() + loginMs * 1e6;
       login.reset();
       for (;;) {
         try {
@@ -216,7 +217,7 @@ export function readyClientWith(
           const isRefused = error instanceof AccessError;
           if (isRefused && (error.kind === 'tls' || clock.now() > loginEnd)) throw error;
           await sleep(clock, SETUP_EVERY_MS, signal);
-          if (signal.aborted || clock.now() > end) throw error;
+          if (signal.aborted || (!isRefused && clock.now() > end)) throw error;
         }
       }
     },

@@ -1,6 +1,7 @@
 // Performs a step that is an HTTP request. Each operation of an HTTP mapping is such a step too.
 
 import { namesCredential } from '../../base/secrets/credential-name.ts';
+import { START_WITHIN_MS } from '../../base/start-limit.ts';
 import type { StepDefinition } from '../../config/steps/definition.ts';
 import { type AttemptOptions, attempt, isOutcome } from '../../system/outcome.ts';
 import { DOUBTFUL_MS, FirstUse, PERSISTENT_MS } from '../first-use.ts';
@@ -80,7 +81,9 @@ function loginWatcher(
     const login = new FirstUse(links, subject);
     // A follower may answer a write with 403, while the leader accepts it.
     const graceMs = status === 401 && !step.retries ? 0 : DOUBTFUL_MS;
-    if (problem !== null) login.refuse(node, problem, isConfigured ? graceMs : PERSISTENT_MS);
-    else if (status < 500) login.accept();
+    if (problem === null) {
+      if (status < 500) login.accept();
+    } else if (isConfigured) login.refuse(node, problem, graceMs);
+    else login.refuse(node, problem, PERSISTENT_MS, START_WITHIN_MS);
   };
 }

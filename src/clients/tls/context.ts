@@ -1,5 +1,6 @@
 // The facts of a run that TLS connections need. Links carry them under a symbol.
 
+import { parseDuration } from '../../base/duration.ts';
 import type { Links } from '../../config/definition.ts';
 import type { OwnSystem } from '../../config/own.ts';
 import type { NodeId } from '../../node/types.ts';
@@ -19,6 +20,9 @@ export interface TlsContext {
   readonly isSimulated?: true | undefined;
   /** The run's time in nanoseconds. Null in a status request after the cluster has started. */
   readonly startingAt: number | null;
+  /** The system's `startWithin`. */
+  readonly startWithinMs?: number | undefined;
+  readonly noteRefusal?: NodeAccess['noteRefusal'];
   /** Ends the run. */
   readonly giveUp?: NodeAccess['giveUp'];
   /** A node's certificate must have one of these names. A tunnel's address is never among them. */
@@ -31,15 +35,24 @@ export interface TlsLinks {
   readonly [TLS_CONTEXT]?: () => TlsContext;
 }
 
+export function startWithinMsOf({ definition: { startWithin } }: OwnSystem): number | undefined {
+  return startWithin === undefined ? undefined : (parseDuration(startWithin) ?? undefined);
+}
+
 export function tlsLinksOf(
   own: OwnSystem,
-  accessOf: () => Pick<NodeAccess, 'clock' | 'giveUp' | 'host' | 'isSimulated' | 'warn'>,
+  accessOf: () => Pick<
+    NodeAccess,
+    'clock' | 'giveUp' | 'host' | 'isSimulated' | 'noteRefusal' | 'warn'
+  >,
 ): TlsLinks {
   return {
     [TLS_CONTEXT]() {
       const access = accessOf();
       const isAttached = 'attach' in own.definition.node;
       return {
+        noteRefusal: access.noteRefusal,
+        startWithinMs: startWithinMsOf(own),
         isAttached,
         isSimulated: access.isSimulated,
         startingAt: access.giveUp === undefined ? null : access.clock.now(),

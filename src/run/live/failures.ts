@@ -21,6 +21,7 @@ export class Failures {
   #failure: Doubt | null = null;
   #broken: OrdealError | null = null;
   #clientError: OrdealError | null = null;
+  readonly #refusals = new Map<string, OrdealError>();
   #hasServed = false;
 
   constructor(signals: RunSignals) {
@@ -35,6 +36,17 @@ export class Failures {
   /** Why the clients cannot continue. The history up to then can still be checked. */
   get clientError(): OrdealError | null {
     return this.#clientError;
+  }
+
+  /** The error for a login that the servers have only refused so far. */
+  get refusal(): OrdealError | null {
+    const [first = null] = this.#refusals.values();
+    return first;
+  }
+
+  noteRefusal(id: string, error: OrdealError | null): void {
+    if (error === null) this.#refusals.delete(id);
+    else this.#refusals.set(id, error);
   }
 
   get doubts(): readonly Doubt[] {

@@ -1,7 +1,9 @@
 // The last stage of a run: checks the history, and assembles and stores the results.
 
+import { AVAILABILITY } from '../../../checkers/availability.ts';
 import type { CheckBudget, CheckResult } from '../../../checkers/checker.ts';
 import { NODE_READS } from '../../../checkers/node-reads.ts';
+import { RECOVERY } from '../../../checkers/recovery.ts';
 import { hostMonotonicMs } from '../../base/clock.ts';
 import { messageOf } from '../../base/errors.ts';
 import { redactRecord } from '../../base/secrets/redact-json.ts';
@@ -37,6 +39,9 @@ const BUDGET: CheckBudget = {
 /** After Ctrl-C the user is waiting. `ordeal check` completes a check that takes longer. */
 const INTERRUPTED_BUDGET: CheckBudget = { ...BUDGET, timeMsMax: 3_000 };
 
+/** A refused login is enough to violate these checkers. */
+const PROGRESS_CHECKERS = [AVAILABILITY, RECOVERY, 'liveness'];
+
 /** If the user interrupted the run, stores its results and throws an `InterruptedRunError`. */
 export async function concludeRun(run: PreparedRun, live: LiveRun): Promise<RunOutcome> {
   const { phases, dependencies } = run;
@@ -46,9 +51,14 @@ export async function concludeRun(run: PreparedRun, live: LiveRun): Promise<RunO
   }
   phases.enter('check', count(history.length, 'event'));
   const results = await concludeHistory(history, judgedRun(run, live), BUDGET);
-  const { clientError } = live.failures;
+  const { clientError, refusal } = live.failures;
+  const isExplained =
+    refusal !== null &&
+    Object.entries(results.checkers).every(
+      ([name, { verdict }]) => verdict !== 'invalid' || PROGRESS_CHECKERS.includes(name),
+    );
   // A checker may object to the empty history of a client that never worked.
-  const hasViolation = results.verdict === 'invalid' && results.operations.ok > 0;
+  const hasViolation = results.verdict === 'invalid' && results.operations.ok > 0 && !isExplained;
   if (clientError !== null && !hasViolation) throw clientError;
   phases.enter('check', 'done');
   return finish(run, { ...results, durationsMs: phases.durationsMs });

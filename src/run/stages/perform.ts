@@ -51,6 +51,8 @@ export async function performRun(run: PreparedRun, use: typeof drive = drive): P
       run.dependencies.onFacts?.(cluster.facts);
       if (directory !== null) pointLatest(directory);
       await use(run, live);
+      const { refusal } = live.failures;
+      if (refusal !== null && !run.dependencies.signal.aborted) live.failures.failClient(refusal);
     } catch (error) {
       live.failures.fail(error);
     } finally {

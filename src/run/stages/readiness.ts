@@ -53,6 +53,8 @@ async function awaitReady(
   if (signals.run.aborted) return false;
   if (live.refusals.some(({ isOptional }) => !isOptional))
     throw startError(system.name, live.refusals);
+  const { refusal } = live.failures;
+  if (refusal !== null && exits.fatal === null) throw refusal;
   const waitedMs = Math.floor(live.cluster.clock.now() / 1e9) * 1_000;
   if (system.explainStart !== undefined) {
     const cause = await system.explainStart({

@@ -51,6 +51,7 @@ export interface HarnessProcedures {
   overdue(client: number, serial: number, process: number, isOpen: boolean): void;
   giveUp(client: number, error: SentError): void;
   hookGiveUp(home: NodeId, error: SentError): void;
+  noteRefusal(home: NodeId, id: string, error: SentError | null): void;
   hookEndpoint(home: NodeId, node: NodeId, port: string): Promise<Address>;
   isListening(home: NodeId, port: string, timeoutMs: number): Promise<boolean>;
   execute(

@@ -29,6 +29,8 @@ export class SystemProxy {
       overdue: (client, ...report) => context(client).run.reportOverdue?.(...report),
       giveUp: (client, error) => context(client).giveUp(decodeError(error) as OrdealError),
       hookGiveUp: (home, error) => access(home).giveUp?.(decodeError(error) as OrdealError),
+      noteRefusal: (home, id, error) =>
+        access(home).noteRefusal?.(id, error && (decodeError(error) as OrdealError)),
       hookEndpoint: (home, node, port) => access(home).endpoint(port, node),
       isListening: (home, port, timeoutMs) => access(home).isListening(port, timeoutMs),
       execute: (home, node, argv, signal) => access(home).execute(argv, signal, node),

@@ -130,6 +130,8 @@ export class SystemServer implements ClientProcedures {
       secrets: this.#secrets,
       clock: this.#clock,
       giveUp: (error) => channel.notify('hookGiveUp', home, encodeError(error)),
+      noteRefusal: (id, error) =>
+        channel.notify('noteRefusal', home, id, error && encodeError(error)),
       connect: (node = home) => refuseMessages(node),
       endpoint: (port, node = home) => this.#hookEndpoint(home, node, port),
       host: (node) => hosts[node] ?? node,
