@@ -274,6 +274,7 @@ export interface RunWarning {
     | 'no-failover'
     | 'topology-unknown'
     | 'quorum-untested'
+    | 'full-restart-untested'
     | 'node-untested'
     | 'node-behind'
     | 'rule-untested'

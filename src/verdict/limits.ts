@@ -31,6 +31,7 @@ export const limitLabels: Readonly<Record<LimitCode, Label | null>> = {
   'no-failover': { general: 'failover', of: (name) => `failover of ${name}` },
   'topology-unknown': { general: 'faults aimed at a leader' },
   'quorum-untested': { general: 'quorums' },
+  'full-restart-untested': { general: 'restart of all nodes' },
   'action-untested': { general: 'some actions', of: (name) => `action ${name}` },
   'rule-untested': { general: 'part of a check' },
   'state-unobserved': { general: 'state of some services', of: (name) => `state of ${name}` },

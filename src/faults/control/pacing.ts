@@ -49,6 +49,7 @@ export async function executePaced(
     endMs = await execute.faults(fromNow(faults));
     faults = opening?.following?.(turn, endMs) ?? [];
   }
+  if (opening?.beforeRest !== undefined) await opening.beforeRest();
   const opened = opening?.rest(endMs) ?? plan;
   const rest = isGenerated ? opened.filter((fault) => !isClosing(fault)) : opened;
   if (!isGenerated) return executeTogether(rest, execute);

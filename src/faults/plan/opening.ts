@@ -27,6 +27,8 @@ export interface Opening {
   readonly following?: (turn: number, atMs: number) => FaultPlan;
   /** The factor by which `rest` has stretched the plan. */
   readonly scale?: number;
+  /** A paced run awaits this between the last turn and `rest`. */
+  readonly beforeRest?: () => Promise<void>;
   /** The generated faults that still fit into the run if the opening ends at `endMs`. */
   rest(endMs: number): FaultPlan;
 }

@@ -38,6 +38,8 @@ export interface RehearsalSettings {
   /** Called once the opening has ended. Returns how long the failover took; 0 if there was none. */
   readonly measure: () => number;
   readonly restartsAll?: boolean;
+  /** Called once the opening has ended. If it resolves to true, no later fault kills all nodes. */
+  readonly isInMemory?: (() => Promise<boolean>) | undefined;
   /** See `marginMsOf`. */
   readonly marginMs?: number;
   /** Set if the cluster has no visible leader. */
@@ -62,7 +64,7 @@ export function rehearsalFor(
   }: Pick<RunSpec, 'timeLimitMs' | 'baseTimeLimitMs' | 'coversFaults'>,
   plan: FaultPlan,
   nemeses: readonly Nemesis[],
-  { withinMs, measure, restartsAll, marginMs = MARGIN_MS, quorum }: RehearsalSettings,
+  { withinMs, measure, restartsAll, isInMemory, marginMs = MARGIN_MS, quorum }: RehearsalSettings,
 ): Opening | null {
   const nemesis = nemeses.find((each) => each.failover) ?? nemeses.find((each) => each.stopsLeader);
   const until = START_MS + withinMs + MARGIN_MS;
@@ -75,13 +77,19 @@ export function rehearsalFor(
       : quorumTurns(nemeses, quorum, { limitMs: until - START_MS, marginMs, lastMs: shareMs });
   if (turns === null) return null;
   let scale = 1;
+  let needsSurvivor = false;
   return {
     ...turns,
+    ...(isInMemory && {
+      async beforeRest() {
+        needsSurvivor = await isInMemory();
+      },
+    }),
     get scale() {
       return scale;
     },
     rest(openingEndMs) {
-      const restart = restartsAll ? fullRestart(nemeses, openingEndMs) : [];
+      const restart = restartsAll && !needsSurvivor ? fullRestart(nemeses, openingEndMs) : [];
       const endMs = restart[0]?.until ?? openingEndMs;
       const failoverMs = measure();
       const leftMs = extendsRun
@@ -89,7 +97,9 @@ export function rehearsalFor(
         : timeLimitMs - CALM_MS - endMs;
       // Each nemesis still gets a turn.
       scale = Math.max(1, Math.min(failoverMs / USUAL_FAILOVER_MS, leftMs / firstRoundMs(plan)));
-      const stretched = plan.map((fault) => scaled(fault, scale));
+      const stretched = plan.map((fault) =>
+        scaled(needsSurvivor ? withSurvivors(fault) : fault, scale),
+      );
       const lastMs = coversFaults ? Number.POSITIVE_INFINITY : endMs + leftMs;
       return [...restart, ...fitAfter(stretched, endMs, lastMs)];
     },
@@ -106,6 +116,11 @@ function fullRestart(nemeses: readonly Nemesis[], afterMs: number): FaultPlan {
   const { name, kind = name, restartsAll } = nemesis;
   const at = afterMs + CALM_MS;
   return [{ id: `${OPENING_ID}b`, at, until: at + RESTART_MS, kind, ...restartsAll }];
+}
+
+function withSurvivors(fault: PlannedFault): PlannedFault {
+  const killsAll = nemesisOf(fault.kind).restartsAll && fault.targets?.select === 'all';
+  return killsAll ? { ...fault, targets: { select: 'one' } } : fault;
 }
 
 /** Only the faults that can depose a leader become longer. */

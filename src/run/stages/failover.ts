@@ -8,13 +8,14 @@ import {
   openingFor,
   RUN_MS_MIN,
 } from '../../faults/plan/opening.ts';
-import { type QuorumSettings, slowestTurnMs } from '../../faults/plan/quorum-turns.ts';
-import { marginMsOf, rehearsalFor } from '../../faults/plan/rehearsal.ts';
+import { slowestTurnMs } from '../../faults/plan/quorum-turns.ts';
+import { marginMsOf, type RehearsalSettings, rehearsalFor } from '../../faults/plan/rehearsal.ts';
 import { awaitsLeader, leadersIn } from '../../system/roles.ts';
 import { runDefaults } from '../defaults.ts';
 import { declaresLeader } from '../failover-promise.ts';
 import type { LiveRun } from '../live-run.ts';
 import type { Statuses } from '../monitor.ts';
+import { inMemoryCheck } from './in-memory.ts';
 import type { PreparedRun } from './prepare.ts';
 import { defaultLimitMs } from './recover.ts';
 
@@ -79,8 +80,9 @@ export function planOpening(
     scaleRecovery(run, failoverMs);
     return failoverMs;
   };
+  const settings = { measure, isInMemory: inMemoryCheck(run, live) };
   if (found.kind !== 'leaderless')
-    return rehearsalOf(run, measure) ?? openingFor(spec, plan, nemeses, false);
+    return rehearsalOf(run, settings) ?? openingFor(spec, plan, nemeses, false);
   const areUnconnected = live.services?.links.length === 0;
   const quorum = {
     members: live.roster.members,
@@ -88,7 +90,7 @@ export function planOpening(
     areUnconnected,
     records: () => faults.records,
   };
-  return group.length < NODES_MIN ? null : rehearsalOf(run, measure, quorum);
+  return group.length < NODES_MIN ? null : rehearsalOf(run, { ...settings, quorum });
 }
 
 export function scaleRecovery(run: PreparedRun, failoverMs: number): void {
@@ -103,16 +105,15 @@ export function failoverLimitMs({ dependencies }: PreparedRun): number {
 
 export function rehearsalOf(
   run: PreparedRun,
-  measure = (): number => 0,
-  quorum?: QuorumSettings,
+  settings: Partial<RehearsalSettings> = {},
 ): Opening | null {
   const { system, nemeses } = run.dependencies;
   return rehearsalFor(run.spec, run.plan, nemeses, {
     withinMs: failoverLimitMs(run),
-    measure,
-    quorum,
+    measure: () => 0,
     marginMs: marginMsOf(run.spec),
     restartsAll: !system.recovery?.isApplication,
+    ...settings,
   });
 }
 

@@ -35,6 +35,11 @@ export interface Servers {
    * stay valid. Needs the capability `change-address`.
    */
   relocate?(node: NodeId): Promise<void>;
+  /**
+   * For a node whose definition has no volume. False only if the runtime can see that its image has
+   * none either, and that it has written no file that may hold data.
+   */
+  mayStoreData?(node: NodeId): Promise<boolean>;
   /** By client, `c3`, when its forwarders last had bytes from it: nanoseconds of the run. */
   readonly lastSent?: ReadonlyMap<string, number> | undefined;
   readonly forgetClients?: ForgetClients;

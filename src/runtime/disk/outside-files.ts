@@ -13,6 +13,10 @@ const NODE_FOLDER = /^.*\/ordeal-node-[^/]*/;
 /** Temporary files, logs, and the working files of tools and frameworks. */
 const SCRATCH = /\/((ordeal-)?te?mp|logs?|sessions|storage\/framework|\.(?!data\/)[^/]+)\//;
 
+/** Excludes less than `mayHoldData`: without a volume, even `store.log` or `cache/` may be the data. */
+export const NEVER_DATA =
+  /^\/(dev(?!\/shm)|proc|sys|ordeal|var\/log)(\/|$)|\/(__pycache__|\.npm|node-compile-cache|hsperfdata_[^/]*)(\/|$)|\.pid$|\/assertions-\w+\.jsonl$/;
+
 export function mayHoldData(path: string): boolean {
   return !NOT_DATA.test(path) && !REGENERATED.test(path);
 }

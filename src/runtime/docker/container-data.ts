@@ -1,10 +1,11 @@
-// Reads the writable volumes of a node's stopped containers.
+// Reads the writable volumes of a node's stopped containers, and detects data in running ones.
 
 import { existsSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import type Docker from 'dockerode';
 import { extract } from 'tar-stream';
+import { NEVER_DATA } from '../disk/outside-files.ts';
 import type { ServerMount } from '../implementation.ts';
 import { ASSERTION_DIRECTORY } from '../observation/assertion-output.ts';
 import type { DataFile } from '../observation/data-files.ts';
@@ -21,6 +22,26 @@ export async function* containerDataFiles(
     seen.add(path);
     yield* filesAt(container, path);
   }
+}
+
+/** Whether it has a writable mount, or has changed a path other than the `provided` files. */
+export async function containerMayStoreData(
+  container: Docker.Container,
+  provided: readonly string[],
+): Promise<boolean> {
+  const { Mounts: mounts } = await call('listing volumes', container.inspect());
+  if (mounts.some(({ Destination, RW }) => RW && Destination !== ASSERTION_DIRECTORY)) return true;
+  const changes: { Path: string }[] | null = await call('listing files', container.changes());
+  const paths = (changes ?? []).map(({ Path }) => Path);
+  // The engine also lists its mount points, and the directories above each change.
+  const others = new Set([
+    ...provided,
+    ...mounts.map(({ Destination }) => Destination),
+    ...paths.map((path) => posix.dirname(path)),
+  ]);
+  return paths.some(
+    (path) => !others.has(path) && !NEVER_DATA.test(path) && !path.endsWith('/sbin/docker-init'),
+  );
 }
 
 /** Leaves out the files that were copied from the project, which may include `.env` and keys. */

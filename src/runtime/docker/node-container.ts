@@ -10,7 +10,7 @@ import type { DataFile } from '../observation/data-files.ts';
 import { type NodeLog, quoteLog } from '../observation/node-log.ts';
 import type { NodeState } from '../types.ts';
 import { attach } from './attach.ts';
-import { containerDataFiles } from './container-data.ts';
+import { containerDataFiles, containerMayStoreData } from './container-data.ts';
 import { readContainerFile } from './container-file.ts';
 import { containerGroup } from './container-group.ts';
 import { containerMetrics } from './container-metrics.ts';
@@ -158,6 +158,10 @@ export class NodeContainer {
   /** See `containerDataFiles`. */
   dataFiles(seen: Set<string>): AsyncIterable<DataFile> {
     return containerDataFiles(this.#container, seen);
+  }
+
+  mayStoreData(provided: readonly string[]): Promise<boolean> {
+    return containerMayStoreData(this.#container, provided);
   }
 
   /** Asks it to end, and has the engine kill it after `graceMs`; resolves when it is gone. */

@@ -362,6 +362,15 @@ export class ServerNode implements ClusterNode, StartingService {
       yield* withoutProjectFiles(container.dataFiles(seen), mounts);
   }
 
+  async mayStoreData(): Promise<boolean> {
+    const provided = this.#processes.flatMap(({ files }) => Object.keys(files));
+    // A restart may be replacing the containers.
+    const answers = await Promise.all(
+      this.#containers.map((each) => each.mayStoreData(provided).catch(() => true)),
+    );
+    return answers.length === 0 || answers.includes(true);
+  }
+
   close(): void {
     this.#sidecars?.close();
     this.sandbox.agent.close();

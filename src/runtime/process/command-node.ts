@@ -22,6 +22,7 @@ import type { ClusterSpec, NodeState } from '../types.ts';
 import { findAccount, startAs } from './account.ts';
 import { CommandLife } from './command-life.ts';
 import { findProgram, nodeProgramOf } from './commands.ts';
+import { mayHaveWrittenFiles } from './disk-writes.ts';
 import { type Marks, makeFolder } from './leftovers.ts';
 import { LocalAssertions } from './local-assertions.ts';
 import { type LocalAgent, startAgent } from './namespace.ts';
@@ -211,6 +212,10 @@ export class CommandNode {
     if (main === undefined) return down;
     const status = all.every(({ isStopped }) => isStopped) ? 'paused' : 'running';
     return { status, life: `${main.pid}/${main.start}` };
+  }
+
+  async mayStoreData(): Promise<boolean> {
+    return mayHaveWrittenFiles(this.local.pid);
   }
 
   /** Kills the node, so that its files do not change while they are read. */

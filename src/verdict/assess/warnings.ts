@@ -13,6 +13,7 @@ type Scope = 'run' | 'workload' | 'attempt' | 'sweep';
 const scopes: Readonly<Partial<Record<SweepWarning['code'], Scope>>> = {
   'faults-omitted': 'run',
   'topology-unknown': 'run',
+  'full-restart-untested': 'run',
   'moment-untested': 'run',
   'nemesis-untested': 'run',
   'service-untested': 'run',

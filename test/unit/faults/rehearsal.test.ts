@@ -52,3 +52,23 @@ it.each([DEFAULT_LENGTH, { timeLimitMs: 145_000 }])('a slow failover stretches %
     expect(['kill', 'partition', 'clock'].map(growthOf)).toEqual([14, 14, 1]);
   }
 });
+
+it.each([
+  [false, ['all', 'all', 'all']],
+  [true, ['one', 'all']],
+])('if a cluster is in memory (%s), its kills and its pause target %j', async (answer, targets) => {
+  const names = ['kill', 'pause'];
+  const plan = names.map((kind) => ({
+    id: kind,
+    kind,
+    at: 0,
+    until: 900,
+    targets: { select: 'all' },
+  }));
+  const opening = rehearsalFor(DEFAULT_LENGTH, plan, names.map(nemesisOf), {
+    ...{ withinMs: 60_000, measure: () => 0, restartsAll: true },
+    isInMemory: async () => answer,
+  });
+  await opening.beforeRest();
+  expect(opening.rest(5_000).map((fault) => fault.targets.select)).toEqual(targets);
+});

@@ -14,6 +14,7 @@ export interface SandboxedServer {
     onStderr?: (text: string) => void,
   ): Promise<string>;
   setProcess(name: string, isUp: boolean): Promise<void>;
+  mayStoreData(): Promise<boolean>;
 }
 
 /** `clients` is null where no fault will hit the connections of clients. */
@@ -36,6 +37,7 @@ export function createSandboxedServers(
     host: (id) => serverOf(id).host,
     execute: async (id, ...command) => serverOf(id).execute(...command),
     setProcess: async (id, name, isUp) => serverOf(id).setProcess(name, isUp),
+    mayStoreData: (id) => serverOf(id).mayStoreData(),
     lastSent: clients?.lastSent,
     forgetClients: (names, idleSince) => void clients?.forget(names, idleSince),
   };

@@ -85,6 +85,11 @@ export class SimServerDisks {
     return this.#disk(node).isDamaged;
   }
 
+  mayStoreData(node: NodeId): boolean {
+    const { volumes, hasTriedToWrite } = this.#disk(node);
+    return volumes.length > 0 || hasTriedToWrite;
+  }
+
   /** Cancels a kill at the next sync. */
   disarm(node: NodeId): void {
     this.#disk(node).arm(null);

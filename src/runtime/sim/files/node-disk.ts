@@ -72,6 +72,8 @@ export class NodeDisk {
   /** The volumes that it may write to. */
   readonly volumes: FaultyVolume[] = [];
   readonly processes = new Set<DiskProcess>();
+  /** Whether a process has tried to open a possible data file for writing, even in vain. */
+  hasTriedToWrite = false;
   /** What a crash during its next sync does; null if none was requested. */
   #armed: { readonly fate: UnsyncedFate; readonly volumes: readonly FaultyVolume[] } | null = null;
   readonly #options: NodeDiskOptions;

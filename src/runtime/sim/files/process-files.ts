@@ -6,6 +6,7 @@ import type { ModifiedFiles } from '../../disk/api.ts';
 import type { FaultyVolume } from '../../disk/model/faulty-volume.ts';
 import { File } from '../../disk/model/inodes.ts';
 import type { SyncScope } from '../../disk/model/tree.ts';
+import { NEVER_DATA } from '../../disk/outside-files.ts';
 import { NOT_DATA } from '../../disk/statistics.ts';
 import { type Scheduler, scheduleForHarness } from '../scheduler.ts';
 import {
@@ -70,6 +71,8 @@ export class SimProcessFiles implements ProcessFiles, DiskProcess {
     wallMs: () => number,
     reply: (result: FileResult) => void,
   ): void {
+    if (call[0] === 'open' && isWritable(call[2]) && !NEVER_DATA.test(call[1]))
+      this.#disk.hasTriedToWrite = true;
     this.#after(CALL_NS, () => {
       this.#disk.stores.wallMs = wallMs();
       this.#names.permissions.setUser(user);

@@ -30,7 +30,7 @@ export function createMachineProcesses(
 export function createMachineServers(
   machineOf: MachineOf,
   host: Servers['host'],
-  { network, refusals }: MachineParts,
+  { network, refusals, disks }: MachineParts,
 ): Servers {
   const portOf = (id: NodeId, name: string): number => {
     const port = machineOf(id).described.ports[name];
@@ -41,6 +41,7 @@ export function createMachineServers(
     host,
     endpoint: async (client, id, port) => network.endpoint(client, id, portOf(id, port)),
     isListening: async (id, port) => network.isListening(id, portOf(id, port)),
+    mayStoreData: async (id) => disks.mayStoreData(id),
     setProcess: async (id, name, isUp) => machineOf(id).setProcess(name, isUp),
     async execute(id, [program]) {
       refusals.add(id, { what: `the command ${program}` });

@@ -1,0 +1,100 @@
+// Correct systems that an earlier release passed still pass, and their broken variants do not.
+
+import { describe, expect, it } from 'vitest';
+import { ordealIn, runIn } from '../sensitivity/run-project.ts';
+import {
+  correctSystem,
+  type Edit,
+  SHORT_OPENING,
+  withJournal,
+} from '../support/correct-systems.ts';
+import { nightlyRows, nightlyTest } from '../support/tiers.ts';
+
+const SINGLE = '--runtime sim --rate 5 --concurrency 2 --nemesis pause';
+
+async function expectBadInput(folder: string, message: string): Promise<void> {
+  const { exitCode, stdout, stderr } = await ordealIn(folder, `run ${SINGLE} --seed 1`);
+  expect(exitCode, stdout + stderr).toBe(254);
+  expect(stderr.replace(/\s+/g, ' ')).toContain(message);
+}
+
+describe('a store that answers 403 while it creates its accounts', () => {
+  const NO_LIMIT: Edit = ['startWithin: 60s', ''];
+  const HTTP: Edit = ['    client:', '    http: { headers: { X-Token: example-token } }\n$&'];
+  const READY: Edit = ['    client:', '    ready: { http: /up }\n$&'];
+
+  it.each([
+    ['startWithin', []],
+    ...nightlyRows(
+      ['no startWithin', [NO_LIMIT]],
+      ['the http setting', [HTTP]],
+      ['a readiness check', [HTTP, READY, ['60s', '14s']]],
+    ),
+  ])('passes with %s', async (_, edits) => {
+    const run = await runIn(correctSystem('slow-accounts', ...edits), SINGLE);
+    expect(run.verdict, run.description).toBe('valid');
+  });
+
+  it.each([
+    ['writes until the run ends', [NO_LIMIT, ['Date.now() - started < 12000', 'body']]],
+    ...nightlyRows(
+      ['requests for longer than startWithin', [['60s', '11s']]],
+      ['the readiness check for too long', [HTTP, READY, ['60s', '8s']]],
+    ),
+  ])('exits with 254 if it refuses %s', (_, edits) =>
+    expectBadInput(correctSystem('slow-accounts', ...edits), 'refused the login'),
+  );
+});
+
+describe('a status that returns a word', () => {
+  it('passes if the later results are valid', async () => {
+    const flags = '--runtime sim --rate 10 --concurrency 2 --nemesis pause --time-limit 4s';
+    const run = await runIn(correctSystem('status-word'), flags);
+    expect(run.verdict, run.description).toBe('valid');
+  });
+
+  nightlyTest('exits with 254 if they are not', () =>
+    expectBadInput(
+      correctSystem(
+        'status-word',
+        ['? { role }', "? 'up'"],
+        ['nodes: 1,', "$& startWithin: '3s',"],
+      ),
+      'status() returned an invalid result',
+    ),
+  );
+});
+
+describe('a cluster that keeps its data in memory', () => {
+  const FLAGS = '--runtime sim --rate 5 --concurrency 3';
+
+  it('passes, with kills of single nodes, and the full restart as a limit', async () => {
+    const run = await runIn(correctSystem('in-memory'), FLAGS);
+    expect(run.verdict, run.description).toBe('valid');
+    expect(run.limits).toContain('full-restart-untested');
+    expect(run.faults.map(({ kind }) => kind)).toContain('kill');
+  });
+
+  it.each([
+    ['writes a file outside any data directory', [withJournal('/tmp/store.log')]],
+    ...nightlyRows(
+      ['has a data directory', [['PEERS:', 'DATA: "{data}", $&']]],
+      [
+        'reports a single leader',
+        [
+          ['PEERS:', 'ID: "{id}", $&'],
+          ['    client:', '    status: { http: /role, role: $.role }\n$&'],
+          [
+            "if (verb === 'dump')",
+            "if (verb === 'role') return send({ role: process.env.ID === 'n1' ? 'leader' : 'follower' });\n$&",
+          ],
+        ],
+      ],
+      ['fails to write a file', [withJournal('/missing/journal')]],
+    ),
+  ])('is invalid if it %s', async (_, edits) => {
+    const run = await runIn(correctSystem('in-memory', SHORT_OPENING, ...edits), FLAGS);
+    expect(run.violations, run.description).toContainEqual(expect.stringContaining('lost'));
+    expect(run.limits).not.toContain('full-restart-untested');
+  });
+});
