@@ -61,7 +61,7 @@ describe('stored-f3d970f', () => {
   nightlyTest('resumes a shard of its campaign', async () => {
     const { folder, printed } = unpack('stored-f3d970f');
     const json = await jsonOf(folder, 'campaign small.yaml --shard 2/2 --resume');
-    const cells = printed('shard2').cells.map(({ repeat: _, ...cell }) => cell);
+    const cells = printed('shard2').cells.map(({ repeat: _, keptFrom: _version, ...cell }) => cell);
     expect(json).toMatchObject({ exitCode: 0, cells });
   });
 
