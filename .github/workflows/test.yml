@@ -25,7 +25,7 @@ jobs:
         tests: ${{ fromJSON((github.event_name == 'push' || github.event_name == 'pull_request') && '["landing"]' || '["landing", "nightly"]') }}
     # The tests are privileged, so pull requests never run on a self-hosted runner.
     runs-on: ${{ github.event_name != 'pull_request' && vars.CGROUP_V1_RUNNER || 'ubuntu-24.04' }}
-    timeout-minutes: ${{ matrix.tests == 'nightly' && 300 || 90 }}
+    timeout-minutes: ${{ matrix.tests == 'nightly' && 360 || 90 }}
     steps:
       - uses: actions/checkout@v5
         with:
@@ -48,8 +48,9 @@ jobs:
       - name: Test on Debian
         env:
           WORDS: ${{ matrix.tests == 'nightly' && format('nightly all --seed {0}', github.run_number) || '' }}
+          ORDEAL_TEST_LATEST: ${{ matrix.tests == 'nightly' && '1' || '' }}
         run: |
-          docker run --rm --init --privileged --cgroupns=host --env ORDEAL_TEST_WITHOUT \
+          docker run --rm --init --privileged --cgroupns=host --env ORDEAL_TEST_WITHOUT --env ORDEAL_TEST_LATEST \
             --volume /var/lib/docker --volume /tmp --volume "$PWD:/source:ro" \
             --volume "$RUNNER_TEMP/bin/micromamba:/usr/local/bin/micromamba:ro" \
             node:20-bookworm sh -c "cp -r /source /ordeal && /ordeal/.ci/run $WORDS"

@@ -6,6 +6,7 @@ import { beforeAll, expect, it } from 'vitest';
 import { describeWithEngine, engine } from '../docker/support/engine.ts';
 import { copyShop } from '../docker/support/shop.ts';
 import { commandsOf } from '../support/page-commands.ts';
+import { pinned } from '../support/pinned.ts';
 import { installedProject } from './project.ts';
 
 const [, brokenRun, correctRun, brokenSweep] = commandsOf('docs/your-application.md');
@@ -17,7 +18,7 @@ const [, brokenRun, correctRun, brokenSweep] = commandsOf('docs/your-application
 const ORDER_COMMIT = 'cc605904cd';
 
 describeWithEngine('the shop', { timeout: 700_000 }, () => {
-  const { folder, ordeal } = installedProject('pg@8');
+  const { folder, ordeal } = installedProject(pinned('pg@8'));
   const cwd = join(folder, 'shop');
   const run = ({ words, env }, exitCode) => ordeal(words, exitCode, { cwd, env });
 

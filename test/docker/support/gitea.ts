@@ -7,6 +7,7 @@ import { buildImage } from '../../../src/runtime/docker/build-image.ts';
 import { ensureDebianImage } from '../../../src/runtime/docker/debian-image.ts';
 import type { Engine } from '../../../src/runtime/docker/engine.ts';
 import { root } from '../../support/imports.ts';
+import { pinned } from '../../support/pinned.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 export async function buildGiteaImage(engine: Engine): Promise<string> {
@@ -22,7 +23,7 @@ export async function buildGiteaImage(engine: Engine): Promise<string> {
       prefix,
       '-c',
       'conda-forge',
-      'gitea=1.25',
+      pinned('gitea=1.25'),
     ]),
   ]);
   const context = join(prefix, 'bin');

@@ -4,6 +4,7 @@ import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { root } from '../../support/imports.ts';
+import { pinned } from '../../support/pinned.ts';
 
 const SOURCES = join(root, 'test/platforms/support/arm64');
 const PACKAGES = [
@@ -26,7 +27,7 @@ const unpack = (release: string, target: string, packages: readonly string[]) =>
   execa(join(root, 'scripts/lab/unpack-debian.sh'), [release, 'arm64', target, ...packages]);
 
 export async function downloadPackages(folder: string): Promise<void> {
-  const go = ['create', '-qy', '-p', join(folder, 'go'), '-c', 'conda-forge', 'go-nocgo'];
+  const go = ['create', '-qy', '-p', join(folder, 'go'), '-c', 'conda-forge', pinned('go-nocgo')];
   await Promise.all([
     unpack('trixie', join(folder, 'root'), PACKAGES),
     // Built with Go 1.19.

@@ -3,6 +3,7 @@
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll } from 'vitest';
+import { pinned } from '../../support/pinned.ts';
 import { labScript, startBox } from './box.ts';
 
 /**
@@ -25,7 +26,7 @@ export function kubernetesBox(writeImages: (images: string, programs: string) =>
     );
     const programs = join(box.folder, 'kubernetes');
     const images = join(box.folder, 'images.tar');
-    const packages = ['kubernetes-server=1.34', 'kubernetes-client=1.34', 'etcd'];
+    const packages = ['kubernetes-server=1.34', 'kubernetes-client=1.34', 'etcd'].map(pinned);
     await execa('micromamba', ['create', '-qy', '-p', programs, '-c', 'conda-forge', ...packages]);
     await writeImages(images, programs);
     await box.run([labScript('kubernetes.sh'), join(programs, 'bin'), images]);

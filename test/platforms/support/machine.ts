@@ -4,6 +4,7 @@
 import { chmodSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { openEngine } from '../../../src/runtime/docker/engine.ts';
+import { pinned } from '../../support/pinned.ts';
 import { installTarball } from '../../support/tarball.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { labScript, startBox } from './box.ts';
@@ -27,7 +28,7 @@ export async function startMachine() {
   chmodSync(home, 0o755);
   const [box] = await Promise.all([
     startEngineBox(home),
-    installTarball(home, 'ioredis@6', 'pg@8'),
+    installTarball(home, pinned('ioredis@6'), pinned('pg@8')),
   ]);
   // Like a project from `npm init`, this one is not an ES module.
   writeFileSync(join(home, 'package.json'), '{ "private": true }');

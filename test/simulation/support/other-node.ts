@@ -5,6 +5,7 @@ import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { packageRoot } from '../../../src/base/package-root.ts';
+import { pinned } from '../../support/pinned.ts';
 
 /** The newest line with long-term support. */
 export const OTHER_NODE_MAJOR = 24;
@@ -15,11 +16,12 @@ export const OTHER_NODE_MAJOR = 24;
  */
 export async function otherNode(): Promise<string> {
   const name = `node-${process.platform}-${process.arch}`;
-  const prefix = join(packageRoot(), 'node_modules', '.cache', `node-${OTHER_NODE_MAJOR}`);
+  const wanted = pinned(`node@${OTHER_NODE_MAJOR}`).replace('node', name);
+  const prefix = join(packageRoot(), 'node_modules', '.cache', wanted);
   const binary = join(prefix, 'node_modules', name, 'bin', 'node');
   if (existsSync(binary)) return binary;
   await mkdir(prefix, { recursive: true });
   const flags = ['--no-save', '--no-audit', '--no-fund', '--ignore-scripts', '--prefix', prefix];
-  await execa('npm', ['install', ...flags, `${name}@${OTHER_NODE_MAJOR}`]);
+  await execa('npm', ['install', ...flags, wanted]);
   return binary;
 }
