@@ -3,56 +3,19 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 import { parseCLI } from 'vitest/node';
+import {
+  BROWSER_FILES,
+  COMMAND_FILES,
+  CONFORMANCE_FILES,
+  FAST_CLUSTERS,
+  FAST_COMMANDS,
+  NIGHTLY_FILES,
+  PARALLEL_COMMANDS,
+  SLOW_FILES,
+} from './scripts/testing/file-groups.ts';
+import { TitleSequencer } from './scripts/testing/titles.ts';
 
 type Project = NonNullable<TestProjectInlineConfiguration['test']>;
-
-/** Files that only compute, but for too long for the fast tier. */
-const SLOW_FILES = [
-  'test/unit/run/first-fault.test.ts',
-  'test/unit/run/repeated-exits.test.ts',
-  // Bundled systems rarely change, and history-hashes.test.ts runs one seed of each in the fast tier.
-  'test/simulation/{two-phase-commit,job-runner,lock-server,log-broker}.test.ts',
-  'test/simulation/{quorum-register,raft-core}.test.ts',
-  'test/simulation/{saga-outbox,file-store,snapshot-bank,sharded-counter}.test.ts',
-  'test/simulation/{checkpoint-pipeline,lookaside-cache}.test.ts',
-  'test/simulation/{branches,fault-conditions,invariants,stop-on-violation,tcp/streams}.test.ts',
-  'test/simulation/{failing-disks,library-run,sim-faults,sim-liveness}.test.ts',
-  'test/simulation/nodejs/{built-projects,call-sites,conformance,preload,start-limit,tcp}.test.ts',
-  'test/simulation/{long-run-confirm,nothing-tested,verdict-agreement}.test.ts',
-  'test/simulation/{long-run-report,metrics,shrink-liveness,sim-other-node}.test.ts',
-  'test/unit/{base/worker-pool,node/tcp-transport,schema/problem,search/open-corpus,software/compare}.test.ts',
-  'test/unit/{campaign/kubernetes,sweep/reason-table,sweep/stuck-start}.test.ts',
-  'test/unit/checkers/{elle/contradiction,elle/long-invalid,windows/against-whole}.test.ts',
-  'test/unit/checkers/linearizable/{budgets,threads,decide/long,search/tables}.test.ts',
-  'test/unit/cli/{damaged-runs,partial-run}.test.ts',
-  'test/unit/{clients/mapping-property,history/import/extra-fields,workloads/own-clients}.test.ts',
-  'test/unit/compatibility/*.test.ts',
-  'test/unit/config/{mistakes,own-program,status}.test.ts',
-  'test/unit/config/rules/{actions,observations,scripts}.test.ts',
-  'test/unit/{coverage/chance,workloads/spreading}.test.ts',
-  'test/unit/docs/snippets.test.ts',
-  'test/unit/{faults/plan/draw-plan,run/storage-faults,run/wiped-node}.test.ts',
-  'test/unit/runtime/{docker/clean,docker/image-failure,sandbox/tunnel,sim/copy-json}.test.ts',
-  'test/unit/{run/seed-pool,spec/same-spec,workloads/operations}.test.ts',
-  'test/unit/{fault-kinds,parser-fuzz,type-assertions}.test.ts',
-];
-
-/** The tests of commands that are part of the fast tier. */
-const FAST_COMMANDS = ['test/cli/check.test.ts', 'test/sensitivity/broken.test.ts'];
-
-/** The tests of commands that start no real cluster, and can therefore share the machine. */
-const PARALLEL_COMMANDS = [
-  ...FAST_COMMANDS,
-  'test/cli/{check,simulated}-*.test.ts',
-  'test/parity/sim.test.ts',
-  'test/sensitivity/{accepting,cases,correct,gate-steps,topology-broken,*.nightly}.test.ts',
-  'test/cli/{code-coverage,coverage,express-kv,list,observe,report,workflows}.test.ts',
-  'test/cli/{conclude,database-*,rule-evidence,service-lifetimes}.test.ts',
-  'test/cli/{build,completion,formats,licence-notices,simulation,soak,tutorials,usage,validate}.test.ts',
-];
-
-/** Set by scripts/testing/lanes.ts. */
-const EXCLUDED: string[] = JSON.parse(process.env['ORDEAL_TEST_EXCLUDE'] ?? '[]');
 
 /**
  * Workers are reused between files, and Node.js loads the product's modules itself: vitest's module
@@ -82,10 +45,7 @@ function computed(exclude: string[]): Project {
     ...sharedModules,
     name: 'computed',
     include: ['test/**/*.test.ts'],
-    exclude: [
-      'test/{cli,docker,browser,end-to-end,installed,parity,platforms,sensitivity}/**',
-      ...exclude,
-    ],
+    exclude: [COMMAND_FILES, BROWSER_FILES, ...exclude],
     setupFiles: [...sharedModules.setupFiles, 'test/support/setup/fixed-seed.ts'],
   };
 }
@@ -106,9 +66,9 @@ function clusters(include: string[]): Project {
 function projectsOf(tier: string): Project[] {
   if (tier === 'fast') {
     return [
-      computed(['test/conformance/**', ...SLOW_FILES]),
+      computed([CONFORMANCE_FILES, ...SLOW_FILES]),
       { ...sharedModules, name: 'commands', include: FAST_COMMANDS },
-      clusters(['test/end-to-end/**/*.test.ts']),
+      clusters([FAST_CLUSTERS]),
     ];
   }
   const hasRecordings = Boolean(process.env['ORDEAL_TEST_HISTORIES']);
@@ -116,10 +76,10 @@ function projectsOf(tier: string): Project[] {
     process.stderr.write('test/conformance is not run: ORDEAL_TEST_HISTORIES is not set\n');
   }
   return [
-    computed(hasRecordings ? [] : ['test/conformance/**']),
+    computed(hasRecordings ? [] : [CONFORMANCE_FILES]),
     { ...sharedModules, name: 'commands', include: PARALLEL_COMMANDS },
-    clusters(['test/{end-to-end,cli,docker,installed,parity,platforms,sensitivity}/**/*.test.ts']),
-    { name: 'browser', include: ['test/browser/**/*.test.ts'], sequence: { groupOrder: 2 } },
+    clusters([COMMAND_FILES]),
+    { name: 'browser', include: [BROWSER_FILES], sequence: { groupOrder: 2 } },
   ];
 }
 
@@ -135,13 +95,9 @@ export default defineConfig(({ mode }) => {
       maxWorkers: availableParallelism(),
       env: { ORDEAL_TEST_TIER: tier },
       ...project,
-      exclude: [
-        ...(project.exclude ?? []),
-        ...EXCLUDED,
-        ...(tier === 'nightly' ? [] : ['**/*.nightly.test.ts']),
-      ],
+      exclude: [...(project.exclude ?? []), ...(tier === 'nightly' ? [] : [NIGHTLY_FILES])],
       setupFiles: [...(project.setupFiles ?? []), 'test/support/setup/clean-up.ts'],
     },
   }));
-  return { test: { projects } };
+  return { test: { projects, sequence: { sequencer: TitleSequencer } } };
 });

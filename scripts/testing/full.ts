@@ -1,32 +1,51 @@
-// `npm run test:full [-- DIRECTORY] [--with-slice]`: runs the full tier, and writes its JSON reports
-// into the directory. If that holds a report of the fast tier, files that would only be repeated are
-// left out. --with-slice adds this commit's nightly slice, which alone would leave one lane idle.
+// `npm run test:full`: the tests that a landing runs after `npm test`. These are each feature's own
+// tests, the current turn of the rotation, and the variants of the changed features.
 
-import { existsSync } from 'node:fs';
-import { parseArgs } from 'node:util';
-import { runLanes } from './lanes.ts';
-import { planNightly, sliceOfCheckout } from './nightly-run.ts';
-import { passedFiles, readResults } from './reports.ts';
-import { dependsOnTier, NIGHTLY_SUFFIX, selectForMachine, testFiles } from './tier-files.ts';
+import type { Command } from 'commander';
+import { root } from '../../test/support/imports.ts';
+import { changedFeatures, featureTasks, variantsFor } from './feature-tasks.ts';
+import { changedFiles, resolveCommit } from './git.ts';
+import { landingSeconds, planLanding } from './landing.ts';
+import { readCursor, rotatedTasks, tasksAt } from './rotation.ts';
+import { describeTask, runTasks, type TierOptions, tierCommand } from './tier-command.ts';
 
-const { values, positionals } = parseArgs({
-  options: { 'with-slice': { type: 'boolean' } },
-  allowPositionals: true,
-});
-const [reports] = positionals;
-const slices = values['with-slice'] ? [planNightly(sliceOfCheckout())] : [];
-for (const slice of slices) console.log(slice.announcement);
+interface Options extends TierOptions {
+  readonly changed?: boolean;
+  readonly since?: string;
+}
 
-const fastResults =
-  reports !== undefined && existsSync(reports) ? readResults(reports, 'fast') : [];
-const repeated = [
-  ...passedFiles(fastResults).filter((path) => !dependsOnTier(path)),
-  ...slices.flatMap((slice) => slice.files),
-];
-const hasRecordings = Boolean(process.env['ORDEAL_TEST_HISTORIES']);
-const files = selectForMachine(testFiles())
-  .filter((path) => !path.endsWith(NIGHTLY_SUFFIX) && !repeated.includes(path))
-  .filter((path) => hasRecordings || !path.startsWith('test/conformance/'));
-const { hasPassed, results } = await runLanes([...slices, { tier: 'full', files }], reports);
-for (const slice of slices) console.log(slice.summarize(results));
-process.exitCode = hasPassed ? 0 : 1;
+const command: Command = tierCommand('test:full')
+  .option('--changed', 'run only the tests of the changed features')
+  .option('--since <commit>', 'the commit to compare with (default: the previous landing)')
+  .action(run);
+await command.parseAsync();
+
+async function run(options: Options): Promise<void> {
+  if (options.since !== undefined && resolveCommit(root, options.since) === null) {
+    command.error(`--since: expected a commit of this clone, got "${options.since}"`);
+  }
+  const cursor = readCursor();
+  const base = options.since ?? cursor.base;
+  const changed = changedFiles(root, base);
+  const features = changedFeatures(changed ?? []);
+  console.error(
+    changed === null
+      ? `this copy does not have the commit ${base}, so only the rotation selects variants`
+      : `features changed since ${base}: ${features.map(({ name }) => name).join('; ') || 'none'}`,
+  );
+  const required =
+    options.changed && changed !== null
+      ? featureTasks(features)
+      : [...featureTasks(), ...tasksAt(cursor, rotatedTasks())];
+  const { tasks, postponed } = planLanding(required, variantsFor(changed ?? []));
+  if (postponed.length > 0) {
+    console.error(
+      `${postponed.length} variants do not fit in the budget, and are left to the rotation`,
+    );
+    if (options.list) console.error(postponed.map(describeTask).join('\n'));
+  }
+  console.error(
+    `.ci/run takes about ${Math.ceil(landingSeconds(tasks) / 60)} minutes with these files:`,
+  );
+  await runTasks(tasks, options);
+}

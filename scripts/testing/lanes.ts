@@ -1,84 +1,65 @@
-// Runs tiers in two lanes. Tests with real clusters mostly wait, so the tests that only compute run
-// beside them, on half of the processors. The lane that finishes first runs the browser tests.
+// Runs test files in two lanes: those with real clusters one at a time, and the others beside them,
+// on half of the processors.
 
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { availableParallelism, tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import { join, resolve } from 'node:path';
 import { execa } from 'execa';
-import { describeSlowest, type FileResult, passedFiles, readResults } from './reports.ts';
-import { testFiles } from './tier-files.ts';
+import { onDisk } from '../../test/support/imports.ts';
+import type { Task } from './durations.ts';
+import { LANES, type Lane, laneOf } from './file-groups.ts';
+import { type FileResult, readResults } from './reports.ts';
 
 const REPORTER = './scripts/testing/timed-reporter.ts';
 
-export interface TierRun {
-  readonly tier: 'full' | 'nightly';
-  readonly files: readonly string[];
-  readonly env?: Readonly<Record<string, string>>;
-}
-
-export interface TierResult {
+export interface LanesResult {
+  /** False if vitest failed, which it can do without a failed test. */
   readonly hasPassed: boolean;
   readonly results: readonly FileResult[];
 }
 
-/** One call of vitest, for some projects of vitest.config.ts. */
-interface Job extends TierRun {
-  readonly projects: readonly string[];
-  readonly workers?: number;
+/** Writes the JSON reports of vitest into the directory `reports`. */
+export async function runLanes(tasks: readonly Task[], reports: string): Promise<LanesResult> {
+  mkdirSync(reports, { recursive: true });
+  // The jobs share one `npm pack`; see test/support/tarball.ts.
+  const tarball = resolve(reports, 'tarball.cache');
+  rmSync(tarball, { force: true });
+  process.env['ORDEAL_TEST_TARBALL'] = tarball;
+  const jobs: LanesResult[] = [];
+  await Promise.all(
+    LANES.map(async (lane) => {
+      for (const tier of ['full', 'nightly'] as const) {
+        const own = tasks.filter((task) => task.tier === tier && laneOf(task.path) === lane);
+        if (own.length > 0) jobs.push(await runVitest(own, tier, lane, reports));
+      }
+    }),
+  );
+  return {
+    hasPassed: jobs.every(({ hasPassed }) => hasPassed),
+    results: jobs.flatMap(({ results }) => results),
+  };
 }
 
-/** `reports` is the directory in which to keep the JSON reports. */
-export async function runLanes(runs: readonly TierRun[], reports?: string): Promise<TierResult> {
-  const directory = reports ?? mkdtempSync(join(tmpdir(), 'ordeal-tests-'));
-  mkdirSync(directory, { recursive: true });
-  const workers = Math.max(1, Math.floor(availableParallelism() / 2));
-  const shared: Job[] = runs.map((run) => ({ ...run, projects: ['browser'], workers }));
-  const passed: boolean[] = [];
-
-  async function runLane(own: Job[]): Promise<void> {
-    const next = (): Job | undefined => own.shift() ?? shared.shift();
-    for (let job = next(); job !== undefined; job = next()) {
-      passed.push(await runJob(job, directory));
-    }
-  }
-
-  try {
-    await Promise.all([
-      runLane(runs.map((run) => ({ ...run, projects: ['clusters'] }))),
-      runLane(runs.map((run) => ({ ...run, projects: ['computed', 'commands'], workers }))),
-    ]);
-    const results = runs.flatMap(({ tier }) => readResults(directory, tier));
-    console.log(describeSlowest(results));
-    const complete = passedFiles(results);
-    for (const { tier, files } of runs) {
-      const others = files.filter((path) => !complete.includes(path));
-      for (const path of others) console.error(`failed, skipped or not run: ${path}`);
-      const maySkip = tier === 'full' && !process.env['CI'];
-      passed.push(maySkip || others.length === 0);
-    }
-    return { hasPassed: passed.every(Boolean), results };
-  } finally {
-    if (reports === undefined) rmSync(directory, { recursive: true });
-  }
-}
-
-/** Resolves to whether the job's tests passed. */
-async function runJob(job: Job, directory: string): Promise<boolean> {
-  const { tier, files, env, projects, workers } = job;
-  const report = join(directory, `${tier}-${projects[0]}.json`);
+async function runVitest(
+  tasks: readonly Task[],
+  tier: Task['tier'],
+  lane: Lane,
+  reports: string,
+): Promise<LanesResult> {
+  const name = `${tier}-${lane}`;
+  const report = join(reports, `${name}.json`);
   // A job that crashes must not be represented by the report of an earlier run.
   writeFileSync(report, '');
   const words = [
-    ...['run', `--mode=${tier}`, ...projects.map((name) => `--project=${name}`)],
+    ...['run', `--mode=${tier}`, ...tasks.map(({ path }) => path)],
     ...['--reporter=default', `--reporter=${REPORTER}`, `--outputFile.json=${report}`],
-    // A slice may have no file for some projects.
-    ...(tier === 'nightly' ? ['--passWithNoTests'] : []),
   ];
+  const titles = Object.fromEntries(tasks.map(({ path, titles }) => [onDisk(path), titles]));
+  const workers = Math.max(1, Math.floor(availableParallelism() / 2));
   const { failed } = await execa('vitest', words, {
     env: {
-      ...env,
-      ORDEAL_TEST_EXCLUDE: JSON.stringify(testFiles().filter((path) => !files.includes(path))),
-      ...(workers !== undefined && { VITEST_MAX_WORKERS: String(workers) }),
+      ORDEAL_TEST_TITLES: JSON.stringify(titles),
+      ...(lane === 'computed' && { VITEST_MAX_WORKERS: String(workers) }),
     },
     preferLocal: true,
     reject: false,
@@ -87,6 +68,6 @@ async function runJob(job: Job, directory: string): Promise<boolean> {
     stdout: ['pipe', 'inherit'],
     stderr: ['pipe', 'inherit'],
   });
-  console.log(`${tier} tier, ${projects.join(', ')}: ${failed ? 'failed' : 'passed'}`);
-  return !failed;
+  console.log(`${tier} tier, ${lane}: ${failed ? 'failed' : 'passed'}`);
+  return { hasPassed: !failed, results: readResults(reports, name) };
 }

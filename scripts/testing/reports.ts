@@ -10,24 +10,23 @@ export interface FileResult {
   readonly path: string;
   /** False if a test failed or was skipped. */
   readonly hasPassed: boolean;
+  /** A failure of the file itself, outside its tests; otherwise empty. */
+  readonly error: string;
   readonly seconds: number;
 }
 
-/** The results in the reports of a tier. Their file names start with the name of the tier. */
-export function readResults(directory: string, tier: string): FileResult[] {
+/** The results in the reports whose file names start with `prefix`. */
+export function readResults(directory: string, prefix: string): FileResult[] {
   return readdirSync(directory)
-    .filter((name) => name.startsWith(tier) && name.endsWith('.json'))
+    .filter((name) => name.startsWith(prefix) && name.endsWith('.json'))
     .map((name) => readFileSync(join(directory, name), 'utf8'))
     .flatMap((text) => (text === '' ? [] : (JSON.parse(text) as JsonTestResults).testResults))
-    .map(({ name, status, assertionResults, startTime, endTime }) => ({
+    .map(({ name, status, message, assertionResults, startTime, endTime }) => ({
       path: relative(root, name),
       hasPassed: status === 'passed' && assertionResults.every((test) => test.status === 'passed'),
+      error: message,
       seconds: Math.round((endTime - startTime) / 1_000),
     }));
-}
-
-export function passedFiles(results: readonly FileResult[]): string[] {
-  return results.filter(({ hasPassed }) => hasPassed).map(({ path }) => path);
 }
 
 export function describeSlowest(results: readonly FileResult[]): string {
