@@ -20,7 +20,7 @@ const findings: readonly Finding[] = [
     nemesis: ['kill'],
     settings: { timeLimitMs: 15_000, options: { persistence: 'snapshots' } },
     source: 'https://docs.bullmq.io/guide/going-to-production',
-    versions: ['6'],
+    versions: ['5', '6'],
   },
   {
     name: 'repeated-jobs',
@@ -30,7 +30,7 @@ const findings: readonly Finding[] = [
     nemesis: ['kill'],
     settings: { timeLimitMs: 20_000, options: { delivered: 'worked' } },
     source: 'https://docs.bullmq.io/guide/workers/stalled-jobs',
-    versions: ['6'],
+    versions: ['5', '6'],
   },
   {
     name: 'completed-jobs',
@@ -40,7 +40,7 @@ const findings: readonly Finding[] = [
     nemesis: ['kill', 'pause'],
     settings: { timeLimitMs: 30_000 },
     source: 'https://docs.bullmq.io/',
-    versions: ['6'],
+    versions: ['5', '6'],
   },
 ];
 

@@ -13,11 +13,14 @@ const DUPLICATE_KEY = 11_000;
 export async function connect(links: Pick<Links, 'address'>, node?: NodeId): Promise<MongoClient> {
   const { MongoClient } = await import('mongodb');
   const { host, port } = links.address('mongo', node);
-  const client = new MongoClient(`mongodb://${host}:${port}`, {
+  const url = `mongodb://${host}:${port}`;
+  // Older drivers lack this option, and reject unknown ones.
+  const canPoll = 'serverMonitoringMode' in new MongoClient(url).options;
+  const client = new MongoClient(url, {
     directConnection: true,
     retryReads: false,
     retryWrites: false,
-    serverMonitoringMode: 'poll',
+    ...(canPoll && { serverMonitoringMode: 'poll' }),
     connectTimeoutMS: CONNECT_TIMEOUT_MS,
     serverSelectionTimeoutMS: CONNECT_TIMEOUT_MS,
   });

@@ -1,4 +1,4 @@
-// One interface over pg-boss 10, the last version for Node.js 20, and pg-boss 12.
+// One interface over pg-boss 10, the last version for Node.js 20, and later versions.
 
 import type { Client } from 'pg';
 
@@ -27,10 +27,10 @@ interface PgBoss {
   createQueue(queue: string, options: { expireInSeconds: number }): Promise<unknown>;
   send(queue: string, data: Job['data']): Promise<unknown>;
   fetch(queue: string): Promise<readonly Job[]>;
-  complete(queue: string, job: Job | string): Promise<{ readonly affected: number }>;
+  complete(queue: string, id: string): Promise<{ readonly affected: number }>;
   /** Version 10. */
-  expire(): Promise<unknown>;
-  /** Version 12. */
+  expire?(): Promise<unknown>;
+  /** Since version 11. */
   supervise(queue: string): Promise<unknown>;
 }
 
@@ -40,21 +40,19 @@ type Library = { readonly PgBoss: PgBossClass } | { readonly default: PgBossClas
 /** Starts the installed version of pg-boss on one connection, without its background work. */
 export async function startBoss(client: Client): Promise<Boss> {
   const library = (await import('pg-boss')) as unknown as Library;
-  const isVersion12 = 'PgBoss' in library;
+  const Constructor = 'PgBoss' in library ? library.PgBoss : library.default;
   const executeSql = (text: string, values: unknown[] = []) => client.query(text, values);
   const options = { db: { executeSql }, supervise: false, schedule: false };
-  const boss = isVersion12
-    ? new library.PgBoss({ ...options, monitorIntervalSeconds: 1 })
-    : new library.default(options);
+  const boss = new Constructor({ ...options, monitorIntervalSeconds: 1 });
   boss.on('error', () => undefined);
   await boss.start();
   return {
     createQueue: (queue) => boss.createQueue(queue, { expireInSeconds: 1 }),
     send: (queue, element) => boss.send(queue, { element }),
-    expire: (queue) => (isVersion12 ? boss.supervise(queue) : boss.expire()),
+    expire: (queue) => boss.expire?.() ?? boss.supervise(queue),
     fetch: async (queue) => (await boss.fetch(queue))[0],
     async complete(queue, job) {
-      const { affected } = await boss.complete(queue, isVersion12 ? job : job.id);
+      const { affected } = await boss.complete(queue, job.id);
       return affected > 0;
     },
     stop: () => boss.stop({ graceful: false }),

@@ -33,7 +33,7 @@ const findings: readonly Finding[] = [
       targets: { select: 'all' },
     })),
     source: 'https://pgboss.io/api/queues',
-    versions: ['10', '12'],
+    versions: ['10', '11', '12'],
   },
   {
     name: 'completed-jobs',
@@ -43,7 +43,7 @@ const findings: readonly Finding[] = [
     nemesis: ['kill', 'pause'],
     settings: { timeLimitMs: 30_000 },
     source: 'https://pgboss.io/introduction',
-    versions: ['10', '12'],
+    versions: ['10', '11', '12'],
   },
 ];
 

@@ -48,9 +48,12 @@ export const mongodb: Driver<MongoConnection> = async ({
 }) => {
   const { BSON: bson, MongoClient } = await import('mongodb');
   const closing = new AbortController();
+  const url = `mongodb://${host.includes(':') ? `[${host}]` : host}:${port}`;
+  // Older drivers lack this option, and reject unknown ones.
+  const canPoll = 'serverMonitoringMode' in new MongoClient(url).options;
   let serverApi: '1' | undefined;
   const create = (authSource: string): Client =>
-    new MongoClient(`mongodb://${host.includes(':') ? `[${host}]` : host}:${port}`, {
+    new MongoClient(url, {
       ...(user !== undefined &&
         authMechanism !== 'MONGODB-X509' && { auth: { username: user, password }, authSource }),
       ...(authMechanism && { authMechanism: authMechanism as AuthMechanism }),
@@ -60,7 +63,7 @@ export const mongodb: Driver<MongoConnection> = async ({
       retryReads: false,
       retryWrites: false,
       ...(serverApi && { serverApi }),
-      serverMonitoringMode: 'poll',
+      ...(canPoll && { serverMonitoringMode: 'poll' }),
       connectTimeoutMS: CONNECT_TIMEOUT_MS,
       serverSelectionTimeoutMS: CONNECT_TIMEOUT_MS,
     });
@@ -100,12 +103,17 @@ export const mongodb: Driver<MongoConnection> = async ({
       }
       return rows;
     },
-    command: (name, command) =>
-      client.withSession({ causalConsistency: false }, async (session) => {
-        const send: Send = (each) => client.db(name).command(each, { session, useBigInt64: true });
+    async command(name, command) {
+      // In version 5, `withSession` discards the result.
+      const session = client.startSession({ causalConsistency: false });
+      const send: Send = (each) => client.db(name).command(each, { session, useBigInt64: true });
+      try {
         const reply = await send(command);
-        return reply['cursor'] === undefined ? [reply] : drain(reply['cursor'], send, bson);
-      }),
+        return reply['cursor'] === undefined ? [reply] : await drain(reply['cursor'], send, bson);
+      } finally {
+        await session.endSession();
+      }
+    },
     toJson: (document) => jsonOf(document, (each) => fromBson(each, bson)) as JsonObject,
     close() {
       closing.abort();
