@@ -28,6 +28,9 @@ export class UsageError extends OrdealError {
   override readonly code = 'usage';
 }
 
+/** An npm package is missing or too old. The hint is the command that installs it. */
+export class PackageError extends UsageError {}
+
 /** An invalid input file, such as a history, a plan or a stored run. Exit code 254. */
 export class InputError extends OrdealError {
   override readonly code = 'input';

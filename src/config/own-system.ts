@@ -3,6 +3,7 @@
 
 import { recovery } from '../../workloads/recovery.ts';
 import { within } from '../base/clock.ts';
+import type { DriverUser } from '../base/drivers.ts';
 import { HookError, InputError, messageOf } from '../base/errors.ts';
 import type { Json } from '../base/json.ts';
 import type { ClientMaker } from '../clients/client-maker.ts';
@@ -46,6 +47,7 @@ export function systemOf(own: OwnSystem): System {
     ...(own.source === null ? {} : { source: own.source }),
     ...timeTelling(own),
     missingPackages: own.missingPackages,
+    drivers: (workload) => driversOf(own, workload),
     variables: () => variablesOf(own),
     workloads: own.definition.workloads ?? [recovery.name],
     progress: own.definition.progress ?? 'All nodes run and reach each other.',
@@ -274,4 +276,10 @@ function notesOf({
       (hook) => (hook as Partial<Pick<OwnSystem, 'notes'>> | undefined)?.notes ?? [],
     ),
   ];
+}
+
+/** The `packages` of a user's config are loaded by the user's code, so any version may work. */
+function driversOf({ definition, source }: OwnSystem, workload?: string): readonly string[] {
+  const ofSuite = source === null ? definition.packages : undefined;
+  return ofSuite ?? (definition.client as DriverUser | undefined)?.drivers?.(workload) ?? [];
 }

@@ -1,7 +1,6 @@
 // Turns one checked definition of a config file into a system.
 
-import { createRequire } from 'node:module';
-import { fileURLToPath } from 'node:url';
+import { isInstalled } from '../base/drivers.ts';
 import type { ClientMaker } from '../clients/client-maker.ts';
 import { settled } from '../clients/options.ts';
 import type { NodeId } from '../node/types.ts';
@@ -56,7 +55,7 @@ export function systemIn(
   return 'attach' in node ? attachedSystem(systemOf(own), node, own.folder) : systemOf(own);
 }
 
-/** Ready clients load theirs from here, what the definition names is loaded by the user's files. */
+/** A client's packages are loaded by Ordeal, and those of the definition by its config file. */
 function missingPackages(
   { packages = [], client }: SystemDefinition,
   path: string,
@@ -64,19 +63,8 @@ function missingPackages(
   const { packages: ready = [] } = (client ?? {}) as Partial<ClientMaker>;
   return [
     ...packages.filter((name) => !isInstalled(name, path)),
-    ...ready.filter((name) => !isInstalled(name, fileURLToPath(import.meta.url))),
+    ...ready.filter((name) => !isInstalled(name)),
   ];
-}
-
-/** Whether the file at `path` can load the package, with `require` or `import`. */
-function isInstalled(name: string, path: string): boolean {
-  try {
-    createRequire(path).resolve(name);
-    return true;
-  } catch (error) {
-    // The package was found, but exports only subpaths, or only for `import`.
-    return (error as NodeJS.ErrnoException).code === 'ERR_PACKAGE_PATH_NOT_EXPORTED';
-  }
 }
 
 /** Nodes that are spoken to in messages. */

@@ -2,6 +2,7 @@
 
 import { findNemesis, nemeses } from '../../nemeses/index.ts';
 import type { Workload } from '../../workloads/workload.ts';
+import { requireDrivers } from '../base/drivers.ts';
 import { UsageError } from '../base/errors.ts';
 import { hintFor } from '../base/suggest.ts';
 import type { Nemesis } from '../faults/vocabulary/nemesis.ts';
@@ -14,11 +15,17 @@ export const NO_NEMESIS = 'none';
 export function systemNamed(name: string, registry: Registry): System {
   const system = findSystem(name, registry);
   if (system === undefined) return unknown('system', name, [...registry.systems.keys()]);
-  const { missingPackages = [] } = system;
-  if (missingPackages.length === 0) return system;
-  const packages = missingPackages.join(' ');
-  const message = `testing ${name} needs packages that are not installed: ${packages}`;
-  throw new UsageError({ message, hint: `npm install ${packages}` });
+  requirePackages(system);
+  return system;
+}
+
+/** Throws a `PackageError` if a package that the test loads is missing or too old. */
+export function requirePackages(system: System, workload?: string): void {
+  requireDrivers(
+    `testing ${system.name}`,
+    system.drivers?.(workload) ?? [],
+    system.missingPackages,
+  );
 }
 
 /** One of the workloads that this system can serve. */

@@ -14,6 +14,7 @@ import {
   bugsNamed,
   findingNamed,
   nemesesNamed,
+  requirePackages,
   systemNamed,
   workloadNamed,
 } from '../registry/named.ts';
@@ -85,6 +86,7 @@ export function chooseParts(
   const [defaultWorkload = ''] = keptWorkloads(system, { options, nodes });
   const workloadName = request.workload ?? inherited.workload ?? defaultWorkload;
   const workload = workloadNamed(workloadName, system, registry);
+  requirePackages(system, workloadName);
   const promised = promisedSettings(system, workload, { options, nodes });
   const hasStaleness = workload.settings?.includes('maxStaleness') === true;
   const hasModels = workload.settings?.includes('consistency') === true;

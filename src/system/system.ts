@@ -3,6 +3,7 @@
 // TypeScript, nor replicated.
 
 import type { Clock } from '../base/clock.ts';
+import type { DriverUser } from '../base/drivers.ts';
 import type { OrdealError } from '../base/errors.ts';
 import type { Json, JsonObject } from '../base/json.ts';
 import type { Random } from '../base/random.ts';
@@ -419,6 +420,7 @@ export interface System {
   readonly notes?: readonly string[];
   /** npm packages that it needs, and that are not installed; absent: none. */
   readonly missingPackages?: readonly string[];
+  readonly drivers?: DriverUser['drivers'];
   /** The environment variables of its config. A function, so that no value is ever serialised. */
   readonly variables?: () => readonly UsedVariable[];
   /** What of it can be set for a run; absent where nothing can. */

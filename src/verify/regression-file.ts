@@ -1,7 +1,7 @@
 // Reads and validates the file of a regression test.
 
 import { basename } from 'node:path';
-import { InputError, OrdealError } from '../base/errors.ts';
+import { InputError, OrdealError, PackageError } from '../base/errors.ts';
 import { LIMITS } from '../base/input/limits.ts';
 import { readJson } from '../base/input/read-json.ts';
 import type { JsonObject } from '../base/json.ts';
@@ -70,6 +70,10 @@ export function inRegression<T>(path: string, adapt: () => T): T {
   } catch (cause) {
     if (!(cause instanceof OrdealError)) throw cause;
     const message = `the regression test ${path} cannot run: ${cause.message}`;
-    throw new InputError({ message, hint: REMEDY, cause });
+    throw new InputError({
+      message,
+      hint: cause instanceof PackageError ? cause.hint : REMEDY,
+      cause,
+    });
   }
 }

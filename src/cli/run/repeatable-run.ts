@@ -4,6 +4,7 @@
 import { join } from 'node:path';
 import { type Build, buildText, otherBuildOf, thisBuild } from '../../base/build.ts';
 import { InputError } from '../../base/errors.ts';
+import { requirePackages } from '../../registry/named.ts';
 import { registryFor } from '../../registry/open.ts';
 import { findSystem, type Registry } from '../../registry/registry.ts';
 import { span } from '../../report/line.ts';
@@ -38,14 +39,15 @@ export async function registryForRun(
 }
 
 /**
- * Finds a run as `findRun` does. Throws an `InputError` where there is none, where its
- * `test.json` is damaged, or where it names what this version does not have.
+ * Finds a run as `findRun` does. Throws an `OrdealError` if there is none, if its `test.json` is
+ * damaged, or if this installation lacks a part or a package that it needs.
  */
 export function readRepeatableRun(out: string, name: string, registry: Registry): StoredRun {
   const run = readStoredRun(findRun(out, name), { strict: true });
   const path = join(run.directory, RunFile.test);
   const { spec } = run.test;
   const { system } = partsOf(spec, registry);
+  requirePackages(system, spec.workload);
   if (spec.plan !== null) checkPlan(`${path}: /spec/plan`, spec.plan, { ...spec, system });
   return run;
 }

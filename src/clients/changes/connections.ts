@@ -1,6 +1,7 @@
 // Keeps connections to the primary of a server, and replaces those that fail.
 
-import { InputError, messageOf } from '../../base/errors.ts';
+import { requireDrivers } from '../../base/drivers.ts';
+import { InputError, messageOf, PackageError } from '../../base/errors.ts';
 import { untilAborted } from '../../base/until-aborted.ts';
 import type { DatabaseConnection, Driver } from '../databases/driver.ts';
 import { findPrimary } from '../databases/query-primary.ts';
@@ -57,6 +58,7 @@ export class Connections<Connection extends DatabaseConnection> {
   }
 
   #open(database: string, { cluster }: Access): Kept<Connection> {
+    this.#requireDriver();
     const closing = new AbortController();
     const all = this.#server
       .targets(cluster)
@@ -71,12 +73,18 @@ export class Connections<Connection extends DatabaseConnection> {
     return kept;
   }
 
-  #withRemedy(cause: unknown): unknown {
-    const { name, package: driver } = this.#server;
-    if (/MODULE_NOT_FOUND/.test(String((cause as NodeJS.ErrnoException | undefined)?.code))) {
-      const message = `reading the changes in ${name} needs the package ${driver}`;
-      return new InputError({ message, hint: `npm install --save-dev ${driver}`, cause });
+  #requireDriver(): void {
+    try {
+      requireDrivers(`reading the changes in ${this.#server.name}`, [this.#server.package]);
+    } catch (cause) {
+      if (!(cause instanceof PackageError)) throw cause;
+      // A client ends its run only with an `InputError`.
+      throw new InputError({ message: cause.message, hint: cause.hint, cause });
     }
+  }
+
+  #withRemedy(cause: unknown): unknown {
+    const { name } = this.#server;
     if (!REFUSED_LOGIN.test(messageOf(cause))) return cause;
     return new InputError({
       message: `${name} refused Ordeal's access: ${messageOf(cause)}`,

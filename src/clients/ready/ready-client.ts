@@ -1,6 +1,7 @@
 // The clients of the bundled database suites, adapted to users' deployments of these databases.
 
 import { createRealClock, sleep, within } from '../../base/clock.ts';
+import type { DriverUser } from '../../base/drivers.ts';
 import { assert, InputError } from '../../base/errors.ts';
 import type { JsonObject } from '../../base/json.ts';
 import { hintFor } from '../../base/suggest.ts';
@@ -98,7 +99,7 @@ export function readyClient(name: string, options: JsonObject = {}): ClientMaker
   return readyClientWith(name, options, {});
 }
 
-export interface ReadyClientMaker extends ClientMaker {
+export interface ReadyClientMaker extends ClientMaker, DriverUser {
   /** Its key in `readyClients`. */
   readonly database: string;
   readonly failsOver: true | undefined;
@@ -182,6 +183,7 @@ export function readyClientWith(
     // The attempt that succeeds may start late, and then wait for replicas.
     setupMs: SETUP_MS,
     ...{ workloads: known?.workloads ?? [], packages: known?.packages ?? [] },
+    drivers: () => known?.packages ?? [],
     ...(options['tls'] ? { statusTimeoutMs: TLS_STATUS_MS, usesTls: true } : {}),
     variables: (folder: string) => tlsVariables(options['tls'] as TlsSetting | undefined, folder),
     check() {

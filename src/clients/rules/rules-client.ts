@@ -1,5 +1,6 @@
 // The client of a system with business rules: performs its actions and its observations.
 
+import type { DriverUser } from '../../base/drivers.ts';
 import { assert } from '../../base/errors.ts';
 import type { JsonObject } from '../../base/json.ts';
 import type { ClientLinks, HookLinks } from '../../config/definition.ts';
@@ -30,7 +31,7 @@ export interface RulesParts {
   readonly variables: ConfigVariables;
 }
 
-export function rulesClient(parts: RulesParts): ClientMaker {
+export function rulesClient(parts: RulesParts): ClientMaker & DriverUser {
   const { workload, footprints, setup, session, actions, checks, variables } = parts;
   const steps = [
     ...setup,
@@ -59,9 +60,15 @@ export function rulesClient(parts: RulesParts): ClientMaker {
     return { [footprints.workload]: client.operations(links) };
   };
   const users = footprints?.workload === workload ? [...steps, footprints.source] : steps;
+  const packages = [...new Set(users.flatMap((user) => user.packages ?? []))];
   return Object.assign(open, {
     workloads: [workload],
-    packages: [...new Set(users.flatMap(({ packages = [] }) => packages))],
+    packages,
+    // With several kinds of database, only the run shows which of them the requests write to.
+    drivers: (chosen?: string) =>
+      footprints?.source.packages.length === 1 && chosen === footprints.workload
+        ? [...new Set([...packages, ...footprints.source.packages])]
+        : packages,
     program: steps.find(({ program }) => program !== undefined)?.program,
     usesTls: steps.some(({ usesTls }) => usesTls),
     variables: () => variables.used,

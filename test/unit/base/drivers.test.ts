@@ -1,0 +1,58 @@
+// The table of drivers, and the check of an installed driver against it.
+
+import { expect, it } from 'vitest';
+import { DRIVERS, installerIn, requireDrivers } from '../../../src/base/drivers.ts';
+import { registryOf } from '../../../src/config/load-config.ts';
+import { readSource } from '../../support/imports.ts';
+import { projectWith } from '../../support/project-files.ts';
+
+function checkWith(manifest, drivers = ['ioredis']) {
+  const folder = projectWith({
+    'node_modules/ioredis/package.json': JSON.stringify({ name: 'ioredis', ...manifest }),
+    'node_modules/ioredis/index.js': '',
+  });
+  return () => requireDrivers('testing app', drivers, [], `${folder}/main.js`);
+}
+
+it('declares each driver as an optional peer of any version, and documents its limit', () => {
+  const { peerDependencies, peerDependenciesMeta } = JSON.parse(readSource('package.json'));
+  expect(Object.keys(peerDependencies)).toEqual(Object.keys(DRIVERS));
+  for (const [name, limits] of Object.entries(DRIVERS)) {
+    expect([peerDependencies[name], peerDependenciesMeta[name]]).toEqual(['*', { optional: true }]);
+    const row = new RegExp(`^\\| \`${name}\` .* ${limits?.oldest ?? 'any'} \\|$`, 'm');
+    expect(readSource('docs/databases.md')).toMatch(row);
+  }
+});
+
+it.each([
+  { version: '5.2.5' },
+  { version: '5.10.0' },
+  { version: '10.0.0-beta.1' },
+  { version: '10.0.0', exports: { import: './index.js' } },
+  { version: '0.3.1', name: 'iovalkey' },
+  {},
+])('accepts %j', (manifest) => expect(checkWith(manifest)).not.toThrow());
+
+it('reports missing and old drivers together', () => {
+  expect(checkWith({ version: '5.2.4' }, ['ioredis', 'absent'])).toThrow(
+    expect.objectContaining({
+      message:
+        'testing app needs packages that are not installed: absent; and ioredis 5.2.5 or newer, found 5.2.4',
+      hint: 'npm install absent ioredis@5',
+    }),
+  );
+});
+
+it("does not limit the version of a package that the user's code loads", () => {
+  const folder = projectWith({ 'compose.yaml': 'services: { app: { image: app } }' });
+  const app = { name: 'app', node: { compose: 'compose.yaml' }, packages: ['ioredis'] };
+  const { systems } = registryOf({ systems: [app] }, { path: `${folder}/config.ts`, text: '' });
+  expect(systems.get('app').drivers()).toEqual([]);
+});
+
+it.each([
+  ['pnpm-lock.yaml', 'pnpm add'],
+  ['yarn.lock', 'yarn add'],
+])('suggests the package manager of %s', (file, command) => {
+  expect(installerIn(`${projectWith({ [file]: '' })}/packages/app`)).toBe(command);
+});
