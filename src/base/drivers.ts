@@ -2,10 +2,12 @@
 // of any version: npm enforces a range even if no test uses the driver, and pnpm and Yarn resolve
 // only declared packages.
 
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { PackageError } from './errors.ts';
+import { LIMITS } from './input/limits.ts';
+import { readJson } from './input/read-json.ts';
 import { ancestorsOf } from './node-package.ts';
 
 interface DriverVersions {
@@ -81,7 +83,7 @@ export function isInstalled(name: string, from: string = import.meta.url): boole
 function versionOf(name: string, from: string): string | null {
   try {
     const path = createRequire(from).resolve(`${name}/package.json`);
-    const manifest = JSON.parse(readFileSync(path, 'utf8'));
+    const manifest = readJson(path, LIMITS.settings) as { name?: unknown; version?: unknown };
     return manifest.name === name && typeof manifest.version === 'string' ? manifest.version : null;
   } catch {
     // Only versions after `oldest` hide their manifest with `exports`.
