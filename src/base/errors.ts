@@ -29,7 +29,9 @@ export class UsageError extends OrdealError {
 }
 
 /** An npm package is missing or too old. The hint is the command that installs it. */
-export class PackageError extends UsageError {}
+export class PackageError extends UsageError {
+  declare readonly hint: string;
+}
 
 /** An invalid input file, such as a history, a plan or a stored run. Exit code 254. */
 export class InputError extends OrdealError {
