@@ -81,7 +81,7 @@ export class Primary {
     }
     signal.throwIfAborted();
     try {
-      return await work(this.#current);
+      return await unlessAborted(signal, work(this.#current));
     } catch (error) {
       this.#current = null;
       throw error;
@@ -100,6 +100,15 @@ export class Primary {
     await requirePrimary(database, signal);
     return database;
   }
+}
+
+/** Older drivers keep waiting for a reply after `close`, and a late result makes a run inconclusive. */
+export function unlessAborted<T>(signal: AbortSignal, result: Promise<T>): Promise<T> {
+  return new Promise((resolve, reject) => {
+    const abort = (): void => reject(signal.reason);
+    signal.addEventListener('abort', abort);
+    void result.then(resolve, reject).finally(() => signal.removeEventListener('abort', abort));
+  });
 }
 
 async function requirePrimary(database: Db, signal: AbortSignal): Promise<void> {

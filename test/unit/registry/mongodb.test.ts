@@ -2,7 +2,7 @@
 
 import { MongoNetworkError, MongoServerError, MongoWriteConcernError } from 'mongodb';
 import { expect, it } from 'vitest';
-import { isRejected } from '../../../suites/mongodb/connection.ts';
+import { isRejected, unlessAborted } from '../../../suites/mongodb/connection.ts';
 
 const notPrimary = { code: 10_107, errmsg: 'not primary' };
 
@@ -16,4 +16,12 @@ it.each([
   ['a lost connection', new MongoNetworkError('connection closed')],
 ])('a write is indeterminate after %s', (_, error) => {
   expect(isRejected(error)).toBe(false);
+});
+
+it('abandons an operation at its timeout, even if the driver keeps waiting', async () => {
+  const timeout = new AbortController();
+  expect(await unlessAborted(timeout.signal, Promise.resolve(1))).toBe(1);
+  const pending = unlessAborted(timeout.signal, new Promise(() => undefined));
+  timeout.abort(new Error('timeout'));
+  await expect(pending).rejects.toThrow('timeout');
 });
