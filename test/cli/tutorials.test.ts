@@ -27,7 +27,7 @@ const RUN_ELSEWHERE = {
   'test/docker/compose.test.ts': /^npx --no ordeal (init|run)( +#|$)/,
   'simulated-sweep.test.ts': /^npx --no ordeal sweep --budget 1h +#/,
   'simulated-events.test.ts': /^npx --no ordeal sweep --level scenarios +#/,
-  'test/sensitivity/gate-steps.test.ts': /^npx --no ordeal (shrink|verify) latest +#/,
+  'test/installed/gate.test.ts': /^npx --no ordeal (shrink|verify) latest +#/,
 };
 
 const chosen = SEQUENCES.filter(({ isNightly }) => !isNightly || tier === 'nightly');
