@@ -1,6 +1,6 @@
 // The tests that the table of features selects: always, and for a change.
 
-import { secondsOf, type Task } from './durations.ts';
+import { secondsOf, type Task, wholeFile } from './durations.ts';
 import { FEATURES, type Feature } from './features.ts';
 import { isInFastTier, isNightlyOnly, matcher } from './file-groups.ts';
 import { hasSlowTests, testFiles } from './tier-files.ts';
@@ -24,8 +24,9 @@ export function changedFeatures(changed: readonly string[]): Feature[] {
 }
 
 /**
- * The tests for a change, the most relevant first: each feature's `first`, the changed test files, and
- * then one variant of each changed feature in turn, so that a large feature cannot displace the others.
+ * The tests for a change, the most relevant first: each feature's `first`, the changed test files, their
+ * nightly tests, and then one variant of each changed feature in turn, so that a large feature cannot
+ * displace the others.
  */
 export function variantsFor(changed: readonly string[]): Task[] {
   const files = testFiles().filter(hasSlowTests);
@@ -37,9 +38,10 @@ export function variantsFor(changed: readonly string[]): Task[] {
     .flatMap((feature) => [...shortestFirst(files.filter(isTestOf(feature))).entries()])
     .sort(([a], [b]) => a - b)
     .map(([, task]) => task);
-  const edited = shortestFirst(files.filter((path) => changed.includes(path)));
-  const tasks = [...shortestFirst(first), ...edited, ...inTurn];
-  return [...new Map(tasks.map((task) => [task.path, task])).values()];
+  const edited = files.filter((path) => changed.includes(path));
+  const complete = edited.map(wholeFile).sort(bySeconds);
+  const tasks = [...shortestFirst(first), ...shortestFirst(edited), ...complete, ...inTurn];
+  return [...new Map(tasks.map((task) => [`${task.tier} ${task.path}`, task])).values()];
 }
 
 export function isTestOf({ always, first = [], variants }: Feature): (path: string) => boolean {
@@ -50,5 +52,9 @@ export function isTestOf({ always, first = [], variants }: Feature): (path: stri
 function shortestFirst(paths: readonly string[]): Task[] {
   return paths
     .map((path): Task => ({ path, tier: isNightlyOnly(path) ? 'nightly' : 'full' }))
-    .sort((a, b) => secondsOf(a) - secondsOf(b));
+    .sort(bySeconds);
+}
+
+function bySeconds(a: Task, b: Task): number {
+  return secondsOf(a) - secondsOf(b);
 }

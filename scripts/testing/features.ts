@@ -136,7 +136,7 @@ export const FEATURES: readonly Feature[] = [
     },
     first: ['platforms/current-docker'],
     variants: [
-      'docker/{evidence,failures,image,node-program,pressure,private-registry,run,volumes}',
+      'docker/{evidence,failures,image,node-program,private-registry,run,volumes}',
       'platforms/current-docker-*',
     ],
     commands: ['clean'],
@@ -173,6 +173,12 @@ export const FEATURES: readonly Feature[] = [
     sources: ['src/runtime/disk'],
     always: { 'docker/storage': ['lose unsynced writes'] },
     variants: ['cli/file-system/*', 'cli/plan-disk'],
+  },
+  {
+    name: 'CPU and memory faults',
+    sources: ['src/runtime/{docker,process}/*{group,limited}*'],
+    always: { 'docker/pressure': ALL },
+    variants: [],
   },
   {
     name: 'membership changes and upgrades',
@@ -324,8 +330,12 @@ export const FEATURES: readonly Feature[] = [
   {
     name: 'the package and the library',
     sources: ['package*.json', 'scripts/*.{mjs,json}', 'src/{library,stack}'],
-    always: { 'cli/package': ALL, 'docker/stack': ['passes the vitest example'] },
-    variants: ['cli/{build,package-*}', 'installed/drivers', 'unit/library/*'],
+    always: {
+      'cli/package': ALL,
+      'installed/drivers': ['refuses a missing driver'],
+      'docker/stack': ['passes the vitest example'],
+    },
+    variants: ['cli/{build,package-*}', 'unit/library/*'],
   },
   {
     name: 'compatibility with the releases',
@@ -333,6 +343,10 @@ export const FEATURES: readonly Feature[] = [
     always: {
       'cli/released': ALL,
       'cli/formats': ALL,
+      'cli/simulated-released-examples': ALL,
+      'cli/simulated-released-pages': ALL,
+      'cli/simulated-released-systems': ALL,
+      'unit/compatibility/released-configs': ALL,
       'unit/compatibility/public-surface': ALL,
       'unit/compatibility/released-data': ALL,
       'unit/compatibility/signatures': ALL,

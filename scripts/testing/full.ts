@@ -42,7 +42,15 @@ async function run(options: Options): Promise<void> {
     console.error(
       `${postponed.length} variants do not fit in the budget, and are left to the rotation`,
     );
-    if (options.list) console.error(postponed.map(describeTask).join('\n'));
+    const edited = postponed.filter(({ path }) => changed?.includes(path));
+    if (edited.length > 0) {
+      console.error(
+        [
+          'these changed files are among them, so run them yourself:',
+          ...edited.map(describeTask),
+        ].join('\n'),
+      );
+    }
   }
   console.error(
     `.ci/run takes about ${Math.ceil(landingSeconds(tasks) / 60)} minutes with these files:`,
