@@ -41,7 +41,12 @@ type Library = { readonly PgBoss: PgBossClass } | { readonly default: PgBossClas
 export async function startBoss(client: Client): Promise<Boss> {
   const library = (await import('pg-boss')) as unknown as Library;
   const isVersion12 = 'PgBoss' in library;
-  const executeSql = (text: string, values: unknown[] = []) => client.query(text, values);
+  let queryError: unknown = null;
+  const executeSql = (text: string, values: unknown[] = []) =>
+    client.query(text, values).catch((error: unknown) => {
+      queryError = error;
+      throw error;
+    });
   const options = { db: { executeSql }, supervise: false, schedule: false };
   const boss = isVersion12
     ? new library.PgBoss({ ...options, monitorIntervalSeconds: 1 })
@@ -52,7 +57,13 @@ export async function startBoss(client: Client): Promise<Boss> {
     createQueue: (queue) => boss.createQueue(queue, { expireInSeconds: 1 }),
     send: (queue, element) => boss.send(queue, { element }),
     expire: (queue) => (isVersion12 ? boss.supervise(queue) : boss.expire()),
-    fetch: async (queue) => (await boss.fetch(queue))[0],
+    async fetch(queue) {
+      queryError = null;
+      const [job] = await boss.fetch(queue);
+      // pg-boss reports a failed query as an empty queue.
+      if (queryError !== null) throw queryError;
+      return job;
+    },
     async complete(queue, job) {
       const { affected } = await boss.complete(queue, isVersion12 ? job : job.id);
       return affected > 0;

@@ -92,9 +92,14 @@ const pgBoss = defineSystem({
   workloads: ['total-queue'],
   client(links) {
     let session: Session | null = null;
+    let isClosed = false;
     const known = new Set<string>();
     const withQueue = async (name: string): Promise<Boss> => {
       session ??= await open(links);
+      if (isClosed) {
+        await close(session);
+        throw new Error('the client was closed while it was connecting');
+      }
       const { boss } = session;
       if (!known.has(name)) await boss.createQueue(name);
       known.add(name);
@@ -125,6 +130,7 @@ const pgBoss = defineSystem({
         dequeue: (key, call) => attempt(() => take(key, call), { definite }),
       },
       close() {
+        isClosed = true;
         if (session !== null) void close(session).catch(() => undefined);
       },
     };
