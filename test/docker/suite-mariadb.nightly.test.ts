@@ -12,7 +12,9 @@ import {
 
 describeWithEngine('the MariaDB suite', () => {
   it('finds lost updates in a healthy cluster', async () => {
-    await expectAnomaly('mariadb --finding lost-update', 'rw-register/lost-update');
+    // The anomaly needs overlapping transactions on one key, which the default load can miss.
+    const load = '--keys 2 --rate 500';
+    await expectAnomaly(`mariadb --finding lost-update ${load}`, 'rw-register/lost-update');
   });
 
   it('passes serializable transactions on one node', async () => {

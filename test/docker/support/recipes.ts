@@ -14,7 +14,7 @@ export const isolateOne: Fault = { kind: 'partition', params: { shape: 'one-node
 
 /** Longer than the default operation timeout, so that clients also get indeterminate results. */
 const FAULT_MS = 3_000;
-/** Time to serve before and after each fault, which includes a restart on a busy machine. */
+/** Time to serve around each fault. Only the last recovery is awaited, so put a slow one last. */
 const GAP_MS = 5_000;
 
 /** Flags that replace a recipe's longer, generated plan with these faults, one after the other. */
