@@ -50,6 +50,8 @@ export interface RunSpec {
    * cluster's failover. The stored spec has the resulting `timeLimitMs`.
    */
   readonly baseTimeLimitMs?: number;
+  /** The part of `timeLimitMs` that the run added, because it waited for the first write. */
+  readonly lateStartMs?: number;
   /** With `baseTimeLimitMs`: the main phase lasts until each default fault has had a turn. */
   readonly coversFaults?: true;
   /** An operation not decided after this long is indeterminate. */

@@ -23,6 +23,7 @@ export function settingsOfSpec(spec: Omit<RunSpec, 'system' | Derived | ReplayOn
     tentativeNemeses: _tentativeNemeses,
     timeLimitMs,
     baseTimeLimitMs,
+    lateStartMs = 0,
     // It follows from the nemeses, if there is no time limit.
     coversFaults: _coversFaults,
     rate,
@@ -56,6 +57,7 @@ export function settingsOfSpec(spec: Omit<RunSpec, 'system' | Derived | ReplayOn
   // A new field of `RunSpec` fails to compile here until it is handled above.
   unhandled satisfies Record<string, never>;
   const { maxStaleness, ...workloadSettings } = settings;
+  const generatedLimitMs = baseTimeLimitMs === undefined ? timeLimitMs - lateStartMs : undefined;
   const mayDefaultToCore = runtime === 'sim' || bugs.length > 0 || finding !== undefined;
   return {
     runtime,
@@ -67,7 +69,7 @@ export function settingsOfSpec(spec: Omit<RunSpec, 'system' | Derived | ReplayOn
     workload,
     nemesis,
     // An explicit limit would turn the scaling off.
-    timeLimitMs: baseTimeLimitMs !== undefined && plan === null ? undefined : timeLimitMs,
+    timeLimitMs: plan === null ? generatedLimitMs : timeLimitMs,
     rate: toDerive.includes('rate') ? undefined : rate,
     concurrency,
     keys,

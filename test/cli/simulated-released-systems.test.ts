@@ -44,6 +44,49 @@ describe('a store that answers 403 while it creates its accounts', () => {
   ])('exits with 254 if it refuses %s', (_, edits) =>
     expectBadInput(correctSystem('slow-accounts', ...edits), 'refused the login'),
   );
+
+  it('exits with 254 if it refuses one kind of request, and then locks the account', () => {
+    const cas: Edit = [
+      '          write:',
+      '          cas: { post: "/kv/{key}/{from}/{to}", fail: [409] }\n$&',
+    ];
+    const lock: Edit = [
+      'if (values.size === 0 && Date.now() - started < 12000)',
+      "if (request.method === 'POST') return response.writeHead(Date.now() - started < 4000 ? 401 : 429).end();\nif (false)",
+    ];
+    return expectBadInput(correctSystem('slow-accounts', HTTP, cas, lock), 'refused the login');
+  });
+});
+
+describe('a store that starts to serve after the time limit, and persists nothing', () => {
+  const FLAGS = '--runtime sim --rate 10 --concurrency 2 --nemesis kill --time-limit 8s';
+  const forgetful = (status: number, startMs: number): string =>
+    correctSystem(
+      'slow-accounts',
+      [
+        'const started = Date.now();',
+        `if (!fs.existsSync(file + 0)) fs.writeFileSync(file + 0, String(Date.now()), { flush: true });
+        const started = Number(fs.readFileSync(file + 0, 'utf8'));`,
+      ],
+      ['fs.existsSync(file)', 'false'],
+      ['12000', String(startMs)],
+      ['writeHead(403)', `writeHead(${status})`],
+    );
+
+  it.each([[403, 12_000], ...nightlyRows([503, 35_000])])(
+    'is invalid if it answers %i for %i ms',
+    async (status, startMs) => {
+      const run = await runIn(forgetful(status, startMs), FLAGS);
+      expect(run.verdict, run.description).toBe('invalid');
+      expect(run.violations).toContainEqual(expect.stringContaining('linearizab'));
+    },
+  );
+
+  it('is unknown if the faults keep their times', async () => {
+    const run = await runIn(forgetful(503, 12_000), `${FLAGS} --nemesis-interval 2s`);
+    expect(run.verdict, run.description).toBe('unknown');
+    expect(run.description).toContain('no write succeeded until the last fault');
+  });
 });
 
 describe('a status that returns a word', () => {
@@ -73,6 +116,18 @@ describe('a cluster that keeps its data in memory', () => {
     expect(run.verdict, run.description).toBe('valid');
     expect(run.limits).toContain('full-restart-untested');
     expect(run.faults.map(({ kind }) => kind)).toContain('kill');
+  });
+
+  it('is unknown if a node writes its first file after the opening', async () => {
+    // Only a restarted node finds data on its peers.
+    const snapshot: Edit = [
+      'isReady = true;',
+      "$& if (all.size > 5) require('fs').writeFileSync('/tmp/store.json', '[]');",
+    ];
+    const run = await runIn(correctSystem('in-memory', SHORT_OPENING, snapshot), FLAGS);
+    expect(run.verdict, run.description).toBe('unknown');
+    expect(run.description).toContain('data-outside-volumes');
+    expect(run.limits).not.toContain('full-restart-untested');
   });
 
   it.each([

@@ -82,7 +82,8 @@ function loginWatcher(
     // A follower may answer a write with 403, while the leader accepts it.
     const graceMs = status === 401 && !step.retries ? 0 : DOUBTFUL_MS;
     if (problem === null) {
-      if (status < 500) login.accept();
+      // An unlisted status, such as 429 for a locked account, does not show that the login works.
+      if (kind === 'ok' || (kind === 'refused' && status < 500)) login.accept();
     } else if (isConfigured) login.refuse(node, problem, graceMs);
     else login.refuse(node, problem, PERSISTENT_MS, START_WITHIN_MS);
   };

@@ -15,6 +15,8 @@ export interface Pacing {
   readonly timeLimitMs: number;
   /** Waits at most this long, and resolves to whether the system serves. */
   awaitService(limitMs: number): Promise<boolean>;
+  /** Waits for a system that has not served yet. Resolves to the time that this adds to the run. */
+  readonly awaitLateStart?: () => Promise<number>;
   /** Set if the opening depends on how the nodes answer the first requests. */
   readonly chooseOpening?: (() => Promise<Opening | null>) | undefined;
   /** Whether the system did not recover, so that further faults would test nothing. */
@@ -33,13 +35,17 @@ export async function executePaced(
   plan: FaultPlan,
   planned: Opening | null,
   pacing: Pacing,
-  execute: PlanExecutor,
+  executor: PlanExecutor,
 ): Promise<void> {
   const { isGenerated, timeLimitMs } = pacing;
+  let execute = executor;
   const fromNow = (faults: FaultPlan): FaultPlan =>
     delayed(faults, lateByMs(faults, execute), timeLimitMs);
   // A slow first request must not use up the time for faults.
-  if (isGenerated && plan.length > 0) await pacing.awaitService(timeLimitMs / 2);
+  if (isGenerated && plan.length > 0 && !(await pacing.awaitService(timeLimitMs / 2))) {
+    const addedMs = (await pacing.awaitLateStart?.()) ?? 0;
+    if (addedMs > 0) execute = startingAt(addedMs, executor);
+  }
   if (pacing.hasFailed()) return;
   const closing = isGenerated ? plan.filter(isClosing) : [];
   const opening = pacing.chooseOpening === undefined ? planned : await pacing.chooseOpening();
@@ -64,6 +70,16 @@ export async function executePaced(
     const delayMs = Math.floor(execute.nowMs()) + 1 - (group[0]?.at ?? 0);
     await executeTogether(delayed(group, delayMs, timeLimitMs - CALM_MS), execute);
   }
+}
+
+/** Counts the plan's times from `startMs`. */
+function startingAt(startMs: number, execute: PlanExecutor): PlanExecutor {
+  const later = (plan: FaultPlan): FaultPlan => delayed(plan, startMs, Infinity);
+  return {
+    nowMs: () => execute.nowMs() - startMs,
+    faults: async (plan) => Math.max(0, (await execute.faults(later(plan))) - startMs),
+    procedures: async (plan) => Math.max(0, (await execute.procedures(later(plan))) - startMs),
+  };
 }
 
 function executeTogether(plan: FaultPlan, execute: PlanExecutor): Promise<void> {

@@ -11,6 +11,8 @@ import { isRegularRefusal, type ServiceNeeds, wasRetried } from './service.ts';
 export class Baseline {
   /** Whether a write has ever succeeded. */
   hasServed = false;
+  /** When the first write succeeded. Unlike `hasServed`, it never counts a read. */
+  firstWriteAt: number | null = null;
   readonly #operations: Workload['operations'];
   readonly #work: ProbedRun;
   readonly #homeOf: ServiceNeeds['homeOf'];
@@ -39,6 +41,11 @@ export class Baseline {
     this.#operations = operations;
     this.#work = work;
     this.#homeOf = homeOf;
+  }
+
+  /** Whether a fault would find no data. A read is enough for a load without writes. */
+  get isEmpty(): boolean {
+    return this.#hasWrites ? this.firstWriteAt === null : !this.hasServed;
   }
 
   /** Whether some kind of operation has not succeeded since its last error. */
@@ -71,6 +78,7 @@ export class Baseline {
     else if (isServed && this.isFailing) this.#failing.delete(`${op.f} ${home}`);
     if (op.type === 'ok') this.#succeeded.add(op.f);
     this.hasServed ||= isWrite && op.type === 'ok';
+    if (this.#hasWrites && isWrite && op.type === 'ok') this.firstWriteAt ??= op.time;
     if (!isWrite || home === undefined) return;
     this.#replicas.add(home);
     if (!this.#hasHadFault && (isServed || isError))

@@ -45,6 +45,8 @@ export interface RecoveryWatchParts {
   readonly nodeNeeds?: NodeNeeds | undefined;
   /** Read at the start of each round. */
   readonly limitMs: number;
+  /** The limit of the first round, if it is longer. */
+  readonly startLimitMs?: number | undefined;
   readonly isRealTime: boolean;
   /** Absent without a tunnel. */
   readonly stalls?: Remote['stalls'] | undefined;
@@ -98,6 +100,15 @@ export class RecoveryWatch {
   /** Whether a write has ever succeeded. */
   get hasServed(): boolean {
     return this.#parts.baseline.hasServed;
+  }
+
+  get firstWriteAt(): number | null {
+    return this.#parts.baseline.firstWriteAt;
+  }
+
+  /** Whether the wait for the first successful write is still in progress. */
+  get isStarting(): boolean {
+    return this.isWaiting && this.#parts.baseline.isEmpty && !this.#parts.signal.aborted;
   }
 
   get spent(): readonly string[] {
@@ -155,10 +166,11 @@ export class RecoveryWatch {
 
   /** A node that is too late does not fail this wait. The run reports it if it never serves. */
   async #awaitStart(signal: AbortSignal): Promise<void> {
-    const { clock, nodeNeeds, isFutile, onLongJoin } = this.#parts;
+    const { clock, nodeNeeds, isFutile, onLongJoin, startLimitMs = 0 } = this.#parts;
+    const limitMs = Math.max(this.limitMs, startLimitMs);
     const from = clock.now();
     // The nodes have just been found ready.
-    const servedAt = await this.#awaitRound(false, signal, -1, nodeNeeds?.atStart());
+    const servedAt = await this.#awaitRound(false, signal, -1, nodeNeeds?.atStart(), limitMs);
     if (servedAt === null || nodeNeeds === undefined) return;
     this.#joinWait = this.#wait;
     let isReported = false;
@@ -194,6 +206,11 @@ export class RecoveryWatch {
       await sleep(clock, TICK_MS, signal);
     }
     return false;
+  }
+
+  /** Also ends if the first round fails. */
+  async awaitFirstWrite(): Promise<void> {
+    while (this.isStarting) await sleep(this.#parts.clock, TICK_MS, this.#parts.signal);
   }
 
   /** Ends the wait in progress, because a sweep has seen the system serve. */
@@ -285,8 +302,9 @@ export class RecoveryWatch {
     signal: AbortSignal,
     upSince = this.#parts.clock.now(),
     perNode?: readonly NodeNeed[],
+    limitMs = this.limitMs,
   ): Promise<number | null> {
-    const { clock, baseline, probes, limitMs, isRealTime, nodesObstacle, isFutile } = this.#parts;
+    const { clock, baseline, probes, isRealTime, nodesObstacle, isFutile } = this.#parts;
     const from = clock.now();
     const needs = {
       ...baseline.needs(acceptsRefusals),

@@ -21,6 +21,7 @@ import { createController } from './create-controller.ts';
 import { checkEachNode, watchNodes } from './each-node.ts';
 import { awaitLeader } from './failover.ts';
 import { finalPhase } from './final-phase.ts';
+import { confirmInMemory } from './in-memory.ts';
 import { isKnownInvalid } from './known-violation.ts';
 import { mainPhase } from './main-phase.ts';
 import { reportMissingFailover } from './missing-failover.ts';
@@ -96,6 +97,7 @@ export async function drive(run: PreparedRun, live: LiveRun): Promise<void> {
     if (asksForLiveness(run.spec) && !run.isUnready)
       await awaitRest(live, run.invariants, faults.undamaged());
     if (!signals.work.aborted) run.warnings.push(...wipeWarnings(live, faults, run.finalReads));
+    if (!signals.run.aborted && !run.isUnready) await confirmInMemory(run, live);
   }
   run.statuses = describeStatuses(live.monitor.last);
   if (attempts !== null && !signals.run.aborted) await attempts.sample();

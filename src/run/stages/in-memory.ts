@@ -7,6 +7,8 @@ import type { PreparedRun } from './prepare.ts';
 
 const LIMIT =
   'the nodes have no data directory or volume and wrote no data file, so they were not all restarted at once; if the system must be durable, give it {data}, data() or a Compose volume';
+const LATE_FILE =
+  'the nodes were not all restarted at once, because they seemed to keep their data in memory, but a node may have written a data file since; if the system must be durable, give it {data}, data() or a Compose volume, and otherwise use --nemesis partition,pause';
 
 /**
  * Returns a check that adds the run's limit if it resolves to true. Call that after the nodes have
@@ -14,20 +16,33 @@ const LIMIT =
  */
 export function inMemoryCheck(
   run: PreparedRun,
-  { cluster, topology: { found }, roster }: LiveRun,
+  live: LiveRun,
 ): (() => Promise<boolean>) | undefined {
   const { system, nemeses } = run.dependencies;
-  const { servers } = cluster;
+  const { servers } = live.cluster;
+  const { found } = live.topology;
   if (servers?.mayStoreData === undefined || system.recovery?.isApplication) return undefined;
   // This usually means consensus, which needs a durable log, so a missing directory is a mistake.
   if (found?.kind === 'leader' && found.source === 'status') return undefined;
   if (!nemeses.some(({ restartsAll }) => restartsAll) || declaresStorage(run)) return undefined;
   return async () => {
-    const stores = await Promise.all(roster.members.map((node) => servers.mayStoreData?.(node)));
-    if (stores.includes(true)) return false;
+    if (await mayStoreData(live)) return false;
     run.warnings.push({ code: 'full-restart-untested', text: LIMIT });
     return true;
   };
+}
+
+/** A node may write its first file late, such as a periodic snapshot. Call it while all are up. */
+export async function confirmInMemory(run: PreparedRun, live: LiveRun): Promise<void> {
+  const limit = run.warnings.find(({ code }) => code === 'full-restart-untested');
+  if (limit === undefined || !(await mayStoreData(live))) return;
+  run.warnings.splice(run.warnings.indexOf(limit), 1);
+  run.doubts.push({ code: 'data-outside-volumes', text: LATE_FILE });
+}
+
+async function mayStoreData({ cluster: { servers }, roster }: LiveRun): Promise<boolean> {
+  const stores = await Promise.all(roster.members.map((node) => servers?.mayStoreData?.(node)));
+  return stores.includes(true);
 }
 
 function declaresStorage({ spec, dependencies }: PreparedRun): boolean {

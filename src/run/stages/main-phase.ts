@@ -45,9 +45,19 @@ export async function mainPhase(
     spec.baseTimeLimitMs !== undefined && spec.plan === null && recovery !== null;
   const isOpenEnded = endsWithPlan && (!coversFaults || opening !== null || mustLearn);
   let limitMs = isOpenEnded ? OPEN_ENDED_MS : usualLimitMs;
+  let addedMs = 0;
   const pacing = recovery && {
     ...pacingOf(run, recovery, limitMs),
     ...(mustLearn && { chooseOpening }),
+    async awaitLateStart(): Promise<number> {
+      if (!recovery.isStarting) return 0;
+      const plannedMs = limitMs;
+      limitMs = OPEN_ENDED_MS;
+      await recovery.awaitFirstWrite();
+      addedMs = Math.ceil((clock.now() - start) / 1e9) * 1_000;
+      limitMs = plannedMs + addedMs;
+      return addedMs;
+    },
   };
   const isPaced = pacing?.isGenerated === true && plan.length > 0;
   const prefix = opening !== null ? 'a failover and up to ' : isPaced ? 'up to ' : '';
@@ -74,6 +84,7 @@ export async function mainPhase(
   ]);
   if (worked.status === 'rejected') throw worked.reason;
   if (injected.status === 'rejected') throw injected.reason;
+  if (addedMs > 0) run.spec = { ...run.spec, timeLimitMs: limitMs, lateStartMs: addedMs };
   if (opening !== null || isPaced || plan.some(({ endsWhen }) => endsWhen !== undefined)) {
     run.plan = faults.resolvedPlan;
     storeResolvedPlan(run);

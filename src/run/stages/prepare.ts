@@ -95,8 +95,10 @@ export async function prepareRun(
   dependencies: RunDependencies,
 ): Promise<PreparedRun> {
   // A replay generates and scales the plan again.
-  const { baseTimeLimitMs: timeLimitMs } = requested;
-  const spec = timeLimitMs && requested.plan === null ? { ...requested, timeLimitMs } : requested;
+  const { lateStartMs = 0, ...original } = requested;
+  const { baseTimeLimitMs: timeLimitMs = requested.timeLimitMs - lateStartMs } = requested;
+  const isScaled = requested.plan === null && timeLimitMs !== requested.timeLimitMs;
+  const spec = isScaled ? { ...original, timeLimitMs } : requested;
   const { runtime, workload, nemeses, system, observer, intensity = null } = dependencies;
   const random = dependencies.random ?? createRandom(spec.seed);
   const invariants = watchInvariants(spec, system);

@@ -19,6 +19,7 @@ import { doubtHurriedPlan, faultNames, recoveryResult } from '../recovery/result
 import type { Obstacle } from '../recovery/service.ts';
 import { RecoveryWatch } from '../recovery/watch.ts';
 import { withProbes } from '../recovery/with-probes.ts';
+import type { Doubt } from '../types.ts';
 import type { PreparedRun } from './prepare.ts';
 import { statusError } from './readiness.ts';
 
@@ -61,6 +62,7 @@ export function watchRecovery(
     get limitMs() {
       return run.recoverWithinMs;
     },
+    startLimitMs: system.recovery.startWithinMs ?? defaultLimitMs(live),
     nodeNeeds: live.nodes
       ? new NodeNeeds(live.nodes, () => obligedNodes(run, live, faults), joinLimits(run, live))
       : undefined,
@@ -273,10 +275,24 @@ export function recordRecovery(run: PreparedRun, live: LiveRun): void {
           anomalies: [...earlier, live.unanswered],
           statistics: result?.statistics ?? {},
         };
-  run.doubts.push(...doubts);
+  run.doubts.push(...doubts, ...doubtEarlyFaults(run, live));
   const isWritten = spec.plan !== null && spec.script === null && spec.profile === null;
   if (isWritten && watch?.hasLoad && run.points === null && run.scenarios === null)
     run.doubts.push(...doubtHurriedPlan(live.faults));
+}
+
+/** Generated faults that all hit an empty system tested nothing. A user's plan may intend that. */
+function doubtEarlyFaults({ spec, plan, points }: PreparedRun, live: LiveRun): readonly Doubt[] {
+  // The faults of a fixed interval are in `spec.plan`. The user's own plan has no nemeses.
+  const isGenerated = spec.plan === null || (spec.nemesis.length > 0 && spec.profile === null);
+  const writtenAt = live.recovery?.firstWriteAt ?? null;
+  if (!isGenerated || spec.script !== null || points !== null || writtenAt === null) return [];
+  const ids = new Set(plan.map(({ id }) => id));
+  const faults = live.faults.filter(({ id }) => ids.has(id));
+  if (faults.length === 0 || faults.some(({ healedAt }) => healedAt > writtenAt)) return [];
+  const text =
+    'no write succeeded until the last fault had ended, so the faults tested nothing; add a `ready` check that waits until the system serves, or raise --time-limit';
+  return [{ code: 'no-recovery', text }];
 }
 
 /** Why no system need recover from these faults; null if it must. */
