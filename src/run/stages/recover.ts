@@ -62,7 +62,8 @@ export function watchRecovery(
     get limitMs() {
       return run.recoverWithinMs;
     },
-    startLimitMs: system.recovery.startWithinMs ?? defaultLimitMs(live),
+    // Only faults wait for a late start. Without them, the run could end before this limit.
+    startLimitMs: run.plan.length > 0 ? (system.recovery.startWithinMs ?? defaultLimitMs(live)) : 0,
     nodeNeeds: live.nodes
       ? new NodeNeeds(live.nodes, () => obligedNodes(run, live, faults), joinLimits(run, live))
       : undefined,
