@@ -1,9 +1,11 @@
 // Commands and sidecars of local servers behave as they do in containers.
 
+import { chmodSync } from 'node:fs';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { CommandCluster } from '../../src/runtime/process/command-cluster.ts';
 import { createProcessRuntime } from '../../src/runtime/process/runtime.ts';
 import { launchSpec } from '../support/launches.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 import { newRunId } from './support/cluster.ts';
 import { describeWithEngine } from './support/engine.ts';
 
@@ -42,6 +44,16 @@ describeWithEngine('a local server', () => {
     cluster = await createProcessRuntime().start(spec, new AbortController().signal);
   });
   afterAll(() => cluster.stop());
+
+  it('remembers that a killed process wrote a file', async () => {
+    const folder = temporaryFolder('written');
+    chmodSync(folder, 0o777);
+    await cluster.servers.mayStoreData('n1');
+    await run('sh', '-c', `(echo x >${folder}/data; exec sleep 600 >/dev/null 2>&1) &`);
+    await cluster.processes.kill('n1');
+    await cluster.processes.restart('n1');
+    expect(await cluster.servers.mayStoreData('n1')).toBe(true);
+  });
 
   it('returns more than 1 MiB from a command', async () => {
     expect((await run('head', '-c', '2000000', '/dev/zero')).length).toBe(2_000_000);

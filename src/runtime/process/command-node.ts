@@ -60,6 +60,8 @@ export class CommandNode {
   readonly end: NetworkEnd;
   readonly #folder: NodeFolder;
   readonly #assertions: LocalAssertions;
+  /** Null until `mayStoreData` is first called. */
+  #mayStoreData: boolean | null = null;
   #life: CommandLife | null = null;
   #lives = 0;
   /** Words before a command that give it the node's volumes and host names. */
@@ -152,6 +154,7 @@ export class CommandNode {
   }
 
   async kill(): Promise<void> {
+    this.#rememberWrites();
     await this.#life?.kill();
   }
 
@@ -159,6 +162,7 @@ export class CommandNode {
   async setProcess(name: string, isUp: boolean): Promise<void> {
     if (!isUp) {
       this.#kept.add(name);
+      this.#rememberWrites();
       return await this.#life?.end(name);
     }
     this.#kept.delete(name);
@@ -168,6 +172,7 @@ export class CommandNode {
   }
 
   async terminate(): Promise<void> {
+    this.#rememberWrites();
     await this.#life?.terminate();
   }
 
@@ -215,7 +220,14 @@ export class CommandNode {
   }
 
   async mayStoreData(): Promise<boolean> {
-    return mayHaveWrittenFiles(this.local.pid);
+    this.#mayStoreData ||= mayHaveWrittenFiles(this.local.pid);
+    return this.#mayStoreData;
+  }
+
+  /** The kernel's count of a process's writes ends with that process. */
+  #rememberWrites(): void {
+    if (this.#mayStoreData === false && this.#life?.isOver === false)
+      this.#mayStoreData = mayHaveWrittenFiles(this.local.pid);
   }
 
   /** Kills the node, so that its files do not change while they are read. */
