@@ -18,9 +18,8 @@ export class TitleSequencer extends BaseSequencer {
       const titles = titlesOf(file.moduleId);
       if (titles.length === 0) return file;
       const pattern = titles.map((title) => title.replace(/\W/g, '\\$&')).join('|');
-      return file.project.createSpecification(file.moduleId, {
-        testNamePattern: new RegExp(pattern),
-      });
+      // Vitest finds a file's environment by this object, so a new specification would not run.
+      return Object.assign(file, { testNamePattern: new RegExp(pattern) });
     });
   }
 }
