@@ -19,7 +19,7 @@ export function featureTasks(features: readonly Feature[] = FEATURES): Task[] {
 
 export function changedFeatures(changed: readonly string[]): Feature[] {
   return FEATURES.filter(({ sources }) =>
-    changed.some(matcher(...sources.map((source) => `${source}/**`))),
+    changed.some(matcher(...sources, ...sources.map((source) => `${source}/**`))),
   );
 }
 

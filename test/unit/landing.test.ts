@@ -69,6 +69,10 @@ describe('the features', () => {
     );
   });
 
+  it('can each be selected by a change', () => {
+    expect(changedFeatures([...productFolders.flatMap(sourcesIn), 'README.md'])).toEqual(FEATURES);
+  });
+
   it('name every file that npm test leaves out', () => {
     const owners = FEATURES.map(isTestOf);
     expect(files.filter((path) => !isInFastTier(path) && !owners.some((has) => has(path)))).toEqual(
