@@ -12,6 +12,13 @@ const EXAMPLE = 'node_modules/ordeal/examples/compose/etcd/docker-compose.yml';
 const STAND_IN = 'ordeal-stand-in/etcd';
 const id = 'stale-read';
 const GATE = 'sweep --level scenarios --seed 1';
+const LEADER_ISOLATED = {
+  id: 'f1',
+  kind: 'partition',
+  at: 1_000,
+  until: 7_000,
+  params: { shape: 'leader' },
+};
 
 // The timeout is longer than a sweep's default budget, so that a slow gate fails with its own output.
 describeWithEngine("the gate of a user's etcd", { timeout: 700_000 }, () => {
@@ -20,6 +27,7 @@ describeWithEngine("the gate of a user's etcd", { timeout: 700_000 }, () => {
   const json = async (line, exitCode) => JSON.parse(await ordeal(`${line} --json`, exitCode));
   const write = (path, text) => writeFileSync(join(folder, path), text);
   let config = '';
+  let failing = '';
 
   beforeAll(async () => {
     // An image of Debian's etcd replaces the official one, so that no registry is needed.
@@ -50,21 +58,26 @@ describeWithEngine("the gate of a user's etcd", { timeout: 700_000 }, () => {
       config.replace('client: etcd', 'client: { name: etcd, reads: serializable }'),
     );
     const { results } = await json(`${GATE} --bail`, 1);
-    expect(results.violations.map((violation) => violation.id)).toContain(id);
+    // One stale read in the run without faults ends the gate, and may fit a lost write too.
+    const ids = results.violations.map((violation) => violation.id.replace('lost-write-or-', ''));
+    expect([...new Set(ids)]).toEqual([id]);
   });
 
   it('shrinks the finding', async () => {
+    // A stale read without a fault rarely recurs, whereas an isolated leader always serves some.
+    write('plan.json', JSON.stringify([LEADER_ISOLATED]));
+    ({ directory: failing } = await json('run --plan plan.json --time-limit 8s --rate 100', 1));
     // Without a budget, the search would take several minutes.
     expect(await json(`shrink latest --id ${id} --budget 1m`, 1)).toMatchObject({ id });
   });
 
   it('finds it still there before the fix', async () => {
-    expect(await json('verify latest', 1)).toMatchObject({ id, answer: 'still-there' });
+    expect(await json(`verify ${failing} --id ${id}`, 1)).toMatchObject({ id, answer: 'still-there' });
   });
 
   it('finds it gone after the fix, and saves a regression test', async () => {
     write('ordeal.yaml', config);
-    const verified = await json('verify latest', 0);
+    const verified = await json(`verify ${failing} --id ${id}`, 0);
     expect(verified).toMatchObject({ id, answer: 'gone' });
     expect(JSON.parse(read(verified.regression)).finding.id).toBe(id);
   });
