@@ -53,6 +53,8 @@ export const scenarioSchema: JsonObject = objectSchema(
   { steps: { type: 'array', items: step, minItems: 1 } },
   {
     name: nameSchema,
+    group: nameSchema,
+    gateway: nameSchema,
     trigger: objectSchema(
       { event: eventSchema, inject: { enum: triggerFaults }, on: { enum: ['there', 'leader'] } },
       {

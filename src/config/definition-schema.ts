@@ -6,7 +6,9 @@ import type { JsonObject } from '../base/json.ts';
 import { attachSchema } from './attach/schema.ts';
 import { loadSchema } from './default-load.ts';
 import { disksSchema } from './disks.ts';
+import { guaranteeSchemas } from './guarantee.ts';
 import { httpAccessSchema } from './http-access.ts';
+import { lifecycleSchemas } from './lifecycle.ts';
 import { recoverySchemas } from './recovery.ts';
 import { stubsSchema } from './stubs/stubs-schema.ts';
 
@@ -202,6 +204,8 @@ export const systemSchema = object(
     application: { type: 'boolean' },
     load: loadSchema,
     ...recoverySchemas,
+    ...lifecycleSchemas.typescript,
+    ...guaranteeSchemas.typescript,
     disks: disksSchema,
     stubs: stubsSchema,
     membership,

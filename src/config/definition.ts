@@ -24,6 +24,8 @@ import type {
   PlantedBug,
   SystemOption,
 } from '../system/system.ts';
+import type { GuaranteeDefinition } from './guarantee.ts';
+import type { LifecycleDefinition } from './lifecycle.ts';
 import type { StubDefinition } from './stubs/definition.ts';
 
 /** The default export of a config file. */
@@ -42,7 +44,7 @@ export type SystemDefinition<W extends WorkloadName = any> = ClusterDefinition &
   (ServedDefinition<W> | UnservedDefinition);
 
 /** How a system's nodes are started and monitored. */
-export interface ClusterDefinition {
+export interface ClusterDefinition extends GuaranteeDefinition, LifecycleDefinition {
   /** The name for `ordeal run NAME`: lower-case letters, digits and hyphens. */
   readonly name: string;
   /** One line for `ordeal list` and reports. */

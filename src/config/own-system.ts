@@ -23,6 +23,8 @@ import { defaultLoadOf } from './default-load.ts';
 import type { NemesisDefinition, StatusAnswer, SystemDefinition } from './definition.ts';
 import { toleranceOf } from './disks.ts';
 import { explainStart } from './explain-start.ts';
+import { guaranteeOf } from './guarantee.ts';
+import { lifecycleOf } from './lifecycle.ts';
 import { maintenanceOf } from './maintenance.ts';
 import type { OwnSystem } from './own.ts';
 import { recoveryOf } from './recovery.ts';
@@ -33,7 +35,7 @@ const SILENT: NodeStatus = { role: 'node', leader: null, details: {} };
 
 export function systemOf(own: OwnSystem): System {
   const { name, progressCore, options, moments, invariants, membership, versions } = own.definition;
-  const { metrics, alerts, usualNemeses, application, client } = own.definition;
+  const { metrics, alerts, usualNemeses, application, client, status } = own.definition;
   const { statusTimeoutMs = (client as ClientMaker | undefined)?.statusTimeoutMs } = own.definition;
   const { faultSchedule = application === true ? 'sequential' : undefined } = own.definition;
   const setup = setupOf(own);
@@ -62,6 +64,8 @@ export function systemOf(own: OwnSystem): System {
     stubs: Object.keys(own.definition.stubs ?? {}),
     load: defaultLoadOf(own),
     recovery: recoveryOf(own),
+    ...lifecycleOf(own),
+    ...guaranteeOf(own),
     disks: toleranceOf(own.definition.disks ?? {}, own.implementation.kind === 'server'),
     ...(membership && { membership: membershipOf(own, membership) }),
     ...(versions && { versions: versionsOf(own, versions) }),
@@ -78,6 +82,10 @@ export function systemOf(own: OwnSystem): System {
       : { metrics: (access, timeoutMs) => scrape(metrics, access, timeoutMs, own) }),
     ...(statusTimeoutMs === undefined ? {} : { statusTimeoutMs }),
     status: (access, timeoutMs) => statusOf(own, access, timeoutMs),
+    ...(status &&
+      own.clientNodes && {
+        memberStatus: (access, timeoutMs) => askStatus(own, status, access, timeoutMs),
+      }),
     isReady: (statuses) => isReady(own.definition, [...statuses.values()]),
     ...(setup === undefined
       ? {}
@@ -232,7 +240,16 @@ async function statusOf(
     if (port === undefined) return SILENT;
     return (await access.isListening(port, timeoutMs)) ? SILENT : null;
   }
-  const { status } = definition;
+  return askStatus(own, definition.status, access, timeoutMs);
+}
+
+async function askStatus(
+  own: OwnSystem,
+  status: NonNullable<SystemDefinition['status']>,
+  access: NodeAccess,
+  timeoutMs: number,
+): Promise<NodeStatus | null> {
+  const { definition } = own;
   const call = { path: ['status'], access, timeoutMs, isRequired: definition.ready === undefined };
   const answer = await within(access.clock, timeoutMs, (signal) =>
     callHook(own, { ...call, signal }, (links) => status(links, signal)),

@@ -16,6 +16,7 @@ import type { GivenProgram } from '../runtime/implementation.ts';
 import type { MessageFate } from '../runtime/observation/message-trace.ts';
 import type { SimProfile } from '../runtime/sim/profile.ts';
 import type { NodeExit, RuntimeName, RuntimeWarning } from '../runtime/types.ts';
+import type { ClusterMap } from '../system/cluster-map.ts';
 import type { NodeStatus } from '../system/system.ts';
 import type { Topology } from '../system/topology.ts';
 import type { Zones } from '../system/zones.ts';
@@ -367,6 +368,8 @@ export interface RunResults {
   readonly failoverMs?: number;
   /** Absent unless the system is a user's cluster or a database suite. */
   readonly topology?: Topology;
+  /** The groups and gateways. `topology` describes the first group. Absent in runs before 0.6. */
+  readonly cluster?: ClusterMap;
   /** Limits of this run that do not change its verdict. Absent if there are none. */
   readonly warnings?: readonly RunWarning[];
   /** The checks whose observations ended before their time was up. Absent if there are none. */

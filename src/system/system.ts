@@ -14,8 +14,10 @@ import type { Implementation } from '../runtime/implementation.ts';
 import type { Address, Connection, DiskTolerance, NodeExit } from '../runtime/types.ts';
 import type { Membership, Versions } from './changes.ts';
 import type { ClientRun } from './client-run.ts';
+import type { Group } from './cluster-map.ts';
 import type { HuntScope } from './hunt-scope.ts';
 import type { FollowLife, Objection, WatchLife } from './invariant.ts';
+import type { Lifecycle } from './lifecycle.ts';
 import type { Maintenance } from './maintenance.ts';
 import type { NodeAccess } from './node-access.ts';
 import type { SystemOrigin } from './origin.ts';
@@ -106,6 +108,8 @@ export interface NodeStatus {
   readonly leader: NodeId | null;
   /** In a sharded cluster, a name that the leader of a shard shares with its replicas. */
   readonly shard?: string;
+  /** For a node in several shards or groups: its role in each, by name. */
+  readonly shards?: Readonly<Record<string, string>>;
   /** Additional data to display, such as the term or the commit index. */
   readonly details: JsonObject;
   /** The system's named targets as this node sees them. Unknown targets are omitted. */
@@ -341,7 +345,7 @@ export interface DefaultLoad {
   readonly timeLimitMs?: number | undefined;
 }
 
-export interface System {
+export interface System extends Lifecycle {
   readonly name: string;
   /** One line. */
   readonly summary: string;
@@ -432,6 +436,8 @@ export interface System {
   readonly assumes?: (options: JsonObject) => readonly Assumption[];
   /** What it promises with these settings; absent: the same with all. */
   readonly promises?: (options: JsonObject, nodes: number) => Promises;
+  /** The groups that the config declares, for a cluster that starts with these nodes. */
+  readonly groups?: (nodes: readonly NodeId[]) => readonly Group[];
   /** The members that take clients. Absent for bundled systems. */
   readonly clientNodes?: (members: readonly NodeId[], options: JsonObject) => readonly NodeId[];
   /** The client for this system. Rejects when no node can be reached. */
@@ -450,6 +456,11 @@ export interface System {
   readonly statusTimeoutMs?: number;
   /** Asks one node for its status; null, or a rejection, where it does not answer in time. */
   status(access: NodeAccess, timeoutMs: number): Promise<NodeStatus | null>;
+  /**
+   * Sends the config's status request to any node, whereas `status` only checks the port of a node
+   * without clients. A run finds the members behind a gateway with it. Absent with `groups`.
+   */
+  memberStatus?(access: NodeAccess, timeoutMs: number): Promise<NodeStatus | null>;
   /**
    * Asks one node for its metrics, where it serves them by itself; null, or a rejection, where it
    * does not answer in time.

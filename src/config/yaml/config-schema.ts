@@ -7,7 +7,9 @@ import { readyClientSchema } from '../../clients/ready/settings.ts';
 import { attachSchema, commandNemesesSchema } from '../attach/schema.ts';
 import { loadSchema } from '../default-load.ts';
 import { disksSchema } from '../disks.ts';
+import { guaranteeSchemas } from '../guarantee.ts';
 import { httpAccessSchema } from '../http-access.ts';
+import { lifecycleSchemas } from '../lifecycle.ts';
 import { httpClientSchema } from '../mapping/http-schema.ts';
 import { recoverySchemas } from '../recovery.ts';
 import { rulesSchemas } from '../rules/rules-schema.ts';
@@ -291,6 +293,8 @@ const system: JsonObject = {
     },
     load: loadSchema,
     ...recoverySchemas,
+    ...lifecycleSchemas.yaml,
+    ...guaranteeSchemas.yaml,
     progress: {
       enum: ['majority', 'all'],
       description: 'how many nodes the system needs to make progress',

@@ -28,6 +28,8 @@ import type {
   VersionDefinition,
 } from '../definition.ts';
 import { type ConfigUse, systemNameOf } from '../find-config.ts';
+import { readGuarantee } from '../guarantee.ts';
+import { readLifecycle } from '../lifecycle.ts';
 import { httpClient } from '../mapping/http-client.ts';
 import { type FoundFile, shownFile } from '../place-in.ts';
 import { type Rules, readRules } from '../rules/read-rules.ts';
@@ -84,7 +86,15 @@ export function readYamlConfig(
         : node === null
           ? readComposeSystem(at, file, folder)
           : readProgramSystem(at, node, folder);
-    return { definition: { ...definition, ...readChanges(at, file, folder) }, rules };
+    return {
+      definition: {
+        ...definition,
+        ...readChanges(at, file, folder),
+        ...readLifecycle(at, folder),
+        ...readGuarantee(at, folder),
+      },
+      rules,
+    };
   });
   return {
     workloads: read.flatMap(({ rules }) => rules?.workloads ?? []),

@@ -5,13 +5,14 @@ import type { NodeId } from '../../node/types.ts';
 import type { RaceParams, RaceRecord } from './race.ts';
 
 /**
- * The roles are assigned when a scenario begins, except for the last two. With shards, only the nodes
- * of the busiest shard have roles. Without a leader, the node whose turn it is takes that role.
+ * The roles are assigned when a scenario begins, except for `successor` and `there`. They apply to one
+ * group, and only its voters count. Without a leader, the node whose turn it is takes that role.
  * - `minority`: as many followers as a quorum can lose. `follower` is one of them.
  * - `others`: the remaining followers, which form a majority with the leader.
  * - `leader-side`: a minority that consists of the leader and some of the `others`.
  * - `successor`: the latest leader.
  * - `there`: the node on which the trigger's event occurred.
+ * - `gateways`: the nodes that take requests and are in no group.
  */
 export const castRoles = [
   'leader',
@@ -22,6 +23,7 @@ export const castRoles = [
   'all',
   'successor',
   'there',
+  'gateways',
 ] as const;
 export type CastRole = (typeof castRoles)[number];
 
@@ -54,7 +56,7 @@ export type StepCondition = (typeof stepConditions)[number];
 export interface InjectStep {
   readonly inject: StepFault;
   readonly on: CastRole;
-  /** The other side of a partition. Default: all other nodes. */
+  /** The other side of a partition. Default: all other nodes except the gateways. */
   readonly from?: CastRole;
 }
 
@@ -109,6 +111,10 @@ export interface ScenarioTrigger {
 
 export interface ScenarioParams {
   readonly name?: string;
+  /** The group whose nodes take the roles. Default: the main group. */
+  readonly group?: string;
+  /** Limits the role `gateways` to this one. */
+  readonly gateway?: NodeId;
   readonly steps: readonly ScenarioStep[];
   readonly trigger?: ScenarioTrigger;
   readonly race?: RaceParams;

@@ -53,6 +53,7 @@ export class Cast {
       all: this.#nodes,
       successor: this.#leaders.length > 1 ? this.#leaders.slice(-1) : this.#followers.slice(0, 1),
       there: this.there === null ? [] : [this.there],
+      gateways: [],
     };
     return byRole[role];
   }
