@@ -29,7 +29,7 @@ type Functions = Readonly<Record<string, unknown>>;
 export async function openClient(own: OwnSystem, context: ClientContext): Promise<Client> {
   const { definition, workloads } = own;
   const { process, home, timeoutMs } = context;
-  const nodes = own.clientNodes?.filter((node) => context.nodes.includes(node)) ?? context.nodes;
+  const nodes = nodesWithClients(own, context.nodes);
   if (nodes.length === 0) {
     const message = `${own.placeOfField('clientServices')}: all clientServices were removed from the cluster`;
     const error = new InputError({ message, hint: 'add the spares to clientServices' });
@@ -116,13 +116,19 @@ export async function openClient(own: OwnSystem, context: ClientContext): Promis
   });
 }
 
+/** The members that the config lets clients use. */
+export function nodesWithClients(own: OwnSystem, members: readonly NodeId[]): readonly NodeId[] {
+  const nodes = own.clientNodes?.filter((node) => members.includes(node)) ?? members;
+  return own.takesClients === undefined ? nodes : nodes.filter(own.takesClients);
+}
+
 /** If nodes are of several kinds, clients use those that have the first port of the first node. */
 export function clientNodesOf(
   own: OwnSystem,
   members: readonly NodeId[],
   options: JsonObject,
 ): readonly NodeId[] {
-  const nodes = own.clientNodes?.filter((node) => members.includes(node)) ?? members;
+  const nodes = nodesWithClients(own, members);
   const ports = nodes.map((node) => own.shapeOf(node, members, options).ports);
   const port = ports[0]?.[0];
   return nodes.filter((_, index) => port === undefined || ports[index]?.includes(port));

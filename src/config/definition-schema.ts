@@ -304,6 +304,7 @@ export const resultSchemas = {
         role: words,
         leader: words,
         shard: words,
+        shards: either(nothing, mapOf(words)),
         details: { type: 'object' },
         targets: mapOf(either(object({ nodes: names }), object({ clients: names }))),
       },

@@ -24,6 +24,7 @@ import type {
   PlantedBug,
   SystemOption,
 } from '../system/system.ts';
+import type { GroupDefinition } from './groups/definition.ts';
 import type { GuaranteeDefinition } from './guarantee.ts';
 import type { LifecycleDefinition } from './lifecycle.ts';
 import type { StubDefinition } from './stubs/definition.ts';
@@ -76,10 +77,11 @@ export interface ClusterDefinition extends GuaranteeDefinition, LifecycleDefinit
    * Queries one node's status. Returning null or throwing means that the node is down. By default,
    * a node is up when its first port accepts a connection.
    */
-  readonly status?: (
-    node: HookLinks,
-    signal: AbortSignal,
-  ) => Promise<StatusAnswer | null> | StatusAnswer | null;
+  readonly status?: StatusHook;
+  /** The sets of nodes that replicate the same data. The first that elects no other is the main group. */
+  readonly groups?: Readonly<Record<string, GroupDefinition>>;
+  /** With `groups`: the services or nodes that clients use. Default: the main group's data nodes. */
+  readonly clientServices?: readonly string[];
   /** The time limit of `status`, in milliseconds; 400 by default. A slower node counts as down. */
   readonly statusTimeoutMs?: number;
   /**
@@ -94,7 +96,7 @@ export interface ClusterDefinition extends GuaranteeDefinition, LifecycleDefinit
   readonly clock?: (node: HookLinks, signal: AbortSignal) => Promise<number>;
   /** Runs once per cluster, after all nodes are up and before the cluster must be ready. */
   readonly setup?: (cluster: HookLinks, signal: AbortSignal) => Promise<void> | void;
-  /** One sentence that states the conditions under which the system must be available. */
+  /** `majority` or `all`, as for `progressCore`. Any other text only describes when it must be available. */
   readonly progress?: string;
   /** The nodes that must be healthy for the system to be available. Default: `all`. */
   readonly progressCore?: 'majority' | 'all';
@@ -160,7 +162,7 @@ export interface ClusterDefinition extends GuaranteeDefinition, LifecycleDefinit
    * slower recovery is a violation. Default: 30 s, or three times the first start if that is longer.
    */
   readonly recoverWithin?: string;
-  /** How long each service may take to start, such as `'10m'`. Default for servers: 4 minutes. */
+  /** The time limit of each start and of `setup`, such as `'10m'`. Default for servers: 4 minutes. */
   readonly startWithin?: string;
   /** Restarts a node that exits by itself, unless its Compose service has a policy other than `no`. */
   readonly restartPolicy?: 'always' | 'on-failure';
@@ -543,6 +545,12 @@ export interface ClientLinks extends Links, Partial<SecretLinks> {
   inspect(signal: AbortSignal): Promise<HookLinks>;
 }
 
+/** Queries the status of `node.home`. Returning null or throwing means that the node is down. */
+export type StatusHook = (
+  node: HookLinks,
+  signal: AbortSignal,
+) => Promise<StatusAnswer | null> | StatusAnswer | null;
+
 /** The status that a node reports. */
 export interface StatusAnswer {
   /** One of the system's roles. */
@@ -551,6 +559,8 @@ export interface StatusAnswer {
   readonly leader?: NodeId | null;
   /** In a sharded cluster, a name that the leader of a shard shares with its replicas. */
   readonly shard?: string;
+  /** For a node in several shards or groups: its role in each, by name. */
+  readonly shards?: Readonly<Record<string, string>>;
   /** Additional data to display. */
   readonly details?: JsonObject;
   readonly targets?: Readonly<Record<string, NamedTarget>>;

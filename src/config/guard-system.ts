@@ -5,13 +5,21 @@ import type { Objection } from '../system/invariant.ts';
 import type { Invariant, LookAtStatuses } from '../system/system.ts';
 import { guardMembership } from './changes/membership.ts';
 import type { NemesisDefinition, SpeakerDefinition, SystemDefinition } from './definition.ts';
+import {
+  CLUSTER,
+  type DeclaredCluster,
+  type DeclaredGroup,
+  MEMBER_STATUS,
+  type ReadDefinition,
+} from './groups/declared.ts';
 import type { Guard } from './guard.ts';
 
 /** The role of a node whose status names none. */
 const DEFAULT_ROLE = 'node';
 
 /** The definition must have passed `checkConfig`. */
-export function guardSystem(definition: SystemDefinition, guard: Guard): SystemDefinition {
+export function guardSystem(definition: ReadDefinition, guard: Guard): ReadDefinition {
+  const { [CLUSTER]: cluster, [MEMBER_STATUS]: memberStatus } = definition;
   const { nodes, node, ready, status, clock, nemeses, invariants, membership } = definition;
   return {
     ...definition,
@@ -19,6 +27,8 @@ export function guardSystem(definition: SystemDefinition, guard: Guard): SystemD
     ...('speaks' in node && { node: guardSpeaker(node, guard) }),
     ...(ready && { ready: guardReady(ready, guard.at('ready')) }),
     ...(status && { status: guardStatus(status, guard.at('status')) }),
+    ...(memberStatus && { [MEMBER_STATUS]: guardStatus(memberStatus, guard.at('status')) }),
+    ...(cluster && { [CLUSTER]: guardGroups(cluster, guard) }),
     ...(clock && { clock: guardClock(clock, guard.at('clock')) }),
     ...(membership && { membership: guardMembership(membership, guard.at('membership')) }),
     ...(nemeses && { nemeses: nemeses.map((each) => guardNemesis(each, guard.at(each.name))) }),
@@ -66,6 +76,15 @@ function guardStatus(status: Field<'status'>, guard: Guard): Field<'status'> {
     const answer = guard.json(guard.checkResponse((await status(node, signal)) ?? null, 'status'));
     return answer === null ? null : { ...answer, role: answer.role ?? DEFAULT_ROLE };
   };
+}
+
+function guardGroups(cluster: DeclaredCluster, guard: Guard): DeclaredCluster {
+  const guarded = ({ status, ...group }: DeclaredGroup): DeclaredGroup => ({
+    ...group,
+    status: status && { ...status, request: guardStatus(status.request, guard.at(...status.path)) },
+  });
+  const [main, ...others] = cluster.groups;
+  return { ...cluster, groups: [guarded(main), ...others.map(guarded)] };
 }
 
 function guardClock(clock: Field<'clock'>, guard: Guard): Field<'clock'> {

@@ -154,7 +154,7 @@ function withOrigin(
     module,
     env: { ...process.env },
     cwd: process.cwd(),
-    hasStatus: status !== undefined,
+    hasStatus: status !== undefined || system.reportsRoles === true,
     usesTls:
       [http].flat().some((each) => each?.tls) || (client as ClientMaker | undefined)?.usesTls,
     clientProgram: (client as ClientMaker | undefined)?.program,

@@ -6,15 +6,16 @@ import { within } from '../base/clock.ts';
 import type { DriverUser } from '../base/drivers.ts';
 import { HookError, InputError, messageOf } from '../base/errors.ts';
 import type { Json } from '../base/json.ts';
+import { START_WITHIN_HINT, START_WITHIN_MS } from '../base/start-limit.ts';
 import type { ClientMaker } from '../clients/client-maker.ts';
 import { scrape } from '../clients/hooks/scrape.ts';
-import { clientNodesOf, openClient } from '../clients/open-client.ts';
+import { clientNodesOf, nodesWithClients, openClient } from '../clients/open-client.ts';
 import { isSlip } from '../clients/own-client.ts';
 import { startWithinMsOf } from '../clients/tls/context.ts';
 import type { NodeAccess } from '../system/node-access.ts';
 import { usualNodes } from '../system/node-names.ts';
 import type { OwnFault } from '../system/own-fault.ts';
-import type { FailedStart, NodeStatus, System } from '../system/system.ts';
+import type { FailedStart, System } from '../system/system.ts';
 import type { UsedVariable } from '../system/variables.ts';
 import { callHook } from './call-hook.ts';
 import { membershipOf } from './changes/membership.ts';
@@ -23,28 +24,30 @@ import { defaultLoadOf } from './default-load.ts';
 import type { NemesisDefinition, StatusAnswer, SystemDefinition } from './definition.ts';
 import { toleranceOf } from './disks.ts';
 import { explainStart } from './explain-start.ts';
+import { CLUSTER, groupStatuses, groupsAmong } from './groups/declared.ts';
 import { guaranteeOf } from './guarantee.ts';
 import { lifecycleOf } from './lifecycle.ts';
 import { maintenanceOf } from './maintenance.ts';
+import { memberStatusOf, statusOf } from './node-status.ts';
 import type { OwnSystem } from './own.ts';
 import { recoveryOf } from './recovery.ts';
 import { sidecarFaults } from './sidecar-faults.ts';
 
-/** What a node is that has no word of its own. */
-const SILENT: NodeStatus = { role: 'node', leader: null, details: {} };
-
 export function systemOf(own: OwnSystem): System {
-  const { name, progressCore, options, moments, invariants, membership, versions } = own.definition;
-  const { metrics, alerts, usualNemeses, application, client, status } = own.definition;
+  const { name, options, moments, invariants, membership, versions } = own.definition;
+  const { metrics, alerts, usualNemeses, application, client, [CLUSTER]: cluster } = own.definition;
   const { statusTimeoutMs = (client as ClientMaker | undefined)?.statusTimeoutMs } = own.definition;
   const { faultSchedule = application === true ? 'sequential' : undefined } = own.definition;
   const setup = setupOf(own);
   const notes = notesOf(own);
+  const changes = membership && membershipOf(own, membership);
   return {
     name,
     summary: own.definition.summary ?? 'a user-defined system',
-    roles: own.definition.roles ?? [],
-    reportsRoles: own.definition.status !== undefined,
+    roles: own.definition.roles ?? cluster?.groups[0].status?.roles ?? [],
+    reportsRoles: cluster
+      ? groupStatuses(own.definition).length > 0
+      : own.definition.status !== undefined,
     nodes: own.nodes,
     ...(notes.length === 0 ? {} : { notes }),
     ...(own.source === null ? {} : { source: own.source }),
@@ -53,8 +56,7 @@ export function systemOf(own: OwnSystem): System {
     drivers: (workload) => driversOf(own, workload),
     variables: () => variablesOf(own),
     workloads: own.definition.workloads ?? [recovery.name],
-    progress: own.definition.progress ?? 'All nodes run and reach each other.',
-    ...(progressCore === undefined ? {} : { progressCore }),
+    ...progressOf(own.definition),
     ...(options === undefined ? {} : { options }),
     ...(moments === undefined ? {} : { moments }),
     ...(invariants === undefined ? {} : { invariants }),
@@ -67,7 +69,10 @@ export function systemOf(own: OwnSystem): System {
     ...lifecycleOf(own),
     ...guaranteeOf(own),
     disks: toleranceOf(own.definition.disks ?? {}, own.implementation.kind === 'server'),
-    ...(membership && { membership: membershipOf(own, membership) }),
+    ...(changes && { membership: changes }),
+    ...(cluster && {
+      groups: (nodes) => groupsAmong(cluster, [...nodes, ...(changes?.spares(nodes) ?? [])]),
+    }),
     ...(versions && { versions: versionsOf(own, versions) }),
     maintenance: maintenanceOf(own),
     bugs: own.definition.bugs ?? [],
@@ -82,14 +87,22 @@ export function systemOf(own: OwnSystem): System {
       : { metrics: (access, timeoutMs) => scrape(metrics, access, timeoutMs, own) }),
     ...(statusTimeoutMs === undefined ? {} : { statusTimeoutMs }),
     status: (access, timeoutMs) => statusOf(own, access, timeoutMs),
-    ...(status &&
-      own.clientNodes && {
-        memberStatus: (access, timeoutMs) => askStatus(own, status, access, timeoutMs),
-      }),
+    ...memberStatusOf(own),
     isReady: (statuses) => isReady(own.definition, [...statuses.values()]),
     ...(setup === undefined
       ? {}
       : { setup: (access, signal) => setUp(own, access, signal, setup) }),
+  };
+}
+
+function progressOf(definition: SystemDefinition): Pick<System, 'progress' | 'progressCore'> {
+  const { progress } = definition;
+  const keyword = progress === 'majority' || progress === 'all' ? progress : undefined;
+  const { progressCore = keyword } = definition;
+  const sentence = `${progressCore === 'majority' ? 'A majority of the' : 'All'} nodes run and reach each other.`;
+  return {
+    progress: keyword === undefined ? (progress ?? sentence) : sentence,
+    ...(progressCore && { progressCore }),
   };
 }
 
@@ -125,9 +138,8 @@ const CLOCK_MS = 500;
 function timeTelling(own: OwnSystem): Pick<System, 'implementation' | 'wallClock'> {
   const { implementation, definition } = own;
   // A client can read the clocks of its own nodes only.
-  const servesAll =
-    own.clientNodes === undefined ||
-    own.clientNodes.length === own.nodes.default + (own.spares?.length ?? 0);
+  const nodes = [...usualNodes(own.nodes), ...(own.spares ?? [])];
+  const servesAll = nodesWithClients(own, nodes).length === nodes.length;
   const client = servesAll ? (definition.client as ClientMaker | undefined) : undefined;
   const clock = definition.clock ?? client?.clock;
   if (clock === undefined || implementation.kind !== 'server') return { implementation };
@@ -141,19 +153,21 @@ function timeTelling(own: OwnSystem): Pick<System, 'implementation' | 'wallClock
 }
 
 /** The system's own, then that of its clients. */
-function setupOf({ definition, clientNodes, spares = [] }: OwnSystem): SystemDefinition['setup'] {
+function setupOf(own: OwnSystem): SystemDefinition['setup'] {
+  const { definition, spares = [] } = own;
   const { setup, client } = definition;
   const { setup: prepare } = (client ?? {}) as Partial<ClientMaker>;
   if (prepare === undefined) return setup;
   return async (cluster, signal) => {
     await setup?.(cluster, signal);
-    const nodes = (clientNodes ?? cluster.nodes).filter((node) => !spares.includes(node));
+    const nodes = nodesWithClients(own, cluster.nodes).filter((node) => !spares.includes(node));
     const home = nodes.includes(cluster.home) ? cluster.home : (nodes[0] ?? cluster.home);
     await prepare({ ...cluster, nodes, home }, signal);
   };
 }
 
-const SETUP_MS = 30_000;
+/** A short `startWithin` is meant for the servers, and still leaves `setup` this much time. */
+const SETUP_MIN_MS = 30_000;
 
 /** Rejects with what the user can do, where it fails or takes too long; not once it is aborted. */
 async function setUp(
@@ -162,15 +176,20 @@ async function setUp(
   signal: AbortSignal,
   setup: NonNullable<SystemDefinition['setup']>,
 ): Promise<void> {
-  const work = (either: AbortSignal) =>
+  let isRunning = true;
+  const work = (either: AbortSignal): Promise<void> =>
     callHook(own, { path: ['setup'], access, signal: either }, async (cluster) =>
       setup(cluster, either),
-    );
+    ).finally(() => {
+      isRunning = either.aborted;
+    });
   try {
     const { setupMs = 0 } = (own.definition.client ?? {}) as Partial<ClientMaker>;
+    const startWithinMs = startWithinMsOf(own);
     // A bundled client retries a refused login until `startWithin` has passed.
-    const clientMs = setupMs && Math.max(setupMs, startWithinMsOf(own) ?? 0);
-    await within(access.clock, SETUP_MS + clientMs, work, signal);
+    const clientMs = setupMs && Math.max(setupMs, startWithinMs ?? 0);
+    const limitMs = Math.max(SETUP_MIN_MS, startWithinMs ?? START_WITHIN_MS) + clientMs;
+    await within(access.clock, limitMs, work, signal);
   } catch (error) {
     if (signal.aborted) return;
     if (error instanceof HookError) throw error;
@@ -179,7 +198,9 @@ async function setUp(
     const place = own.placeOf(error) ?? own.placeOfField('setup');
     throw new InputError({
       message: `${place}: the setup of ${own.definition.name} failed: ${messageOf(error)}`,
-      hint: 'setup() is called once per cluster, after all nodes have started',
+      hint: isRunning
+        ? START_WITHIN_HINT
+        : 'setup() is called once per cluster, after all nodes have started',
       cause: error,
     });
   }
@@ -229,36 +250,6 @@ function asJson(given: unknown): Json {
   return JSON.parse(JSON.stringify(given ?? null) ?? 'null') as Json;
 }
 
-async function statusOf(
-  own: OwnSystem,
-  access: NodeAccess,
-  timeoutMs: number,
-): Promise<NodeStatus | null> {
-  const { definition } = own;
-  if (definition.status === undefined || own.clientNodes?.includes(access.node) === false) {
-    const [port] = own.shapeOf(access.node, access.nodes, access.options).ports;
-    if (port === undefined) return SILENT;
-    return (await access.isListening(port, timeoutMs)) ? SILENT : null;
-  }
-  return askStatus(own, definition.status, access, timeoutMs);
-}
-
-async function askStatus(
-  own: OwnSystem,
-  status: NonNullable<SystemDefinition['status']>,
-  access: NodeAccess,
-  timeoutMs: number,
-): Promise<NodeStatus | null> {
-  const { definition } = own;
-  const call = { path: ['status'], access, timeoutMs, isRequired: definition.ready === undefined };
-  const answer = await within(access.clock, timeoutMs, (signal) =>
-    callHook(own, { ...call, signal }, (links) => status(links, signal)),
-  );
-  if (answer === null) return null;
-  const leads = answer.role.toLowerCase() === definition.leaderRole?.toLowerCase();
-  return { leader: null, details: {}, ...answer, ...(leads && { leader: access.node }) };
-}
-
 const STATUS_MS = 1_000;
 
 /** Calls `status` once more for a node that never answered, to see if the function is at fault. */
@@ -301,5 +292,7 @@ function notesOf({
 /** The `packages` of a user's config are loaded by the user's code, so any version may work. */
 function driversOf({ definition, source }: OwnSystem, workload?: string): readonly string[] {
   const ofSuite = source === null ? definition.packages : undefined;
-  return ofSuite ?? (definition.client as DriverUser | undefined)?.drivers?.(workload) ?? [];
+  const ofClient = (definition.client as DriverUser | undefined)?.drivers?.(workload) ?? [];
+  const ofGroups = groupStatuses(definition).flatMap(({ packages = [] }) => packages);
+  return ofSuite ?? [...new Set([...ofClient, ...ofGroups])];
 }

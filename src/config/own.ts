@@ -8,11 +8,12 @@ import type { Implementation } from '../runtime/implementation.ts';
 import type { System, SystemSource } from '../system/system.ts';
 import type { UsedVariable } from '../system/variables.ts';
 import type { SystemDefinition } from './definition.ts';
+import type { ReadDefinition } from './groups/declared.ts';
 import type { FoundFile } from './place-in.ts';
 
 /** A definition that was found to be right, and what belongs to it. */
 export interface OwnSystem {
-  readonly definition: SystemDefinition;
+  readonly definition: ReadDefinition;
   /** The config that contains the definition. */
   readonly file: FoundFile;
   readonly workloads: ReadonlyMap<string, Workload>;
@@ -25,6 +26,8 @@ export interface OwnSystem {
   readonly nodes: System['nodes'];
   /** The nodes that clients use, and that `status` is called for; absent: all. */
   readonly clientNodes?: readonly NodeId[];
+  /** With `groups`: narrows `clientNodes`, also for the nodes that `--nodes` adds. */
+  readonly takesClients?: (node: NodeId) => boolean;
   /** Compose only: the instances of the spare services. */
   readonly spares?: readonly NodeId[];
   /** Compose only: the instances of each service that is a node. */
@@ -57,6 +60,7 @@ export type OwnNodes = Pick<
   | 'notes'
   | 'shapeOf'
   | 'clientNodes'
+  | 'takesClients'
   | 'spares'
   | 'instances'
   | 'differs'
@@ -78,7 +82,9 @@ export interface NodeShape {
 export const NODES_DEFAULT = 3;
 
 /** How many nodes it has. */
-export function nodeCount({ nodes = NODES_DEFAULT }: SystemDefinition): System['nodes'] {
+export function nodeCount({
+  nodes = NODES_DEFAULT,
+}: Pick<SystemDefinition, 'nodes'>): System['nodes'] {
   if (typeof nodes === 'number') return { minimum: 1, default: nodes };
   const { minimum = 1, ...rest } = nodes;
   return { minimum, ...rest };

@@ -7,6 +7,7 @@ import { compilePanicPattern, compilePattern } from '../base/patterns.ts';
 import type { ReadyClientMaker } from '../clients/ready/ready-client.ts';
 import type { RecoverySettings } from '../system/system.ts';
 import { topologyKinds } from '../system/topology.ts';
+import { CLUSTER } from './groups/declared.ts';
 import type { OwnSystem } from './own.ts';
 
 /** Statuses are polled twice a second, so a shorter limit cannot be checked. */
@@ -20,7 +21,8 @@ export const recoverySchemas: JsonObject = {
   },
   startWithin: {
     type: 'string',
-    description: 'a duration such as 10m: how long each service may take to start; default: 4m',
+    description:
+      'a duration such as 10m: the time limit of each service start and of setup; default: 4m',
   },
   restartPolicy: {
     enum: ['always', 'on-failure'],
@@ -63,11 +65,15 @@ export const recoverySchemas: JsonObject = {
 
 /** Throws an `InputError` with the position. */
 export function recoveryOf(own: OwnSystem): RecoverySettings {
-  const { application = false, restartPolicy, leaderRole, topology, client } = own.definition;
+  const { application = false, restartPolicy, client, [CLUSTER]: cluster } = own.definition;
   const { failsOver } = (client ?? {}) as Partial<ReadyClientMaker>;
   // Only the nodes that take clients report roles, and one alone cannot show a failover.
-  const { automaticFailover = own.clientNodes?.length === 1 ? undefined : failsOver } =
-    own.definition;
+  const inferred = cluster !== undefined || own.clientNodes?.length === 1 ? undefined : failsOver;
+  const {
+    leaderRole,
+    topology,
+    automaticFailover = inferred,
+  } = cluster?.groups[0] ?? own.definition;
   return {
     ...{ isApplication: application, restartPolicy, leaderRole, automaticFailover, topology },
     panics: { patterns: patternsOf(own, 'patterns'), allow: patternsOf(own, 'allow') },

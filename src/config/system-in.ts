@@ -13,6 +13,7 @@ import { withJoiningEnv } from './changes/membership.ts';
 import { withVersions } from './changes/versions.ts';
 import { composedNodes } from './compose/composed-nodes.ts';
 import type { NodeDefinition, NodePlace, SystemDefinition } from './definition.ts';
+import { groupStatuses, withGroups } from './groups/declared.ts';
 import { withHttpAccess } from './http-access.ts';
 import { checkMaintenance } from './maintenance.ts';
 import { withProgramPaths } from './node-programs.ts';
@@ -46,7 +47,7 @@ export function systemIn(
     source,
     folder: folderOf(file),
     missingPackages: missingPackages(definition, path),
-    ...withStubs(file, definition, nodesOf(file, definition, checkNode)),
+    ...withStubs(file, definition, withGroups(definition, nodesOf(file, definition, checkNode))),
     placeOf: (error) => placeIn(path, error),
     placeOfField: (...fields) => placeOfPath({ path, text }, fields),
   });
@@ -56,11 +57,10 @@ export function systemIn(
 }
 
 /** A client's packages are loaded by Ordeal, and those of the definition by its config file. */
-function missingPackages(
-  { packages = [], client }: SystemDefinition,
-  path: string,
-): readonly string[] {
-  const { packages: ready = [] } = (client ?? {}) as Partial<ClientMaker>;
+function missingPackages(definition: SystemDefinition, path: string): readonly string[] {
+  const { packages = [], client } = definition;
+  const users = [(client ?? {}) as Partial<ClientMaker>, ...groupStatuses(definition)];
+  const ready = [...new Set(users.flatMap((each) => each.packages ?? []))];
   return [
     ...packages.filter((name) => !isInstalled(name, path)),
     ...ready.filter((name) => !isInstalled(name)),
@@ -126,16 +126,21 @@ function describedNodes(
   };
 }
 
-/** The first node of a definition whose `node` is a function; otherwise null. */
+/** One node, by default the first, of a definition whose `node` is a function; otherwise null. */
 export function exampleNode(
   file: FoundFile,
   definition: SystemDefinition,
   checkNode: CheckNode = unchecked,
+  id?: NodeId,
 ): NodeDefinition | null {
   const { name, node, versions } = definition;
   if (typeof node !== 'function') return null;
   const nodes = usualNodes(nodeCount(definition));
-  const place = examplePlace({ id: nodes[0] as NodeId, nodes, options: settled(definition, {}) });
+  const place = examplePlace({
+    id: id ?? (nodes[0] as NodeId),
+    nodes,
+    options: settled(definition, {}),
+  });
   return withVersions((each) => checkNode(file, name, () => node(each)), versions)(place);
 }
 

@@ -109,11 +109,13 @@ export type {
   ServedDefinition,
   SpeakerDefinition,
   StatusAnswer,
+  StatusHook,
   SystemDefinition,
   UnservedDefinition,
   VersionDefinition,
   WorkloadName,
 } from '../config/definition.ts';
+export type { GroupDefinition } from '../config/groups/definition.ts';
 export { type MaelstromSettings, maelstrom } from '../config/maelstrom/maelstrom.ts';
 export { httpClient } from '../config/mapping/http-client.ts';
 export { httpClientSchema } from '../config/mapping/http-schema.ts';

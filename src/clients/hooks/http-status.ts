@@ -16,11 +16,15 @@ export function portOf(port: YamlPort): string {
 }
 
 /** As `status` of a definition. A node has no status unless `ready` succeeds too. */
-export function askStatus({ role, leader, shard, ...request }: StatusRequest, ready?: NodeRequest) {
+export function askStatus(
+  { role, leader, shard, shards, ...request }: StatusRequest,
+  ready?: NodeRequest,
+) {
   const places = {
     role: parsePath(role ?? ''),
     leader: parsePath(leader ?? ''),
     shard: parsePath(shard ?? ''),
+    shards: parsePath(shards ?? ''),
   };
   return async (node: HookLinks, signal: AbortSignal): Promise<StatusAnswer | null> => {
     const [response] = await Promise.all([
@@ -34,20 +38,33 @@ export function askStatus({ role, leader, shard, ...request }: StatusRequest, re
     const named = node.nodes.find((id) => id === leads);
     const found = valueAt(answer, places.role);
     const group = places.shard === null ? null : valueAt(answer, places.shard);
-    const unmatched = (field: string): string =>
-      `status.${field} matches nothing in ${outlineOf(answer)}`;
+    const roles = places.shards === null ? null : rolesIn(valueAt(answer, places.shards));
+    const unmatched = (field: string, what = 'nothing'): string =>
+      `status.${field} matches ${what} in ${outlineOf(answer)}`;
     const details = {
       ...(hasTerm(answer) && { [HAS_TERM]: true }),
       ...(found === undefined && { [MISSING_ROLE]: unmatched(`role ${role}`) }),
       ...(group === undefined && { [MISSING_SHARD]: unmatched(`shard ${shard}`) }),
+      ...(roles === undefined && {
+        [MISSING_SHARD]: unmatched(`shards ${shards}`, 'no object of roles'),
+      }),
     };
     return {
       role: String(found),
       ...(group != null && { shard: typeof group === 'string' ? group : JSON.stringify(group) }),
+      ...(roles && { shards: roles }),
       ...(Object.keys(details).length > 0 && { details }),
       ...(named === undefined ? {} : { leader: named }),
     };
   };
+}
+
+/** Undefined unless the value maps names to roles. A node is not in a shard whose role is null. */
+function rolesIn(value: Json | undefined): StatusAnswer['shards'] {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return undefined;
+  const entries = Object.entries(value).filter(([, role]) => role !== null);
+  if (entries.some(([, role]) => typeof role === 'object')) return undefined;
+  return Object.fromEntries(entries.map(([name, role]) => [name, String(role)]));
 }
 
 /** Throws, so that the error of a failed start says which of the two requests failed. */

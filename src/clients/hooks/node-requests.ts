@@ -24,4 +24,6 @@ export interface StatusRequest extends NodeRequest {
   readonly leader?: string;
   /** The JSON path of the name of the node's shard. */
   readonly shard?: string;
+  /** The JSON path of an object that has the node's role in each shard, by name. */
+  readonly shards?: string;
 }

@@ -45,15 +45,20 @@ export function attachedNodes(
   const attachment: Attachment = kubernetes
     ? { ...kubernetes, kind: 'kubernetes', ports, agentImage: kubernetes.agentImage ?? AGENT_IMAGE }
     : hostsOf(nodes ?? {}, ports, problem);
-  const names = nodes
-    ? Object.keys(nodes)
-    : nodeNames({ nodes: kubernetes?.count ?? NODES_DEFAULT });
+  const names = attachedNames(attach);
   return {
     implementation: { kind: 'server', attachment, node: () => ({ processes: [], ports }) },
     nodes: { default: names.length, minimum: names.length, names: () => names },
     notes: [],
     shapeOf: () => ({ ports: Object.keys(ports), sidecars: [] }),
   };
+}
+
+export function attachedNames({
+  nodes,
+  kubernetes,
+}: AttachDefinition['attach']): readonly string[] {
+  return nodes ? Object.keys(nodes) : nodeNames({ nodes: kubernetes?.count ?? NODES_DEFAULT });
 }
 
 function hostsOf(

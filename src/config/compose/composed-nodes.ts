@@ -17,6 +17,7 @@ import type {
 import { problemsOf } from '../changes/check-changes.ts';
 import { withJoiningEnv } from '../changes/membership.ts';
 import type { ComposeDefinition, SystemDefinition } from '../definition.ts';
+import { CLUSTER, type ReadDefinition } from '../groups/declared.ts';
 import type { OwnNodes } from '../own.ts';
 import { type FoundFile, placeOfField } from '../place-in.ts';
 import { checkSpares, checkVersion } from './changing-services.ts';
@@ -25,13 +26,14 @@ import { type Lifetime, lifetimeOf, longRunning } from './jobs.ts';
 import { imageNameOf, knownServer } from './known-images.ts';
 import { projectOf } from './open-project.ts';
 import { disablesRestart } from './restart-policy.ts';
+import { serverPorts } from './servers.ts';
 import type { ComposeProject, ComposeService } from './types.ts';
 
 /** `file` is where the definition stands. Throws an `InputError` that names the line. */
 export function composedNodes(
   file: FoundFile,
   { compose, services: wanted, clientServices, peers = [], without }: ComposeDefinition,
-  definition: SystemDefinition,
+  definition: ReadDefinition,
 ): OwnNodes {
   const { spares = [] } = definition.membership ?? {};
   const [first, ...later] = definition.versions ?? [];
@@ -56,7 +58,10 @@ export function composedNodes(
   const nodeServices = [...chosen, ...spares.map(serviceNamed)];
   checkSpares(project, spares);
   for (const [name, other] of upgrades) checkVersion(name, [project, other], nodeServices, problem);
-  const members = instancesIn(project, peers, spares);
+  const withStatus = definition[CLUSTER]?.groups.flatMap(({ nodes, status }) =>
+    status ? nodes : [],
+  );
+  const members = instancesIn(project, peers, spares, withStatus);
   const names = chosen.flatMap(instancesOf);
   const withSpares = nodeServices.flatMap(instancesOf);
   const clientNodes = clientServices?.flatMap((name) => {
@@ -126,6 +131,7 @@ function instancesIn(
   { services }: ComposeProject,
   peers: readonly number[],
   spares: readonly string[],
+  withStatus: readonly NodeId[] = [],
 ): ReadonlyMap<NodeId, Instance> {
   const instances = new Map<NodeId, Instance>();
   for (const service of services.values()) {
@@ -134,7 +140,9 @@ function instancesIn(
     const after = spares.includes(service.name) ? [] : service.after;
     for (const [index, id] of instancesOf(service).entries()) {
       const aliases = [...service.aliases, ...(service.replicaAliases?.[index] ?? [])];
-      const node = describe({ ...service, after, aliases }, services, peers);
+      // A server behind a gateway often declares no port.
+      const ports = withStatus.includes(id) ? serverPorts(service) : service.ports;
+      const node = describe({ ...service, after, aliases, ports }, services, peers);
       if (instances.has(id)) throw at.problem(`duplicate node name ${id}`, 'rename the service');
       instances.set(id, { at, node });
     }

@@ -38,6 +38,19 @@ export function createsReplicatedShards(service: ComposeService): boolean {
   return /cluster[_-]replicas[\s="']+[1-9]/i.test(settingsOf(service));
 }
 
+/** Whether nothing promotes a replica among `servers`. `all` are the services of the project. */
+export function hasFixedPrimary(
+  database: string | null,
+  servers: readonly ComposeService[],
+  all: readonly ComposeService[],
+): boolean {
+  if (database === 'redis') return hasFixedRedisPrimary(all);
+  // PostgreSQL itself never promotes a standby.
+  const isPlain = (each: ComposeService): boolean =>
+    clientOfService(each) === 'postgresql' && !runsPatroni(each);
+  return servers.length > 0 && servers.every(isPlain);
+}
+
 /** Whether a whole project is a Redis primary and its replicas, with nothing that could promote one. */
 export function hasFixedRedisPrimary(all: readonly ComposeService[]): boolean {
   const settings = all.map((each) => `${each.name} ${settingsOf(each)}`).join('\n');

@@ -4,7 +4,7 @@
 type Fields = Readonly<Record<string, unknown>>;
 
 /** They have the same name and the same schema in both forms. */
-export const DATA_FIELDS = ['session', 'actions', 'checks'];
+export const DATA_FIELDS = ['session', 'actions', 'checks', 'groups', 'clientServices'];
 /** The same, unless they are functions. */
 export const DATA_OR_HOOK_FIELDS = ['setup', 'ready', 'status', 'clock'];
 

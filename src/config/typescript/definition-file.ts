@@ -20,6 +20,7 @@ const IN_NODE: Readonly<Record<string, FilePath>> = {
 
 const STEP =
   /^(setup\/\d+|session\/steps\/\d+|(actions|checks)\/[^/]+(\/steps\/\d+)?)(?<run>\/run)?$/;
+const GROUP_STATUS = /^groups\/.+\/status$/;
 const MAX_DEPTH = 100;
 
 type Locate = (path: FilePath) => string;
@@ -81,13 +82,17 @@ function copy(value: unknown, path: FilePath, settings: CopySettings): unknown {
     copy(each, [...path, key], settings);
   if (path.length > MAX_DEPTH) throw problem('a circular structure');
   if (typeof value === 'function') {
+    if (GROUP_STATUS.test(path.join('/'))) return keepsFunctions ? value : 'function';
     const step = STEP.exec(path.join('/'));
     if (step === null) throw problem('a function');
     if (keepsFunctions) return value;
     return step.groups?.['run'] === undefined ? { run: 'function' } : 'function';
   }
   const owner = path.slice(0, -1).join('/');
-  if (path.at(-1) === 'port' && (STEP.test(owner) || DATA_OR_HOOK_FIELDS.includes(owner))) {
+  if (
+    path.at(-1) === 'port' &&
+    (STEP.test(owner) || GROUP_STATUS.test(owner) || DATA_OR_HOOK_FIELDS.includes(owner))
+  ) {
     const name = Object.keys(ports).find((each) => ports[each] === value);
     if (name !== undefined) return name;
   }

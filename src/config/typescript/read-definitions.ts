@@ -2,9 +2,13 @@
 // combines the result with the definition's other fields.
 
 import { dirname } from 'node:path';
+import { usualNodes } from '../../system/node-names.ts';
 import { checkSchema } from '../../yaml/check-schema.ts';
 import { LocatedValue } from '../../yaml/located-value.ts';
-import type { ComposeDefinition, Config, SystemDefinition } from '../definition.ts';
+import type { ComposeDefinition, Config, Ports, SystemDefinition } from '../definition.ts';
+import { CLUSTER, MEMBER_STATUS } from '../groups/declared.ts';
+import { type Inventory, serverInventory } from '../groups/inventory.ts';
+import { nodeCount } from '../own.ts';
 import type { FoundFile } from '../place-in.ts';
 import { programTargets } from '../rules/targets.ts';
 import { type CheckNode, exampleNode } from '../system-in.ts';
@@ -41,13 +45,35 @@ function readDefinition(
   written: SystemDefinition,
   checkNode?: CheckNode,
 ): ReadSystem {
-  const { name, node, membership, client, workloads } = written;
+  const { name, node, membership, client, workloads, groups } = written;
   const folder = dirname(source.path);
-  const { peers: _, ...ports } = exampleNode(source, written, checkNode)?.ports ?? {};
+  const portsOf = (id?: string): Ports => {
+    const { peers: _, ...named } = exampleNode(source, written, checkNode, id)?.ports ?? {};
+    return named;
+  };
+  // The nodes of different groups may have different ports.
+  const nodes = groups === undefined ? [] : usualNodes(nodeCount(written));
+  const ports: Ports = Object.assign(portsOf(), ...nodes.map(portsOf).reverse());
+  const hook = typeof written.status === 'function' ? written.status : undefined;
   const file = new DefinitionFile(source, name, yamlFields(written), ports);
   checkSchema(file, file.value(), configSchema);
-  const fields = { ...(file.fields as object), membership, client, workloads };
+  const fields = {
+    ...(file.fields as object),
+    membership,
+    client,
+    workloads,
+    ...(groups && hook && { status: hook }),
+  };
   const at = new LocatedValue(file, fields, ['systems', name]);
+  checkClientServices(at, written);
+  const inventory = (): Inventory =>
+    serverInventory(at, nodes, (id) => {
+      const named = portsOf(id);
+      return {
+        service: { name, ports: Object.values(named) as number[], portNames: Object.keys(named) },
+        program: JSON.stringify([exampleNode(source, written, checkNode, id)?.run, named]),
+      };
+    });
   const { definition: read, rules } =
     'compose' in node
       ? readComposeSystem(at, file, folder)
@@ -58,6 +84,7 @@ function readDefinition(
             { node },
             programTargets(name, Object.values(ports) as number[], Object.keys(ports)),
             folder,
+            inventory,
           );
   const hasBoth = at.field('ready') !== null && typeof written.status === 'function';
   // The client's roles describe only the client's own status.
@@ -68,17 +95,35 @@ function readDefinition(
     ...without(written, Object.keys(declaredFields(written))),
     ...('compose' in node && { node: { ...node, ...(read.node as ComposeDefinition) } }),
     ...(hasBoth && { status: whenReady(read, written) }),
+    ...(groups && { status: read.status }),
     versions: readVersions(at, file, folder)?.map((each, index) => ({
       ...written.versions?.[index],
       ...each,
     })),
   };
-  return { definition: without(definition, []) as SystemDefinition, rules };
+  const results = { [CLUSTER]: read[CLUSTER], [MEMBER_STATUS]: hook ?? read[MEMBER_STATUS] };
+  return { definition: { ...(without(definition, []) as SystemDefinition), ...results }, rules };
+}
+
+function checkClientServices(
+  at: LocatedValue,
+  { node, groups, clientServices }: SystemDefinition,
+): void {
+  if (clientServices === undefined) return;
+  const field = at.field('clientServices') ?? at;
+  if (groups === undefined)
+    throw field.problem(
+      'clientServices needs groups',
+      'add groups, or with Compose move it into node',
+    );
+  if ('compose' in node && node.clientServices !== undefined)
+    throw field.problem('clientServices is also set in node', 'remove one of the two');
 }
 
 /** Includes the other fields that the readers consult. */
 function yamlFields(written: SystemDefinition): object {
-  const { node, options, stubs, versions, automaticFailover } = written;
+  const { node, options, stubs, versions, automaticFailover, groups, topology, leaderRole } =
+    written;
   const { compose, services, clientServices, without } = node as Partial<ComposeDefinition>;
   return {
     ...declaredFields(written),
@@ -86,7 +131,8 @@ function yamlFields(written: SystemDefinition): object {
     automaticFailover,
     compose,
     nodes: services,
-    clientServices,
+    clientServices: clientServices ?? written.clientServices,
+    ...(groups && { topology, leaderRole }),
     without,
     stubs,
     options: options?.map((option) => ({ name: option.name, default: option.default })),

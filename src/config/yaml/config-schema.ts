@@ -177,6 +177,47 @@ const node: JsonObject = {
   },
 };
 
+const status: JsonObject = {
+  type: 'object',
+  description: 'a request that returns the status of a node',
+  additionalProperties: false,
+  required: ['http', 'role'],
+  properties: {
+    http: text('request path, such as /status'),
+    port: port('port number or name; default: the first port'),
+    role: path('JSON path of the role in the response, such as $.role'),
+    leader: path("JSON path of the leader's node name in the response, such as $.leader"),
+    shard: path("JSON path of the name of the node's shard, such as $.shard"),
+    shards: path("JSON path of an object with the node's role in each shard, such as $.queues"),
+  },
+};
+
+/** The reader reports empty lists and duplicates, together with the other problems of the groups. */
+const members = (description: string): JsonObject => ({
+  type: 'array',
+  items: { type: 'string', minLength: 1 },
+  description,
+});
+
+const group: JsonObject = {
+  type: 'object',
+  additionalProperties: false,
+  required: ['nodes'],
+  properties: {
+    nodes: members('the members: names of services or nodes'),
+    voters: members('the members that count toward a quorum; default: all'),
+    witnesses: members('the members that hold no data, such as arbiters'),
+    electedBy: text("the group or node that elects the leader; default: the group's own voters"),
+    status: {
+      description: "default: the system's status, or the bundled status of the group's server",
+      oneOf: [text('etcd, postgresql, redis, or none for a port check'), status],
+    },
+    topology: recoverySchemas['topology'] as JsonObject,
+    leaderRole: recoverySchemas['leaderRole'] as JsonObject,
+    automaticFailover: recoverySchemas['automaticFailover'] as JsonObject,
+  },
+};
+
 const system: JsonObject = {
   type: 'object',
   additionalProperties: false,
@@ -196,12 +237,12 @@ const system: JsonObject = {
     without: texts('services to leave out, together with every dependency on them'),
     nodes: texts('services to inject faults into; default: inferred from the Compose file'),
     clientServices: texts(
-      'the services among the nodes that clients use; default: all, or with actions the choice of init',
+      'the services among the nodes that clients use; default: all, or the main group, or with actions the choice of init',
     ),
     application: {
       type: 'boolean',
       description:
-        'false for a cluster; default: true with actions, or with clientServices and no bundled client',
+        'false for a cluster; default: true with actions, or with clientServices and neither groups nor a bundled client',
     },
     peers: {
       ...{ type: 'array', items: { type: 'integer', minimum: 1, maximum: 65_535 }, minItems: 1 },
@@ -219,18 +260,11 @@ const system: JsonObject = {
         port: port('port number or name; default: the first port'),
       },
     },
-    status: {
+    status,
+    groups: {
       type: 'object',
-      description: 'a request that returns the status of a node',
-      additionalProperties: false,
-      required: ['http', 'role'],
-      properties: {
-        http: text('request path, such as /status'),
-        port: port('port number or name; default: the first port'),
-        role: path('JSON path of the role in the response, such as $.role'),
-        leader: path("JSON path of the leader's node name in the response, such as $.leader"),
-        shard: path("JSON path of the name of the node's shard, such as $.shard"),
-      },
+      additionalProperties: group,
+      description: 'the sets of nodes that replicate the same data, by name',
     },
     statusTimeoutMs: {
       type: 'integer',

@@ -3,20 +3,20 @@
 
 import { realpathSync, statSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
-import { hintFor } from '../../base/suggest.ts';
 import type { ClientMaker } from '../../clients/client-maker.ts';
 import { askClock, askStatus, portOf } from '../../clients/hooks/http-status.ts';
 import type { ClockRequest, StatusRequest, YamlPort } from '../../clients/hooks/node-requests.ts';
-import { parsePath } from '../../clients/json-path.ts';
 import type { HttpMapping } from '../../clients/mapping/http-mapping.ts';
 import { type ProcessClientSettings, processClient } from '../../clients/process/process-client.ts';
 import { APPLICATION_NEMESES } from '../../system/application-nemeses.ts';
+import { usualNodes } from '../../system/node-names.ts';
 import type { Moment, SystemOption } from '../../system/system.ts';
 import { checkSchema } from '../../yaml/check-schema.ts';
 import { LocatedFile } from '../../yaml/located-file.ts';
 import { LocatedValue } from '../../yaml/located-value.ts';
+import { attachedNames } from '../attach/attached-nodes.ts';
 import { readNemeses } from '../attach/read-nemeses.ts';
-import { likelyNodes } from '../compose/composed-nodes.ts';
+import { instancesOf, likelyNodes } from '../compose/composed-nodes.ts';
 import { databaseOf, runsPatroni } from '../compose/known-images.ts';
 import { openProject, projectOfSystem } from '../compose/open-project.ts';
 import type { ComposeProject, ComposeService } from '../compose/types.ts';
@@ -28,18 +28,22 @@ import type {
   VersionDefinition,
 } from '../definition.ts';
 import { type ConfigUse, systemNameOf } from '../find-config.ts';
+import {
+  CLUSTER,
+  type DeclaredCluster,
+  MEMBER_STATUS,
+  type ReadDefinition,
+} from '../groups/declared.ts';
+import { composeInventory, type Inventory, serverInventory } from '../groups/inventory.ts';
+import { readGroups } from '../groups/read-groups.ts';
 import { readGuarantee } from '../guarantee.ts';
 import { readLifecycle } from '../lifecycle.ts';
 import { httpClient } from '../mapping/http-client.ts';
+import { nodeCount } from '../own.ts';
 import { type FoundFile, shownFile } from '../place-in.ts';
 import { type Rules, readRules } from '../rules/read-rules.ts';
-import {
-  composeTargets,
-  portChoices,
-  programTargets,
-  type RuleService,
-  type RuleTargets,
-} from '../rules/targets.ts';
+import { composeTargets, programTargets, type RuleTargets } from '../rules/targets.ts';
+import { checkRequests } from './check-requests.ts';
 import { configSchema } from './config-schema.ts';
 import { readMembership } from './read-membership.ts';
 import { readNode, readProgram } from './read-node.ts';
@@ -51,7 +55,7 @@ import {
   statusOfClient,
 } from './read-ready-client.ts';
 
-const COMPOSE_FIELDS = ['compose', 'without', 'nodes', 'clientServices', 'peers'];
+const COMPOSE_FIELDS = ['compose', 'without', 'nodes', 'peers'];
 
 /** A setup needs an action. A stack that is only recorded never performs it. */
 export const UNUSED_ACTIONS = { unused: { post: '/' } };
@@ -111,15 +115,16 @@ function readDirectory(at: LocatedValue, config: string): string {
 }
 
 export interface ReadSystem {
-  readonly definition: SystemDefinition;
+  readonly definition: ReadDefinition;
   readonly rules: Rules | null;
 }
 
 /** A system has one of `compose`, `node` and `attach`, and no field that belongs to another. */
 function checkNodeFields(system: LocatedValue): void {
   const versions = system.field('versions')?.items() ?? [];
+  const composeFields = [...COMPOSE_FIELDS, ...(system.field('groups') ? [] : ['clientServices'])];
   if (system.field('attach') !== null) {
-    const others = [...COMPOSE_FIELDS, 'node', 'versions'].flatMap(
+    const others = [...composeFields, 'node', 'versions'].flatMap(
       (name) => system.field(name) ?? [],
     );
     if (others[0] === undefined) return;
@@ -140,7 +145,7 @@ function checkNodeFields(system: LocatedValue): void {
     throw program.problem('program cannot be combined with compose', 'use services instead');
   }
   const [field] = [
-    ...COMPOSE_FIELDS.flatMap((name) => system.field(name) ?? []),
+    ...composeFields.flatMap((name) => system.field(name) ?? []),
     ...versions.flatMap((version) => version.field('services') ?? []),
   ];
   if (field === undefined) return;
@@ -153,7 +158,13 @@ export function readComposeSystem(at: LocatedValue, file: LocatedFile, folder: s
   const all = [...compose.services.values()];
   checkRequests(at, all);
   const rules = readRules(at, folder, () => composeTargets(at, compose));
-  const { nodes: services = nodesFor(written.client, compose), clientServices } = rules ?? written;
+  const client = rules?.client ?? clientOf(at, membersFirst(at, all), folder);
+  const cluster = readGroups(at, () => composeInventory(at, all), client);
+  const { nodes, clientServices } = rules ?? written;
+  const services =
+    cluster === undefined
+      ? (nodes ?? nodesFor(written.client, compose))
+      : (written.nodes ?? withMembers([...(nodes ?? []), ...(clientServices ?? [])], cluster, all));
   const { peers } = written;
   const system = { ...written, ...(clientServices && { clientServices }) };
   const node = {
@@ -162,24 +173,59 @@ export function readComposeSystem(at: LocatedValue, file: LocatedFile, folder: s
     ...(clientServices && { clientServices }),
     ...(peers && { peers }),
   };
-  const client = rules?.client ?? clientOf(at, all, folder);
   const names = clientServices ?? services;
   const served = names ? all.filter(({ name }) => names.includes(name)) : likelyNodes(all);
-  return { definition: definitionOf(at.key, system, { node }, client, { all, served }), rules };
+  const definition = definitionOf(at.key, system, { node }, client, cluster, { all, served });
+  return { definition, rules };
+}
+
+/** The services of the groups' members, followed by `others`. */
+function withMembers(
+  others: readonly string[],
+  { groups }: DeclaredCluster,
+  all: readonly ComposeService[],
+): readonly string[] {
+  const members = groups
+    .flatMap(({ nodes }) => nodes)
+    .flatMap((node) => all.find((service) => instancesOf(service).includes(node))?.name ?? []);
+  return [...new Set([...members, ...others])];
+}
+
+/** A bundled client infers its login from the first service of its database. */
+function membersFirst(
+  system: LocatedValue,
+  all: readonly ComposeService[],
+): readonly ComposeService[] {
+  const groups = system.field('groups')?.fields() ?? [];
+  const names = groups.flatMap(([, group]) => group.field('nodes')?.items() ?? []);
+  return [...names.flatMap((at) => all.filter(({ name }) => name === at.text())), ...all];
 }
 
 function readProgramSystem(at: LocatedValue, node: LocatedValue, folder: string): ReadSystem {
   const { definition, ports } = readNode(at, node, folder);
-  return readServerSystem(at, definition, programTargets(at.key, ports), folder);
+  const service = { name: at.key, ports };
+  const inventory = (): Inventory =>
+    serverInventory(at, usualNodes(nodeCount(definition)), () => ({ service, program: at.key }));
+  return readServerSystem(at, definition, programTargets(at.key, ports), folder, inventory);
 }
 
 export function readAttachedSystem(at: LocatedValue, folder: string): ReadSystem {
   const { attach } = at.value as AttachDefinition;
   const targets = programTargets(at.key, attach.ports);
-  const { definition, rules } = readServerSystem(at, { node: { attach } }, targets, folder);
+  const service = { name: at.key, ports: attach.ports };
+  // Nothing shows that two attached nodes run the same program.
+  const inventory = (): Inventory =>
+    serverInventory(at, attachedNames(attach), (id) => ({ service, program: id }));
+  const { definition, rules } = readServerSystem(
+    at,
+    { node: { attach } },
+    targets,
+    folder,
+    inventory,
+  );
   // The user has listed the servers themselves, so their client can report their roles.
   const { status, roles } = (
-    definition.status ? {} : (definition.client ?? {})
+    definition.status || definition[CLUSTER] ? {} : (definition.client ?? {})
   ) as Partial<ClientMaker>;
   const nemeses = at.field('nemeses');
   return {
@@ -199,13 +245,15 @@ export function readServerSystem(
   definition: Pick<SystemDefinition, 'node' | 'nodes'>,
   targets: RuleTargets,
   folder: string,
+  inventory: () => Inventory,
 ): ReadSystem {
   const written = at.value as YamlSystem;
   checkRequests(at, targets.nodes);
   const rules = readRules(at, folder, () => targets);
   const system = { ...written, ...(rules && { clientServices: rules.clientServices }) };
   const client = rules?.client ?? clientOf(at, [], folder);
-  return { definition: definitionOf(at.key, system, definition, client), rules };
+  const cluster = readGroups(at, inventory, client);
+  return { definition: definitionOf(at.key, system, definition, client, cluster), rules };
 }
 
 function readChanges(
@@ -243,32 +291,6 @@ export function readVersions(
     });
 }
 
-function checkRequests(system: LocatedValue, services: readonly RuleService[]): void {
-  for (const field of ['status', 'ready', 'clock']) checkRequest(system.field(field), services);
-}
-
-/** That there is such a port, and that the places in the answer can be read. */
-function checkRequest(at: LocatedValue | null, services: readonly RuleService[]): void {
-  const port = at?.field('port');
-  if (port != null && !services.flatMap(portChoices).includes(port.text())) {
-    throw port.problem(
-      `no service declares port ${port.text()}`,
-      hintFor(
-        port.text(),
-        services.flatMap(({ ports }) => ports.map(String)),
-      ),
-    );
-  }
-  for (const name of ['role', 'leader', 'shard', 'value']) {
-    const path = at?.field(name);
-    if (path == null || parsePath(path.text()) !== null) continue;
-    throw path.problem(
-      `${path.text()} is not a valid JSON path`,
-      'write it as $.role, or $.nodes[0].role',
-    );
-  }
-}
-
 function isCompose(value: unknown): boolean {
   if (typeof value !== 'object' || value === null || 'systems' in value) return false;
   return 'services' in value || 'include' in value;
@@ -280,6 +302,7 @@ interface YamlSystem {
   readonly nodes?: readonly string[];
   readonly clientServices?: readonly string[];
   readonly application?: boolean;
+  readonly actions?: unknown;
   readonly peers?: readonly number[];
   readonly roles?: readonly string[];
   readonly ready?: { readonly http: string; readonly port?: YamlPort };
@@ -319,27 +342,28 @@ function definitionOf(
   { clientServices, ready, status, progress, options = [], metrics, ...system }: YamlSystem,
   nodes: Pick<SystemDefinition, 'node' | 'nodes'>,
   client: ClientMaker | null,
+  cluster: DeclaredCluster | undefined,
   services: ClientServices = { all: [], served: [] },
-): SystemDefinition {
+): ReadDefinition {
   const { summary, clock, statusTimeoutMs, disks, alerts = {} } = system;
   const isApplication =
     system.application ??
-    (clientServices !== undefined &&
-      system.topology === undefined &&
-      readyClientName(system.client) === null);
+    (cluster !== undefined
+      ? system.actions !== undefined
+      : clientServices !== undefined &&
+        system.topology === undefined &&
+        readyClientName(system.client) === null);
   const { nemesis = isApplication && client !== null ? APPLICATION_NEMESES : undefined } = system;
   const { faultSchedule, recoverWithin, startWithin, restartPolicy } = system;
   const { leaderRole, automaticFailover, failoverWithin } = system;
-  const ask = status ?? ready;
   const { roles, moments } = system;
   return {
     name,
     ...nodes,
     ...(summary === undefined ? {} : { summary }),
-    ...failoverOfClient(client, services.served),
-    ...(ask === undefined
-      ? statusOfClient(client, services, automaticFailover === true)
-      : { status: askStatus(ask, status && ready) }),
+    ...(cluster === undefined
+      ? statusFields(status, ready, client, services, automaticFailover === true)
+      : { [CLUSTER]: cluster, ...(ready && { status: askStatus(ready) }) }),
     ...(roles === undefined ? {} : { roles }),
     ...(statusTimeoutMs === undefined ? {} : { statusTimeoutMs }),
     ...(clock === undefined ? {} : { clock: askClock(clock) }),
@@ -364,6 +388,26 @@ function definitionOf(
     options: options.map((option) => ({ summary: 'for clients', ...option })),
     alerts: Object.entries(alerts).map(([alert, rule]) => ({ name: alert, rule })),
     ...(client === null ? {} : { client, workloads: system.workloads ?? client.workloads ?? [] }),
+  };
+}
+
+/** The status of a system without groups. */
+function statusFields(
+  status: YamlSystem['status'],
+  ready: YamlSystem['ready'],
+  client: ClientMaker | null,
+  services: ClientServices,
+  requiresFailover: boolean,
+): ReturnType<typeof statusOfClient> {
+  const request = status ?? ready;
+  return {
+    ...failoverOfClient(client, services.served),
+    ...(request === undefined
+      ? statusOfClient(client, services, requiresFailover)
+      : {
+          status: askStatus(request, status && ready),
+          [MEMBER_STATUS]: status ? askStatus(status) : null,
+        }),
   };
 }
 

@@ -4,7 +4,6 @@
 import type { Json } from '../../base/json.ts';
 import { hintFor } from '../../base/suggest.ts';
 import type { ClientMaker } from '../../clients/client-maker.ts';
-import { SENTINEL } from '../../clients/known-servers.ts';
 import {
   type ReadyClientMaker,
   readyClients,
@@ -14,18 +13,14 @@ import { COMMON_SETTINGS, clientSettings } from '../../clients/ready/settings.ts
 import { fillKnown } from '../../clients/template.ts';
 import type { TlsSetting } from '../../clients/tls/settings.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
+import { instancesOf } from '../compose/composed-nodes.ts';
 import { type Credentials, credentialsOf, patroniCredentials } from '../compose/credentials.ts';
-import { hasFixedRedisPrimary, isReplicated, offersFailover } from '../compose/failover.ts';
-import {
-  clientOfService,
-  databaseOf,
-  imageNameOf,
-  isSentinel,
-  runsPatroni,
-  wordsOf,
-} from '../compose/known-images.ts';
+import { hasFixedPrimary, isReplicated, offersFailover } from '../compose/failover.ts';
+import { clientOfService, runsPatroni } from '../compose/known-images.ts';
+import { mayRun } from '../compose/servers.ts';
 import type { ComposeService } from '../compose/types.ts';
 import type { SystemDefinition } from '../definition.ts';
+import { MEMBER_STATUS, type ReadDefinition } from '../groups/declared.ts';
 import { readTls } from '../read-tls.ts';
 import { ConfigVariables } from '../variables.ts';
 
@@ -85,7 +80,7 @@ function readSetting(client: string, at: LocatedValue, variables: ConfigVariable
   return value;
 }
 
-function inferLogin(client: string, services: readonly ComposeService[]): Credentials {
+export function inferLogin(client: string, services: readonly ComposeService[]): Credentials {
   const known = services.find((service) => clientOfService(service) === client);
   const patroni = client === 'postgresql' ? services.find(runsPatroni) : undefined;
   return {
@@ -106,18 +101,26 @@ export function statusOfClient(
   client: ClientMaker | null,
   { all, served }: ClientServices,
   requiresFailover: boolean,
-): Pick<SystemDefinition, 'status' | 'roles' | 'automaticFailover'> {
+): Pick<ReadDefinition, 'status' | 'roles' | 'automaticFailover' | typeof MEMBER_STATUS> {
   const { status, roles, database } = (client ?? {}) as Partial<ReadyClientMaker>;
   const reported = { ...(status && { status }), ...(roles && { roles }) };
-  if (database === 'redis' && !requiresFailover && served.length > 0) {
-    if (!isReplicated(served) || !served.every(isRedisServer)) return {};
-    return { ...reported, ...(hasFixedRedisPrimary(all) && { automaticFailover: false }) };
-  }
-  if (database !== 'postgresql') return reported;
-  if (!isReplicated(served) || !served.every(isPostgresqlServer)) return {};
-  // PostgreSQL itself never promotes a standby.
-  const isPlain = served.every((each) => clientOfService(each) === database && !runsPatroni(each));
-  return { ...reported, ...(isPlain && { automaticFailover: false }) };
+  if (status === undefined || database === undefined) return reported;
+  if (all.length === 0) return database === 'postgresql' ? {} : reported;
+  const servers = all.filter((service) => mayRun(database, service));
+  const members = servers.flatMap(instancesOf);
+  const ofMembers: Pick<ReadDefinition, typeof MEMBER_STATUS> = {
+    [MEMBER_STATUS]: (node, signal) => (members.includes(node.home) ? status(node, signal) : null),
+  };
+  if (database === 'etcd' || (database === 'redis' && requiresFailover))
+    return { ...reported, ...ofMembers };
+  const direct = served.filter((service) => servers.includes(service));
+  const replicas = direct.length === 0 ? servers : direct;
+  if (!isReplicated(replicas) || (direct.length > 0 && direct.length < served.length)) return {};
+  return {
+    ...(direct.length > 0 && reported),
+    ...ofMembers,
+    ...(hasFixedPrimary(database, replicas, all) && { automaticFailover: false }),
+  };
 }
 
 /** The failover that the database of a bundled client offers, whichever request reports the roles. */
@@ -127,22 +130,4 @@ export function failoverOfClient(
 ): Pick<SystemDefinition, 'automaticFailover'> {
   const { database = null } = (client ?? {}) as Partial<ReadyClientMaker>;
   return offersFailover(database, served) ? { automaticFailover: true } : {};
-}
-
-function isPostgresqlServer(service: ComposeService): boolean {
-  if (clientOfService(service) === 'postgresql' || runsPatroni(service)) return true;
-  return service.ports.includes(5432) && !mayBeProxy(service);
-}
-
-function isRedisServer(service: ComposeService): boolean {
-  const words = wordsOf(service);
-  if (databaseOf(service) === 'redis' || isSentinel(words)) return true;
-  if (words.some((word) => /(redis|valkey)-server/.test(word))) return true;
-  return service.ports.some((port) => [6379, SENTINEL].includes(port)) && !mayBeProxy(service);
-}
-
-/** A proxy would report the role of the server behind it. */
-function mayBeProxy(service: ComposeService): boolean {
-  const names = `${service.name} ${imageNameOf(service) ?? ''}`;
-  return /proxy|pool|bouncer|pgcat|odyssey|nginx|envoy|predixy|nutcracker/.test(names);
 }

@@ -1,0 +1,88 @@
+// The result of reading `groups`, and the groups that it gives a cluster of any size.
+
+import { UsageError } from '../../base/errors.ts';
+import type { NodeId } from '../../node/types.ts';
+import type { Group } from '../../system/cluster-map.ts';
+import type { StatusHook, SystemDefinition } from '../definition.ts';
+import type { OwnNodes } from '../own.ts';
+
+type Nodes = readonly NodeId[];
+
+/** How the members of a group report their roles. */
+export interface GroupStatus {
+  readonly request: StatusHook;
+  /** The keys that lead to it in the config. */
+  readonly path: readonly string[];
+  /** The witnesses that cannot answer it, because they run another program. */
+  readonly exempt?: Nodes;
+  readonly roles?: readonly string[] | undefined;
+  readonly packages?: readonly string[] | undefined;
+}
+
+export interface DeclaredGroup extends Group {
+  /** Undefined if the members only get a port check. */
+  readonly status?: GroupStatus | undefined;
+  readonly leaderRole?: string | undefined;
+}
+
+export interface DeclaredCluster {
+  /** The main group is first. */
+  readonly groups: readonly [DeclaredGroup, ...DeclaredGroup[]];
+  /** The nodes that the config accounts for. Others come from `--nodes` or are unlisted spares. */
+  readonly known: Nodes;
+  /** The nodes that `--nodes` must not remove. */
+  readonly required: Nodes;
+  /** Undefined for the data nodes of the main group. */
+  readonly clients: Nodes | 'all' | undefined;
+  readonly minimum: number;
+}
+
+/** The readers add their results under symbols, which a config cannot set. */
+export const CLUSTER: unique symbol = Symbol('cluster');
+export const MEMBER_STATUS: unique symbol = Symbol('member status');
+
+export type ReadDefinition = SystemDefinition & {
+  /** If it is set, `status` is only the `ready` request of the nodes that take clients. */
+  readonly [CLUSTER]?: DeclaredCluster | undefined;
+  /** The request for a role, without `ready`. Null if there is none. Default: `status`. */
+  readonly [MEMBER_STATUS]?: StatusHook | null | undefined;
+};
+
+export function groupStatuses(definition: ReadDefinition): readonly GroupStatus[] {
+  return definition[CLUSTER]?.groups.flatMap(({ status }) => status ?? []) ?? [];
+}
+
+/** An additional node joins the main group, and every group that lists all nodes. */
+export function isMember({ groups, known }: DeclaredCluster, group: Group, node: NodeId): boolean {
+  if (known.includes(node)) return group.nodes.includes(node);
+  return group === groups[0] || known.every((each) => group.nodes.includes(each));
+}
+
+/** `nodes` includes the spares. */
+export function groupsAmong(cluster: DeclaredCluster, nodes: Nodes): readonly Group[] {
+  const missing = cluster.required.filter((node) => !nodes.includes(node));
+  if (missing.length > 0) {
+    throw new UsageError({
+      message: `groups: the run has no node named ${missing.join(', ')}`,
+      hint: 'omit --nodes and --node-names, or change the groups',
+    });
+  }
+  return cluster.groups.map((declared) => {
+    const { status: _, leaderRole: __, ...group } = declared;
+    return { ...group, nodes: nodes.filter((node) => isMember(cluster, declared, node)) };
+  });
+}
+
+export function withGroups({ [CLUSTER]: cluster }: ReadDefinition, own: OwnNodes): OwnNodes {
+  if (cluster === undefined) return own;
+  const { clients, groups, minimum } = cluster;
+  const [main] = groups;
+  return {
+    ...own,
+    nodes: { ...own.nodes, minimum: Math.max(own.nodes.minimum, minimum) },
+    takesClients: (node) =>
+      clients === undefined
+        ? isMember(cluster, main, node) && !main.witnesses?.includes(node)
+        : clients === 'all' || clients.includes(node),
+  };
+}
