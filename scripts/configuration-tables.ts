@@ -26,7 +26,7 @@ const OTHER_FORMS: Readonly<Record<string, string>> = {
   compose: '`node: { compose }`',
   without: '`node: { without }`',
   nodes: '`node: { services }`',
-  clientServices: '`node: { clientServices }`',
+  clientServices: '`node: { clientServices }`; with groups, also the same',
   peers: '`node: { peers }`',
   attach: '`node: { attach }`',
   nemeses: 'same, in every runtime',
@@ -45,7 +45,7 @@ const OTHER_FORMS: Readonly<Record<string, string>> = {
   'client.command': '`processClient({ command })`',
   'client.per': '`processClient({ per })`',
   nemesis: '`usualNemeses`',
-  progress: '`progressCore`',
+  'groups.NAME.status': 'same, or a function',
   alerts: '`[{ name, rule }]`',
   'metrics.port': 'a name; with Compose, such as `port-9090`',
   'maintenance[].run': 'same, or a function',
@@ -62,7 +62,7 @@ export function typescriptForm(path: string): string {
   if (DATA_OR_HOOK_FIELDS.includes(path)) return 'same, or a function';
   const isShared = [...DATA_FIELDS, ...DATA_OR_HOOK_FIELDS].includes(top);
   if (isShared || path.startsWith('attach.') || path.startsWith('versions[].services'))
-    return 'same';
+    return OTHER_FORMS[path] ?? 'same';
   const [, setting = '', nested] = path.split('.');
   if (top === 'client' && setting !== 'name' && setting in propertiesOf(readyClientSchema))
     return nested === undefined ? `\`readyClient(name, { ${setting} })\`` : 'same';
@@ -79,7 +79,7 @@ export function configurationTables(): Texts {
   );
   const isInYaml = (name: string): boolean =>
     yaml.some(({ path }) => path === name && typescriptForm(path) === 'same') &&
-    name !== 'membership';
+    !['membership', 'progress'].includes(name);
   const nested = (name: string): JsonObject => propertiesOf(systemSchema)[name] ?? {};
   return new Map([
     [

@@ -25,8 +25,12 @@ export interface ClientMaker {
   readonly check?: (workload: Workload) => ClientProblem | null;
   /** Returns a problem if the client uses an option that the system does not declare. */
   readonly checkOptions?: (declared: readonly string[]) => ClientProblem | null;
-  /** Runs once per cluster, after the system's own `setup`. */
-  readonly setup?: (cluster: HookLinks, signal: AbortSignal) => Promise<void>;
+  /** Runs once per cluster, after the system's own `setup`. `servers` come from its `groups`. */
+  readonly setup?: (
+    cluster: HookLinks,
+    signal: AbortSignal,
+    servers?: readonly string[],
+  ) => Promise<void>;
   /** The time that `setup` may take in addition to the usual limit. */
   readonly setupMs?: number;
   /** Queries a node's status. Provides the system's `status` and `roles`. */

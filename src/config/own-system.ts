@@ -11,6 +11,7 @@ import type { ClientMaker } from '../clients/client-maker.ts';
 import { scrape } from '../clients/hooks/scrape.ts';
 import { clientNodesOf, nodesWithClients, openClient } from '../clients/open-client.ts';
 import { isSlip } from '../clients/own-client.ts';
+import type { ReadyClientMaker } from '../clients/ready/ready-client.ts';
 import { startWithinMsOf } from '../clients/tls/context.ts';
 import type { NodeAccess } from '../system/node-access.ts';
 import { usualNodes } from '../system/node-names.ts';
@@ -24,7 +25,7 @@ import { defaultLoadOf } from './default-load.ts';
 import type { NemesisDefinition, StatusAnswer, SystemDefinition } from './definition.ts';
 import { toleranceOf } from './disks.ts';
 import { explainStart } from './explain-start.ts';
-import { CLUSTER, groupStatuses, groupsAmong } from './groups/declared.ts';
+import { CLUSTER, groupStatuses, groupsAmong, serversOf } from './groups/declared.ts';
 import { guaranteeOf } from './guarantee.ts';
 import { lifecycleOf } from './lifecycle.ts';
 import { maintenanceOf } from './maintenance.ts';
@@ -155,14 +156,15 @@ function timeTelling(own: OwnSystem): Pick<System, 'implementation' | 'wallClock
 /** The system's own, then that of its clients. */
 function setupOf(own: OwnSystem): SystemDefinition['setup'] {
   const { definition, spares = [] } = own;
-  const { setup, client } = definition;
-  const { setup: prepare } = (client ?? {}) as Partial<ClientMaker>;
+  const { setup, client, [CLUSTER]: declared } = definition;
+  const { setup: prepare, database } = (client ?? {}) as Partial<ReadyClientMaker>;
   if (prepare === undefined) return setup;
   return async (cluster, signal) => {
     await setup?.(cluster, signal);
     const nodes = nodesWithClients(own, cluster.nodes).filter((node) => !spares.includes(node));
     const home = nodes.includes(cluster.home) ? cluster.home : (nodes[0] ?? cluster.home);
-    await prepare({ ...cluster, nodes, home }, signal);
+    const servers = declared && serversOf(declared, database, cluster.nodes);
+    await prepare({ ...cluster, nodes, home }, signal, servers);
   };
 }
 

@@ -4,6 +4,7 @@ import { createRealClock, sleep, within } from '../../base/clock.ts';
 import type { DriverUser } from '../../base/drivers.ts';
 import { assert, InputError } from '../../base/errors.ts';
 import type { JsonObject } from '../../base/json.ts';
+import { START_WITHIN_MS } from '../../base/start-limit.ts';
 import { hintFor } from '../../base/suggest.ts';
 import type {
   ClientLinks,
@@ -17,6 +18,7 @@ import type { NodeId } from '../../node/types.ts';
 import { loadSuite } from '../../registry/suites.ts';
 import { isLeaderRole } from '../../system/roles.ts';
 import type { ClientMaker } from '../client-maker.ts';
+import { portName } from '../known-servers.ts';
 import { settled } from '../options.ts';
 import { accessProblemOf } from '../tls/access-problem.ts';
 import { checkTls } from '../tls/check-tls.ts';
@@ -93,7 +95,7 @@ const TLS_PORTS: Readonly<Record<string, string>> = { etcd: 'client', redis: 're
 /**
  * Returns the bundled client for a database: `etcd`, `postgresql` or `redis`. It uses a node's
  * first port, unless a port has the name that the client expects. `options` accepts `user`,
- * `password`, `database`, `tls`, and the options that `ordeal list` shows for this database.
+ * `password`, `database`, `port`, `tls`, and the options that `ordeal list` shows for this database.
  */
 export function readyClient(name: string, options: JsonObject = {}): ClientMaker {
   return readyClientWith(name, options, {});
@@ -121,7 +123,10 @@ export function readyClientWith(
     const all = { ...defaults, ...links.options, ...known?.options, ...inferred, ...options };
     return { ...links, options: settled(system, all) };
   };
-  const secure = <L extends Links>(links: L): L => secureLinks(name, withAnyPort(links), options);
+  const { port } = options;
+  const chosenPort = typeof port === 'number' ? portName(port) : port?.toString();
+  const secure = <L extends Links>(links: L): L =>
+    secureLinks(name, withAnyPort(links, chosenPort), options);
   const roleOf = async (node: HookLinks, signal: AbortSignal): Promise<StatusAnswer | null> => {
     const system = await databaseOf(name);
     const answer = await login.attempt((user) =>
@@ -152,14 +157,20 @@ export function readyClientWith(
       TLS_PORTS[name],
     );
   };
-  const prepare = async (cluster: HookLinks, signal: AbortSignal): Promise<Survey> => {
+  /** `hidden` are the servers that take no clients. They may refuse the login of the clients. */
+  const prepare = async (
+    cluster: HookLinks,
+    hidden: readonly NodeId[],
+    signal: AbortSignal,
+  ): Promise<Survey> => {
     const system = await databaseOf(name);
     if (system.setup === undefined) return survey(cluster, signal);
     const isAlone = cluster.nodes.length === 1;
     // The suite's setup would wait for a standby that refuses the login.
     if (!isAlone && tlsContextOf(cluster).isAttached) await survey(cluster, signal);
     try {
-      await login.attempt((user) => system.setup?.(adapt(secure(cluster), system, user), signal));
+      const all = secure({ ...cluster, nodes: [...cluster.nodes, ...hidden] });
+      await login.attempt((user) => system.setup?.(adapt(all, system, user), signal));
     } catch (error) {
       if (!isAlone) await survey(cluster, signal);
       const problem = accessProblemOf(error);
@@ -199,27 +210,40 @@ export function readyClientWith(
         return system.clock(adapt(secure(node), system), signal);
       },
     }),
-    async setup(cluster: HookLinks, signal: AbortSignal) {
+    async setup(cluster: HookLinks, signal: AbortSignal, servers?: readonly NodeId[]) {
+      // Throws if the port is not declared.
+      if (chosenPort !== undefined) cluster.address(chosenPort);
+      const hidden = servers?.filter((node) => !cluster.nodes.includes(node)) ?? [];
+      const surveyHidden = (): Promise<Survey> =>
+        survey({ ...cluster, nodes: hidden }, signal).catch(() => []);
       const clock = createRealClock();
       const end = clock.now() + SETUP_MS * 1e6;
       const { isAttached, startWithinMs = 0 } = tlsContextOf(cluster);
       const loginMs = isAttached ? ATTACHED_LOGIN_MS : Math.max(SETUP_MS, startWithinMs);
       const loginEnd = clock.now() + loginMs * 1e6;
+      // A gateway accepts connections long before its servers have a primary.
+      const retryMs = startWithinMs || (hidden.length > 0 && !isAttached ? START_WITHIN_MS : 0);
+      const retryEnd = Math.max(end, clock.now() + retryMs * 1e6);
       login.reset();
       for (;;) {
         try {
-          let statuses = await prepare(cluster, signal);
-          while (isForming(statuses) && !signal.aborted && clock.now() < end) {
+          let statuses = await prepare(cluster, hidden, signal);
+          while (
+            isForming([...statuses, ...(await surveyHidden())]) &&
+            !signal.aborted &&
+            clock.now() < end
+          ) {
             await sleep(clock, SETUP_EVERY_MS, signal);
             statuses = await survey(cluster, signal);
           }
-          unrelated = unrelatedPrimaries(cluster.nodes, statuses);
+          // Declared groups are related, and each of their gateways appears to be a primary.
+          unrelated = servers === undefined ? unrelatedPrimaries(cluster.nodes, statuses) : [];
           return;
         } catch (error) {
           const isRefused = error instanceof AccessError;
           if (isRefused && (error.kind === 'tls' || clock.now() > loginEnd)) throw error;
           await sleep(clock, SETUP_EVERY_MS, signal);
-          if (signal.aborted || (!isRefused && clock.now() > end)) throw error;
+          if (signal.aborted || (!isRefused && clock.now() > retryEnd)) throw error;
         }
       }
     },
@@ -264,10 +288,11 @@ async function databaseOf(name: string): Promise<SystemDefinition> {
 
 const PATRONI_API_PORT = 'port-8008';
 
-/** Uses a node's first port in place of a name that the node does not have. */
-function withAnyPort<L extends Links>(links: L): L {
+/** Prefers the `chosen` port, and uses a node's first port in place of a name that the node does not have. */
+function withAnyPort<L extends Links>(links: L, chosen: string | undefined): L {
   const nameFor = (port: string, node = links.home): string => {
     const ports = Object.keys(links.addresses[node] ?? {});
+    if (chosen !== undefined && ports.includes(chosen)) return chosen;
     if (port === 'sql' && ports[0] === PATRONI_API_PORT && ports.includes('postgresql'))
       return 'postgresql';
     return ports.includes(port) ? port : (ports[0] ?? port);

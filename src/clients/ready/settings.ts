@@ -27,7 +27,7 @@ export const clientSettings: Readonly<
   },
 };
 
-export const COMMON_SETTINGS: readonly string[] = ['user', 'password', 'tls'];
+export const COMMON_SETTINGS: readonly string[] = ['user', 'password', 'tls', 'port'];
 
 const text = (description: string): JsonObject => ({ type: 'string', minLength: 1, description });
 
@@ -49,6 +49,12 @@ export const readyClientSchema: JsonObject = {
     database: {
       type: ['string', 'integer'],
       description: 'the name of a PostgreSQL database, or the number of a Redis database',
+    },
+    port: {
+      type: 'integer',
+      minimum: 1,
+      maximum: 65_535,
+      description: 'the port that clients use, such as that of a gateway; default: the first port',
     },
     tls: tlsSchema,
     sentinelUser: text('the user of Redis sentinels that refuse the login of the servers'),

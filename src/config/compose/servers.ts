@@ -23,6 +23,7 @@ export function serverOf(service: ComposeService): string | null {
 /** The declared ports of a service, or else the usual port of its server. */
 export function serverPorts(service: ComposeService): readonly number[] {
   if (service.ports.length > 0) return service.ports;
+  if (isSentinel(wordsOf(service))) return [SENTINEL];
   const database = serverOf(service);
   return Object.values(knownServers.find(({ client }) => client === database)?.ports ?? {});
 }

@@ -23,6 +23,8 @@ export interface DeclaredGroup extends Group {
   /** Undefined if the members only get a port check. */
   readonly status?: GroupStatus | undefined;
   readonly leaderRole?: string | undefined;
+  /** The bundled client for its servers. */
+  readonly database?: string | null;
 }
 
 export interface DeclaredCluster {
@@ -58,6 +60,19 @@ export function isMember({ groups, known }: DeclaredCluster, group: Group, node:
   return group === groups[0] || known.every((each) => group.nodes.includes(each));
 }
 
+/** The servers of a database in the main group, and in the group that elects its leader. */
+export function serversOf(
+  cluster: DeclaredCluster,
+  database: string | undefined,
+  nodes: Nodes,
+): Nodes {
+  const [main] = cluster.groups;
+  const groups = cluster.groups.filter(
+    (group) => group.database === database && [main.name, main.electedBy].includes(group.name),
+  );
+  return nodes.filter((node) => groups.some((group) => isMember(cluster, group, node)));
+}
+
 /** `nodes` includes the spares. */
 export function groupsAmong(cluster: DeclaredCluster, nodes: Nodes): readonly Group[] {
   const missing = cluster.required.filter((node) => !nodes.includes(node));
@@ -68,7 +83,7 @@ export function groupsAmong(cluster: DeclaredCluster, nodes: Nodes): readonly Gr
     });
   }
   return cluster.groups.map((declared) => {
-    const { status: _, leaderRole: __, ...group } = declared;
+    const { status, leaderRole, database, ...group } = declared;
     return { ...group, nodes: nodes.filter((node) => isMember(cluster, declared, node)) };
   });
 }

@@ -62,9 +62,9 @@ function sharesStatus(group: Group, context: GroupContext): boolean {
 }
 
 /** The bundled client for the servers of a group. */
-function databaseOf(at: LocatedValue, group: Group, context: GroupContext): string | null {
+export function databaseOf(at: LocatedValue, group: Group, context: GroupContext): string | null {
   const written = at.field('status')?.value;
-  if (typeof written === 'string') return written;
+  if (typeof written === 'string' && written !== 'none') return written;
   const database = databaseOfClient(context);
   const fits =
     sharesStatus(group, context) &&
@@ -122,12 +122,11 @@ function bundledStatus(
 }
 
 export function inferFailover(
-  at: LocatedValue,
+  database: string | null,
   group: Group,
   context: GroupContext,
 ): Pick<Group, 'automaticFailover'> {
   if (dataNodes(group, context).filter(({ isSpare }) => !isSpare).length < 2) return {};
-  const database = databaseOf(at, group, context);
   const elector = context.groups.find(({ name }) => name === group.electedBy);
   const services = servicesOf(
     [group, elector ?? group].flatMap((each) => membersOf(each, context)),

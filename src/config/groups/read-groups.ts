@@ -8,7 +8,7 @@ import { Findings } from '../compose/findings.ts';
 import { isComposed } from '../rules/targets.ts';
 import type { DeclaredCluster, DeclaredGroup } from './declared.ts';
 import type { GroupDefinition } from './definition.ts';
-import { type GroupContext, inferFailover, readGroupStatus } from './group-status.ts';
+import { databaseOf, type GroupContext, inferFailover, readGroupStatus } from './group-status.ts';
 import { type Inventory, nodesNamed } from './inventory.ts';
 import { readMembers } from './read-members.ts';
 
@@ -74,7 +74,14 @@ function withSettings(group: Group, context: GroupContext, findings: Findings): 
   });
   const settings: Pick<GroupDefinition, (typeof SETTINGS)[number]> = Object.fromEntries(entries);
   const hasRoles = status !== undefined && settings.topology !== 'leaderless';
-  return { ...group, status, ...(hasRoles && inferFailover(at, group, context)), ...settings };
+  const database = databaseOf(at, group, context);
+  return {
+    ...group,
+    status,
+    database,
+    ...(hasRoles && inferFailover(database, group, context)),
+    ...settings,
+  };
 }
 
 /** Every member must be a node, and it must be clear which group a spare joins. */

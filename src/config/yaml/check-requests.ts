@@ -6,10 +6,13 @@ import type { LocatedValue } from '../../yaml/located-value.ts';
 import { portChoices, type RuleService } from '../rules/targets.ts';
 
 export function checkRequests(system: LocatedValue, services: readonly RuleService[]): void {
-  for (const field of ['status', 'ready', 'clock']) checkRequest(system.field(field), services);
+  for (const field of ['status', 'ready', 'clock']) {
+    checkPort(system.field(field), services);
+    checkPaths(system.field(field));
+  }
 }
 
-function checkRequest(at: LocatedValue | null, services: readonly RuleService[]): void {
+export function checkPort(at: LocatedValue | null, services: readonly RuleService[]): void {
   const port = at?.field('port');
   if (port != null && !services.flatMap(portChoices).includes(port.text())) {
     throw port.problem(
@@ -20,7 +23,6 @@ function checkRequest(at: LocatedValue | null, services: readonly RuleService[])
       ),
     );
   }
-  checkPaths(at);
 }
 
 export function checkPaths(at: LocatedValue | null): void {

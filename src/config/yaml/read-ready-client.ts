@@ -23,6 +23,7 @@ import type { SystemDefinition } from '../definition.ts';
 import { MEMBER_STATUS, type ReadDefinition } from '../groups/declared.ts';
 import { readTls } from '../read-tls.ts';
 import { ConfigVariables } from '../variables.ts';
+import { checkPort } from './check-requests.ts';
 
 /** Null if the value of `client` is another kind of client. */
 export function readyClientName(client: unknown): string | null {
@@ -42,6 +43,7 @@ export function readReadyClient(
   if (!readyClients.has(name)) {
     throw at.problem(`unknown bundled client '${name}'`, hintFor(name, [...readyClients.keys()]));
   }
+  if (services.length > 0) checkPort(at, services);
   const variables = new ConfigVariables(folder);
   const fields = typeof at.value === 'string' ? [] : at.fields().filter(([key]) => key !== 'name');
   const settings = Object.fromEntries(
@@ -62,6 +64,7 @@ function readSetting(client: string, at: LocatedValue, variables: ConfigVariable
   const names = [...COMMON_SETTINGS, ...Object.keys(clientSettings[client] ?? {})];
   if (!names.includes(at.key))
     throw at.problem(`the ${client} client does not support ${at.key}`, hintFor(at.key, names));
+  if (at.key === 'port') return at.value as Json;
   if (at.key === 'tls')
     return (
       readTls(at.value as TlsSetting, variables, (field) => (at.field(field) ?? at).place) ?? false
@@ -114,13 +117,10 @@ export function statusOfClient(
   if (database === 'etcd' || (database === 'redis' && requiresFailover))
     return { ...reported, ...ofMembers };
   const direct = served.filter((service) => servers.includes(service));
-  const replicas = direct.length === 0 ? servers : direct;
-  if (!isReplicated(replicas) || (direct.length > 0 && direct.length < served.length)) return {};
-  return {
-    ...(direct.length > 0 && reported),
-    ...ofMembers,
-    ...(hasFixedPrimary(database, replicas, all) && { automaticFailover: false }),
-  };
+  if (direct.length === 0) return isReplicated(servers) ? ofMembers : {};
+  if (!isReplicated(direct) || direct.length < served.length) return {};
+  const isFixed = hasFixedPrimary(database, direct, all);
+  return { ...reported, ...ofMembers, ...(isFixed && { automaticFailover: false }) };
 }
 
 /** The failover that the database of a bundled client offers, whichever request reports the roles. */
