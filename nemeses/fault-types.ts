@@ -20,6 +20,7 @@ export type Fault = {
               | 'one-way'
               | 'zone';
           }
+        | { readonly shape: 'isolate'; readonly nodes: readonly string[] }
         | {
             readonly shape: 'links';
             readonly cut: readonly { readonly from: string; readonly to: string }[];

@@ -4,7 +4,7 @@
 
 import type { NodeId } from '../../src/node/types.ts';
 import type { Link } from '../../src/runtime/faults.ts';
-import { majorityOf } from '../parts/targets.ts';
+import { majorityOf } from '../../src/system/quorum.ts';
 
 /** Cuts every link from one of `sources` to one of `targets`, in that direction only. */
 export function cutOneWay(sources: readonly NodeId[], targets: readonly NodeId[]): readonly Link[] {

@@ -2,6 +2,7 @@
 // jepsen.nemesis/partitioner.
 
 import { defineNemesis } from '../../src/faults/vocabulary/nemesis.ts';
+import type { NodeId } from '../../src/node/types.ts';
 import type { Link } from '../../src/runtime/faults.ts';
 import { LinkEvidence } from '../parts/link-evidence.ts';
 import { askOf, sendersOf } from '../parts/links.ts';
@@ -9,6 +10,7 @@ import { linksSchema, nameSchema } from '../parts/schemas.ts';
 import { pickWeighted, type Weighted } from '../parts/weights.ts';
 import { cutText } from './cut-text.ts';
 import { amongNodes, type CutLinks, fewerLinks } from './fewer-links.ts';
+import { cutBetween } from './grudges.ts';
 import { cutLinks, type PartitionShape } from './shapes.ts';
 
 /** Those that leave a leader behind which does not know it is one no more come oftener. */
@@ -21,9 +23,15 @@ const SHAPES: readonly Weighted<PartitionShape>[] = [
   [2, 'one-way'],
 ];
 
-/** A shape, drawn in the cluster of the moment; or links that are named, cut as they are. */
+/** Cuts these nodes off from all others, however many the cluster has. */
+interface Isolation {
+  readonly shape: 'isolate';
+  readonly nodes: readonly NodeId[];
+}
+
+/** A shape that is resolved at the injection, or the exact links. */
 interface Partition {
-  readonly params: { readonly shape: PartitionShape } | CutLinks;
+  readonly params: { readonly shape: PartitionShape } | Isolation | CutLinks;
 }
 
 export const partition = defineNemesis<Partition, { readonly cut: readonly Link[] }>({
@@ -38,7 +46,8 @@ export const partition = defineNemesis<Partition, { readonly cut: readonly Link[
       type: 'object',
       required: ['shape'],
       properties: {
-        shape: { enum: [...SHAPES.map(([, shape]) => shape), 'zone', 'links'] },
+        shape: { enum: [...SHAPES.map(([, shape]) => shape), 'zone', 'links', 'isolate'] },
+        nodes: { type: 'array', items: nameSchema, minItems: 1 },
         cut: {
           type: 'array',
           items: {
@@ -58,15 +67,27 @@ export const partition = defineNemesis<Partition, { readonly cut: readonly Link[
     },
   },
   problems({ params }, nodes, stubs = []) {
-    if (params.shape !== 'links') return [];
-    const ends = params.cut.flatMap(({ from, to }) => [from, to]);
+    if ((params.shape === 'isolate') !== 'nodes' in params)
+      return [{ field: 'params', message: 'must have nodes exactly if its shape is isolate' }];
+    if (params.shape !== 'links' && params.shape !== 'isolate') return [];
+    const ends =
+      'nodes' in params ? params.nodes : params.cut.flatMap(({ from, to }) => [from, to]);
     const lost = ends.find((node) => !nodes.includes(node) && !stubs.includes(node));
     if (lost === undefined) return [];
-    return [{ field: 'params/cut', message: `names an unknown node: ${lost}` }];
+    return [
+      {
+        field: 'nodes' in params ? 'params/nodes' : 'params/cut',
+        message: `names an unknown node: ${lost}`,
+      },
+    ];
   },
   needs: () => ['cut-links'],
-  resolve: ({ params }, view, random) =>
-    params.shape === 'links' ? { cut: params.cut } : cutLinks(params.shape, view, random),
+  resolve({ params }, view, random) {
+    if (params.shape === 'links') return { cut: params.cut };
+    if (params.shape !== 'isolate') return cutLinks(params.shape, view, random);
+    const others = view.nodes.filter((node) => !params.nodes.includes(node));
+    return { cut: cutBetween(params.nodes, others) };
+  },
   resolvedSchema: { cut: linksSchema },
   actors: ({ cut }) => sendersOf(cut),
   asks: ({ cut }) => ({ links: askOf(cut, { cut: true }) }),
@@ -87,6 +108,10 @@ export const partition = defineNemesis<Partition, { readonly cut: readonly Link[
   narrower: ({ params }) =>
     params.shape === 'links' ? fewerLinks(params).map((less) => ({ params: less })) : [],
   among(fields, names) {
+    if (fields.params.shape === 'isolate') {
+      const nodes = fields.params.nodes.flatMap((node) => names.get(node) ?? []);
+      return nodes.length === 0 ? null : { params: { shape: 'isolate', nodes } };
+    }
     if (fields.params.shape !== 'links') return fields;
     const params = amongNodes(fields.params, names);
     return params === null ? null : { params };

@@ -5,6 +5,7 @@ import type { Random } from '../../src/base/random.ts';
 import type { ClusterView } from '../../src/faults/vocabulary/cluster-view.ts';
 import type { NodeId } from '../../src/node/types.ts';
 import type { Link } from '../../src/runtime/faults.ts';
+import { VOTERS_MIN } from '../../src/system/quorum.ts';
 import { chooseTargets } from '../parts/targets.ts';
 import { reaim } from '../parts/used-links.ts';
 import { cutBetween, cutBridge, cutMajorityRing, cutOneWay } from './grudges.ts';
@@ -38,6 +39,8 @@ export function cutLinks(shape: PartitionShape, view: ClusterView, random: Rando
 function cutShape(shape: PartitionShape, view: ClusterView, random: Random): Cut {
   if (view.nodes.length < 2) return { cut: [], note: 'one node has no links to cut' };
   const order = random.shuffle(view.nodes);
+  const voters = order.filter((node) => view.group?.voters.includes(node));
+  const voting = voters.length >= VOTERS_MIN ? voters : order;
   switch (shape) {
     case 'halves': {
       const middle = Math.floor(order.length / 2);
@@ -46,15 +49,15 @@ function cutShape(shape: PartitionShape, view: ClusterView, random: Random): Cut
     case 'one-node':
       return { cut: isolate(order[0] as NodeId, view) };
     case 'leader':
-      if (view.leader !== null) return { cut: isolate(view.leader, view) };
+      if (view.leader !== null) return { cut: isolate(view.leader, view, view.group?.gateways) };
       return {
         cut: isolate(order[0] as NodeId, view),
         note: 'no leader was known: a node at random instead',
       };
     case 'majority-ring':
-      return ringOrLess(order, view);
+      return ringOrLess(voting, view);
     case 'bridge':
-      return bridgeOrLess(order, view, '');
+      return bridgeOrLess(voting, view, '');
     case 'one-way':
       return oneWay(order, view, random);
     case 'zone': {
@@ -67,10 +70,10 @@ function cutShape(shape: PartitionShape, view: ClusterView, random: Random): Cut
   }
 }
 
-function isolate(node: NodeId, view: ClusterView): readonly Link[] {
+function isolate(node: NodeId, view: ClusterView, kept: readonly NodeId[] = []): readonly Link[] {
   return cutBetween(
     [node],
-    view.nodes.filter((other) => other !== node),
+    view.nodes.filter((other) => other !== node && !kept.includes(other)),
   );
 }
 

@@ -17,11 +17,6 @@ export const SCRIPT_DURATION_MS = { minimum: 15_000, maximum: 40_000 };
 
 export const millisecondsSchema: JsonObject = { type: 'integer', minimum: 0, maximum: 600_000 };
 
-/** The most nodes that can be absent while a majority remains. */
-export function minorityOf(nodes: readonly NodeId[]): number {
-  return Math.floor((nodes.length - 1) / 2);
-}
-
 export function without(nodes: readonly NodeId[], others: readonly NodeId[]): NodeId[] {
   return nodes.filter((node) => !others.includes(node));
 }

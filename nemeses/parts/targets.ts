@@ -6,6 +6,7 @@ import type { ClusterView } from '../../src/faults/vocabulary/cluster-view.ts';
 import type { Targeted } from '../../src/faults/vocabulary/nemesis.ts';
 import type { NodeId } from '../../src/node/types.ts';
 import type { Target } from '../../src/runtime/faults.ts';
+import { majorityOf, minorityOf } from '../../src/system/quorum.ts';
 
 /**
  * The nodes, in the cluster's order and at least one; `note` says what could not be done as
@@ -17,11 +18,9 @@ export interface Chosen {
 }
 
 /**
- * Resolves a target. Nodes that are running are taken before those that another fault has down
- * already, so that the fault does something. A minority of n nodes is ⌊(n − 1) / 2⌋, the most that
- * a quorum can do without; of one or two nodes it is one all the same, since a fault without a
- * target is none. What is not there at the moment (a leader, a role, the holder of a lock) is
- * replaced by a node at random, and the note says so.
+ * Resolves a target, and prefers running nodes, so that the fault has an effect. Roles and quorums
+ * are those of the main group. A random node replaces a target that does not exist at the moment,
+ * such as a leader, and the note says so.
  */
 export function chooseTargets(target: Target, view: ClusterView, random: Random): Chosen {
   const { nodes, leader } = view;
@@ -29,21 +28,22 @@ export function chooseTargets(target: Target, view: ClusterView, random: Random)
     nodes: chooseSome(1, view, random),
     note: `${what}: a node at random instead`,
   });
+  const voting = among('voters', view);
   switch (target.select) {
     case 'one':
       return { nodes: chooseSome(1, view, random) };
     case 'minority':
-      return { nodes: chooseSome(minorityOf(view.voters ?? nodes.length), view, random) };
+      return { nodes: chooseSome(minorityOf(view.voters ?? voting.nodes.length), voting, random) };
     case 'majority':
-      return { nodes: chooseSome(majorityOf(nodes.length), view, random) };
+      return { nodes: chooseSome(majorityOf(voting.nodes.length), voting, random) };
     case 'quorum':
-      return chooseQuorum(view, random);
+      return chooseQuorum(voting, random);
     case 'all':
       return { nodes };
     case 'leader':
       return leader === null ? instead('no leader was known') : { nodes: [leader] };
     case 'follower':
-      return chooseFollower(view, random);
+      return chooseFollower(among('nodes', view), random);
     case 'zone': {
       const zones = Object.values(view.zones ?? {}).filter((zone) => zone.length > 0);
       if (zones.length === 0) return instead('there are no zones');
@@ -71,14 +71,11 @@ export function chooseTargets(target: Target, view: ClusterView, random: Random)
   }
 }
 
-/** The most nodes whose loss leaves a majority, but at least one. */
-export function minorityOf(count: number): number {
-  return Math.max(1, Math.floor((count - 1) / 2));
-}
-
-/** The fewest nodes that are more than half. */
-export function majorityOf(count: number): number {
-  return Math.floor(count / 2) + 1;
+/** The view of the main group's members or voters. */
+function among(part: 'nodes' | 'voters', view: ClusterView): ClusterView {
+  const isIn = (node: NodeId): boolean => view.group?.[part].includes(node) === true;
+  if (!view.nodes.some(isIn)) return view;
+  return { ...view, nodes: view.nodes.filter(isIn), running: view.running.filter(isIn) };
 }
 
 /**

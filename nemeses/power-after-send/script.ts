@@ -9,7 +9,8 @@ import type { Asks, NodeAsk } from '../../src/faults/vocabulary/asks.ts';
 import type { ScriptContext } from '../../src/faults/vocabulary/script.ts';
 import type { NodeId } from '../../src/node/types.ts';
 import type { Send } from '../../src/runtime/abilities/observation.ts';
-import { keepAway, leadersOf, minorityOf, without } from '../parts/scripts.ts';
+import { toleratedOf } from '../../src/system/quorum.ts';
+import { keepAway, leadersOf, without } from '../parts/scripts.ts';
 import type { Attempt } from './attempt.ts';
 import { SendSampler } from './send-sampler.ts';
 
@@ -82,7 +83,7 @@ export class PowerAfterSendScript {
     ]);
     const away = without([...holders], victims)
       .filter((node) => senders.includes(node))
-      .slice(0, Math.max(1, minorityOf(context.nodes())));
+      .slice(0, Math.max(1, toleratedOf(context.nodes().length)));
     if (isSprung && attempt.awayMs > 0) await this.#continueWithout(away, attempt);
     await context.set({});
     await context.sleep(attempt.restMs);
@@ -94,7 +95,7 @@ export class PowerAfterSendScript {
     const leaders = await leadersOf(context);
     const others = random.shuffle(without(context.nodes(), leaders));
     const order = attempt.lagging === 'leader' ? [...leaders, ...others] : [...others, ...leaders];
-    const lagging = order.slice(0, attempt.lagging === 'none' ? 0 : minorityOf(order));
+    const lagging = order.slice(0, attempt.lagging === 'none' ? 0 : toleratedOf(order.length));
     const rest = without(order, lagging);
     // The last one is the leader, unless that lags.
     const slow = random.chance(1, 2) ? rest.slice(-1) : [random.pick(rest)];

@@ -11,8 +11,9 @@ import { abilityOf } from '../../src/faults/vocabulary/ability-of.ts';
 import type { NodeAsk } from '../../src/faults/vocabulary/asks.ts';
 import type { ScriptContext } from '../../src/faults/vocabulary/script.ts';
 import type { NodeId } from '../../src/node/types.ts';
+import { majorityOf, toleratedOf } from '../../src/system/quorum.ts';
 import { askOf, linksFrom } from '../parts/links.ts';
-import { cutsBetween, minorityOf, without } from '../parts/scripts.ts';
+import { cutsBetween, without } from '../parts/scripts.ts';
 import { ElectionWatch } from './election-watch.ts';
 import type { Round } from './round.ts';
 
@@ -97,11 +98,11 @@ export class RoundsScript {
     const candidate = choices[round.leader] ?? old;
     const reached = (
       round.leader === 'follower' ? followers : without(followers, [candidate])
-    ).slice(0, Math.max(0, Math.min(round.followers, minorityOf(nodes) - 1)));
+    ).slice(0, Math.max(0, Math.min(round.followers, toleratedOf(nodes.length) - 1)));
     // A voter that has seen more than the candidate would refuse it.
     const voters = without([...without(others, reached), ...reached], [candidate]).slice(
       0,
-      Math.floor(nodes.length / 2),
+      majorityOf(nodes.length) - 1,
     );
     return { minority: [old, ...reached], candidate, voters };
   }

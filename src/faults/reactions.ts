@@ -77,10 +77,15 @@ export class Reactions {
 
   /** Forgets the elections of the cluster's start, which are not failovers. */
   startFrom(statuses: Statuses): void {
+    this.follow(statuses);
+    this.#servedFailovers = 0;
+  }
+
+  /** Turns to the leader of another group, whose statuses these are. */
+  follow(statuses: Statuses): void {
     this.#leadership = new Leadership();
     this.#leadership.polled(statuses);
     this.#serving = this.#leadership.lastElected;
-    this.#servedFailovers = 0;
   }
 
   /** Call just before the injection: a failover can be over before the injection returns. */

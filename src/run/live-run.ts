@@ -13,6 +13,7 @@ import type { NodeId } from '../node/types.ts';
 import type { RefusedCall } from '../runtime/abilities/refusals.ts';
 import type { Cluster } from '../runtime/types.ts';
 import { nodeNames } from '../system/node-names.ts';
+import { declaredMap } from '../system/replication.ts';
 import { claimsToLead } from '../system/roles.ts';
 import { OverdueRequests } from './clients/overdue-requests.ts';
 import { RunClients } from './clients/run-clients.ts';
@@ -116,7 +117,11 @@ export class LiveRun {
       workload.operations,
       system.recovery && ((op, leader) => this.#isWriteOn(op, leader)),
     );
-    this.topology = new TopologyWatch(this.roster, workload.operations);
+    this.topology = new TopologyWatch(
+      this.roster,
+      workload.operations,
+      declaredMap(system, nodeNames(spec), spec.options),
+    );
     this.services =
       cluster.traffic === undefined
         ? null
@@ -178,6 +183,7 @@ export class LiveRun {
       this.crashLoops.polled(polled);
       invariants.polled(polled, clock.now());
       this.recording.polled(polled);
+      this.topology.polled(polled);
       const elected = this.reactions.polled(this.topology.view(polled));
       run.scenarios?.feed.polled(polled);
       if (this.nodes !== null) for (const node of elected) this.clients.renewal.recall(node);

@@ -2,7 +2,6 @@
 // go on.
 
 import { LIVENESS_BOUND_MS, type LivenessAttempt, stuckSubjects } from '../../checkers/liveness.ts';
-import { majorityOf } from '../../nemeses/parts/targets.ts';
 import type { WorkloadRun } from '../../workloads/workload.ts';
 import type { Random } from '../base/random.ts';
 import type { FaultController } from '../faults/controller.ts';
@@ -10,6 +9,8 @@ import type { Generator } from '../generator/generator.ts';
 import { LONG_HISTORY_EVENTS } from '../history/long-history.ts';
 import { eventsBetween } from '../history/recorded-history.ts';
 import type { Capabilities } from '../runtime/types.ts';
+import { withMembers } from '../system/cluster-map.ts';
+import { hasMajorities } from '../system/quorum.ts';
 import type { ProgressCore } from '../system/system.ts';
 import type { LiveRun } from './live-run.ts';
 import { breakagesOf, drawCore, type Suffices, untilServed } from './liveness.ts';
@@ -66,14 +67,16 @@ export async function leaveCoreAlone(
 /** Which nodes suffice as things are now, in every configuration that may be in force. */
 export async function sufficient(
   core: ProgressCore,
-  { roster, monitor }: Pick<LiveRun, 'roster' | 'monitor'>,
+  { roster, monitor, topology }: Pick<LiveRun, 'roster' | 'monitor' | 'topology'>,
 ): Promise<Suffices> {
   const statuses = typeof core === 'function' ? await monitor.poll() : monitor.last;
   return (some) =>
     roster.configurations.every((voters) => {
       const present = some.filter((node) => voters.includes(node));
       if (core === 'all') return present.length === voters.length;
-      if (core === 'majority') return present.length >= majorityOf(voters.length);
-      return core(present, statusesOf(voters, statuses));
+      if (core !== 'majority') return core(present, statusesOf(voters, statuses));
+      const { groups, gateways, bystanders } = withMembers(topology.map, voters);
+      const others = [...gateways, ...bystanders];
+      return hasMajorities(groups, present) && others.every((node) => some.includes(node));
     });
 }

@@ -12,7 +12,7 @@ import type { Phase } from '../runtime/faults.ts';
 import type { Cluster, Connection } from '../runtime/types.ts';
 import { noCommands } from '../system/explain-command.ts';
 import type { NodeAccess } from '../system/node-access.ts';
-import { claimsToLead } from '../system/roles.ts';
+import { claimsToLead, hasMemberRole } from '../system/roles.ts';
 import type { NamedTarget, NodeStatus, System } from '../system/system.ts';
 import { connectTo, endpointOf } from './reach-node.ts';
 
@@ -43,6 +43,9 @@ export class Monitor {
   warn: NodeAccess['warn'];
   /** Once `status` has worked for a whole start, an error in a rare state is only a failed poll. */
   hasStarted = false;
+  /** The members without clients, and the gateways in front of them. See `findMembers`. */
+  hiddenMembers: readonly NodeId[] = [];
+  gateways: readonly NodeId[] = [];
   #polling: Promise<Statuses> | null = null;
   #last: Statuses = new Map();
   /** What each node said last, or that it did not; a poll that goes on has its part in it. */
@@ -135,10 +138,14 @@ export class Monitor {
     try {
       const { statusTimeoutMs = STATUS_TIMEOUT_MS } = this.#system;
       const access = { ...this.accessTo(node), ...(this.hasStarted && { giveUp: undefined }) };
-      const answer = await this.#system.status(access, statusTimeoutMs);
+      const answer = await ((this.hiddenMembers.includes(node) &&
+        this.#system.memberStatus?.(access, statusTimeoutMs)) ||
+        this.#system.status(access, statusTimeoutMs));
       this.#errors.delete(node);
       if (answer === null) this.#drop(node);
-      return answer;
+      // A gateway may have forwarded the request to a member.
+      const isForwarded = this.gateways.includes(node) && hasMemberRole(answer, node);
+      return isForwarded ? { role: 'node', leader: null, details: {} } : answer;
     } catch (error) {
       this.#errors.set(node, describeError(error));
       // Not reachable now, or not over this connection any more: the next poll tries again.

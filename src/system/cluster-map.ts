@@ -96,3 +96,26 @@ function describeMembers(group: Group): string {
     .map(describe)
     .join(', ');
 }
+
+/** The map of a cluster of equal nodes. */
+export function plainMap(nodes: Nodes): ClusterMap {
+  return mapOf([{ name: DEFAULT_GROUP, nodes }], nodes, nodes, false);
+}
+
+/** The map after membership changes. A node that it does not list has joined the main group. */
+export function withMembers(map: ClusterMap, members: Nodes): ClusterMap {
+  const listed = [...map.groups.flatMap(({ nodes }) => nodes), ...map.gateways, ...map.bystanders];
+  const groups = map.groups.map((group, index) => {
+    const joined = index === 0 ? members.filter((node) => !listed.includes(node)) : [];
+    const nodes = members.filter((node) => group.nodes.includes(node) || joined.includes(node));
+    return { ...group, nodes, ...(group.voters && { voters: [...group.voters, ...joined] }) };
+  });
+  return { ...map, groups };
+}
+
+/** Finds a group by its name, or else by a member, because shards may have random names. */
+export function findGroup({ groups }: ClusterMap, name: string): Group | undefined {
+  return (
+    groups.find((group) => group.name === name) ?? groups.find(({ nodes }) => nodes.includes(name))
+  );
+}

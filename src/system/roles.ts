@@ -42,6 +42,15 @@ export function awaitsLeader(role: string): boolean {
   );
 }
 
+/** Whether a status is that of a leader, or of a node that follows one. */
+export function hasMemberRole(
+  status: { readonly role: string; readonly leader?: unknown } | null | undefined,
+  node: NodeId,
+): boolean {
+  if (status == null) return false;
+  return claimsToLead(status, node) || awaitsLeader(status.role) || /^replica$/i.test(status.role);
+}
+
 /** A node has such a role only during an election. ZooKeeper calls it `looking`. */
 export function isCandidateRole(role: string): boolean {
   return /^(?:state[ _-]?)?(?:(?:pre[ _-]?)?candidate|looking|electing)$/i.test(role);
@@ -59,4 +68,19 @@ export function hasTerm(status: unknown): boolean {
 /** A witness votes, but holds no data. */
 export function isWitnessRole(role: string | undefined): boolean {
   return /^(?:witness|arbiter|arbitrator)$/i.test(role ?? '');
+}
+
+/** A learner holds data, but does not vote. */
+export function isLearnerRole(role: string | undefined): boolean {
+  return /^(?:learner|observer|non[ _-]?vot(?:er|ing))$/i.test(role ?? '');
+}
+
+/** A node with such a role only forwards requests. */
+export function isGatewayRole(role: string | undefined): boolean {
+  return /^(?:gateway|router|proxy|mongos)$/i.test(role ?? '');
+}
+
+/** A sentinel elects the leader of other nodes. */
+export function isElectorRole(role: string | undefined): boolean {
+  return /^sentinel$/i.test(role ?? '');
 }

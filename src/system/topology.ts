@@ -17,7 +17,7 @@ export interface Topology {
   readonly group?: readonly NodeId[];
   /** The leaders of the shards that have no other node. */
   readonly unreplicated?: readonly NodeId[];
-  /** Why it is `unknown`. */
+  /** Why it is `unknown`, or why no leader is visible. */
   readonly reason?: string;
 }
 

@@ -52,7 +52,10 @@ export async function executePaced(
   let endMs = 0;
   let faults: FaultPlan = opening === null ? [] : [opening.fault];
   for (let turn = 1; faults.length > 0; turn++) {
-    endMs = await execute.faults(fromNow(faults));
+    // A second fault before the healed node has rejoined could cost a correct cluster its quorum.
+    if (turn > 1 && !(await pacing.awaitService(timeLimitMs - execute.nowMs()))) break;
+    const settleMs = turn > 1 ? (opening?.settleMs ?? 0) : 0;
+    endMs = Math.max(endMs, await execute.faults(delayed(fromNow(faults), settleMs, timeLimitMs)));
     faults = opening?.following?.(turn, endMs) ?? [];
   }
   if (opening?.beforeRest !== undefined) await opening.beforeRest();

@@ -41,6 +41,7 @@ export interface FaultControllerOptions extends FaultLogOptions {
   readonly survey: (
     isAsked: boolean,
   ) => Promise<Survey & Pick<ClusterView, 'traffic' | 'httpCalls' | 'stubs'>>;
+  readonly group?: () => ClusterView['group'];
   /** For scripts: requests the status of one node. */
   readonly statusOf?: (node: NodeId) => Promise<NodeStatus | null>;
   /** See `ScriptContext.tolerates`. */

@@ -53,7 +53,8 @@ export class ScriptRunner implements ScriptContext {
   }
 
   nodes(): readonly NodeId[] {
-    return this.#parts.disturbance.worthHitting();
+    const voters = this.#parts.group?.()?.voters;
+    return this.#parts.disturbance.worthHitting().filter((node) => voters?.includes(node) ?? true);
   }
 
   nowMs(): number {

@@ -1,6 +1,7 @@
 // The view of the cluster against which a fault's targets are resolved.
 
 import type { NodeId } from '../../node/types.ts';
+import { minorityOf, toleratedOf } from '../../system/quorum.ts';
 import { changesNodes } from '../plan/changes.ts';
 import type { ClusterView } from '../vocabulary/cluster-view.ts';
 import type { ControllerParts } from './parts.ts';
@@ -9,14 +10,21 @@ import type { ControllerParts } from './parts.ts';
 export async function viewOf(parts: ControllerParts, there: NodeId | null): Promise<ClusterView> {
   const { cluster, survey, disturbance, roster, access, plan } = parts;
   const versions = access?.system.versions;
+  const [nodes, running] = [disturbance.worthHitting(), disturbance.running()];
+  const surveyed = await survey(there === null);
+  const group = parts.group?.();
   const observed = {
-    nodes: disturbance.worthHitting(),
-    running: disturbance.running(),
-    ...(await survey(there === null)),
+    nodes,
+    running,
+    ...surveyed,
     ...(there === null ? {} : { there }),
+    ...(group && { group }),
     zones: cluster.zones ?? {},
     clients: cluster.links?.clients() ?? [],
-    spareDisks: cluster.disks?.spareDisks ?? [],
+    spareDisks: (cluster.disks?.spareDisks ?? []).slice(
+      0,
+      group && minorityOf(group.voters.length),
+    ),
     withVolumes: cluster.disks?.withVolumes?.() ?? [],
     ...(versions === undefined ? {} : { versions, version: roster.version }),
   };
@@ -37,14 +45,15 @@ function amongActive(view: ClusterView, parts: ControllerParts): ClusterView {
   const isActive = (node: NodeId): boolean => roster.active.includes(node);
   const absent = cluster.nodes.filter((node) => !isActive(node));
   // Damaged disks must remain a minority, however far the cluster shrinks later.
-  const damagedMax = Math.floor(((access?.system.membership?.minimum ?? 1) - 1) / 2);
+  const damagedMax = toleratedOf(access?.system.membership?.minimum ?? 1);
   return {
     ...view,
     // A node may have joined or left during the survey.
     nodes: disturbance.worthHitting(),
     running: disturbance.running(),
     leader: leader !== null && isActive(leader) ? leader : null,
-    voters: Math.min(...roster.configurations.map(({ length }) => length)),
+    voters:
+      view.group?.voters.length ?? Math.min(...roster.configurations.map(({ length }) => length)),
     nextSpare: absent.find((node) => !roster.hasLeft(node)),
     zones: Object.fromEntries(
       Object.entries(zones)

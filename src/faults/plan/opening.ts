@@ -23,8 +23,10 @@ export const CALM_MS = 1_000;
 
 export interface Opening {
   readonly fault: PlannedFault;
-  /** The faults of turn 1, 2 and so on, which follow without a recovery. Empty after the last. */
+  /** The faults of turn 1, 2 and so on, each after a recovery. Empty after the last. */
   readonly following?: (turn: number, atMs: number) => FaultPlan;
+  /** A further wait between that recovery and the turn. */
+  readonly settleMs?: number;
   /** The factor by which `rest` has stretched the plan. */
   readonly scale?: number;
   /** A paced run awaits this between the last turn and `rest`. */
@@ -73,9 +75,18 @@ export function fitAfter(plan: FaultPlan, endMs: number, lastMs: number): FaultP
     .filter((fault) => fault.until <= lastMs);
 }
 
+export function openingId(turn: number): string {
+  return turn === 0 ? OPENING_ID : `${OPENING_ID}-${turn + 1}`;
+}
+
+/** The opening's last attempt at a failover. */
+export function lastOpening(faults: readonly FaultRecord[]): FaultRecord | undefined {
+  return faults.findLast(({ id }) => id === OPENING_ID || id === openingId(1));
+}
+
 /** The time from the opening's injection until a new leader served; null if none did. */
 export function failoverMsOf(faults: readonly FaultRecord[]): number | null {
-  const opening = faults.find(({ id }) => id === OPENING_ID);
+  const opening = lastOpening(faults);
   const { condition, heldAt = null } = opening?.evidence.ending ?? {};
   if (opening === undefined || condition !== 'new-leader' || heldAt === null) return null;
   return Math.round((heldAt - opening.injectedAt) / 1e6);

@@ -1,20 +1,20 @@
 // The opening of a cluster without a visible leader. Each minority in turn is cut off until the
-// remaining quorum has served a write, so each quorum reads what another one wrote. That also
-// deposes a leader that its followers hide. The last turn leaves one node fewer than a quorum.
+// remaining quorum has served a write, and rejoins before the next turn. That also deposes a leader
+// that its followers hide. The last turn leaves one node fewer than a quorum.
 
-import { minorityOf } from '../../../nemeses/parts/targets.ts';
 import { stepFaultRecords } from '../../../nemeses/scenario/step-faults.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { FaultRecord } from '../../run/types.ts';
 import type { FaultPlan, PlannedFault } from '../../runtime/faults.ts';
+import { minorityOf } from '../../system/quorum.ts';
 import type { Nemesis } from '../vocabulary/nemesis.ts';
-import { OPENING_ID, type Opening, START_MS } from './opening.ts';
+import { type Opening, openingId, START_MS } from './opening.ts';
 
 type Nodes = readonly NodeId[];
 
 export interface QuorumSettings {
   readonly members: Nodes;
-  /** The members that form quorums; at least three. */
+  /** The voters; at least three. */
   readonly group: Nodes;
   /** Set if the nodes do not talk to each other, as in Redlock, so that a partition removes none. */
   readonly areUnconnected?: boolean;
@@ -45,8 +45,8 @@ export function quorumTurns(
   const turns = turnCount(group.length);
   const without = (nodes: Nodes): Nodes => members.filter((node) => !nodes.includes(node));
   const cutOff = (index: number, nodes: Nodes, at: number, lengthMs: number): PlannedFault => ({
-    ...{ id: idOf(index), at, until: at + lengthMs, kind: step.nemesis.name },
-    ...step.fields(nodes, without(nodes)),
+    ...{ id: openingId(index), at, until: at + lengthMs, kind: step.nemesis.name },
+    ...(step === isolate ? { params: { shape: 'isolate', nodes } } : step.fields(nodes, [])),
   });
   const turn = (index: number, at: number): PlannedFault => {
     const nodes = [...group, ...group].slice(index * size, (index + 1) * size);
@@ -70,11 +70,7 @@ function turnCount(nodes: number): number {
 
 /** Whether the faults include the last turn of a group of this size. */
 export function hasAllTurns(faults: readonly FaultRecord[], nodes: number): boolean {
-  return faults.some(({ id }) => id === idOf(turnCount(nodes)));
-}
-
-function idOf(turn: number): string {
-  return turn === 0 ? OPENING_ID : `${OPENING_ID}-${turn + 1}`;
+  return faults.some(({ id }) => id === openingId(turnCount(nodes)));
 }
 
 /** In a generated plan, only the turns wait for this condition. */

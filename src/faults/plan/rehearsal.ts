@@ -13,6 +13,7 @@ import {
   OPENING_ID,
   type Opening,
   openingFault,
+  openingId,
   RUN_SHARE_MAX,
   START_MS,
 } from './opening.ts';
@@ -42,6 +43,8 @@ export interface RehearsalSettings {
   readonly isInMemory?: (() => Promise<boolean>) | undefined;
   /** See `marginMsOf`. */
   readonly marginMs?: number;
+  /** If `isDue` after the first isolation, a second one follows `afterMs` after the recovery. */
+  readonly retry?: { readonly afterMs: number; readonly isDue: () => boolean };
   /** Set if the cluster has no visible leader. */
   readonly quorum?: QuorumSettings | undefined;
 }
@@ -64,7 +67,15 @@ export function rehearsalFor(
   }: Pick<RunSpec, 'timeLimitMs' | 'baseTimeLimitMs' | 'coversFaults'>,
   plan: FaultPlan,
   nemeses: readonly Nemesis[],
-  { withinMs, measure, restartsAll, isInMemory, marginMs = MARGIN_MS, quorum }: RehearsalSettings,
+  {
+    withinMs,
+    measure,
+    restartsAll,
+    isInMemory,
+    marginMs = MARGIN_MS,
+    quorum,
+    retry,
+  }: RehearsalSettings,
 ): Opening | null {
   const nemesis = nemeses.find((each) => each.failover) ?? nemeses.find((each) => each.stopsLeader);
   const until = START_MS + withinMs + MARGIN_MS;
@@ -73,7 +84,7 @@ export function rehearsalFor(
   if (nemesis === undefined || until > shareMs) return null;
   const turns =
     quorum === undefined
-      ? { fault: openingFault(nemesis, until, marginMs) }
+      ? failoverAttempts(openingFault(nemesis, until, marginMs), retry, shareMs)
       : quorumTurns(nemeses, quorum, { limitMs: until - START_MS, marginMs, lastMs: shareMs });
   if (turns === null) return null;
   let scale = 1;
@@ -104,6 +115,20 @@ export function rehearsalFor(
       return [...restart, ...fitAfter(stretched, endMs, lastMs)];
     },
   };
+}
+
+function failoverAttempts(
+  fault: PlannedFault,
+  retry: RehearsalSettings['retry'],
+  lastMs: number,
+): Pick<Opening, 'fault' | 'following' | 'settleMs'> {
+  if (retry === undefined) return { fault };
+  const following = (turn: number, at: number): FaultPlan => {
+    const until = at + fault.until - fault.at;
+    const isDue = turn === 1 && until + retry.afterMs <= lastMs && retry.isDue();
+    return isDue ? [{ ...fault, id: openingId(turn), at, until }] : [];
+  };
+  return { fault, following, settleMs: retry.afterMs };
 }
 
 /**

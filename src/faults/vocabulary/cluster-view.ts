@@ -9,6 +9,8 @@ export interface ClusterView {
   /** Absent: nobody has asked. */
   readonly phase?: Phase;
   readonly nodes: readonly NodeId[];
+  /** The group under test, and the gateways that reach an isolated leader. Absent if all nodes are equal. */
+  readonly group?: Readonly<Record<'nodes' | 'voters' | 'gateways', readonly NodeId[]>> | undefined;
   /** Nodes that are executing: neither down nor paused. */
   readonly running: readonly NodeId[];
   /** Where the moment came that the fault lay in wait for; absent: it waited for none. */

@@ -120,6 +120,8 @@ export interface ScenarioParams {
   readonly race?: RaceParams;
   /** Default: the run's first failover. */
   readonly failoverMs?: number;
+  /** A wait before the plan's first scenario, in which the members of a new cluster become voters. */
+  readonly settleMs?: number;
   /** Rotates the followers or, without a leader, all nodes. */
   readonly turn?: number;
   /** The nodes take turns even if one of them leads. One scenario sets it for its whole plan. */
@@ -175,6 +177,8 @@ export interface ScenarioRecord {
   readonly hasLeader: boolean;
   /** The run's first failover, if there has been one. */
   readonly failoverMs?: number;
+  /** Set if the first leader was not replaced until its peers had this long to become voters. */
+  readonly settleMs?: number;
   /** The node on which the trigger fired. */
   readonly there?: NodeId;
   /** Whether the node of its last `promote` step became the leader. */

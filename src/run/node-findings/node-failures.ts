@@ -7,6 +7,8 @@ import { panicKind } from '../../../checkers/panic.ts';
 import { objectIn } from '../../base/json.ts';
 import type { Secrets } from '../../base/secrets/secrets.ts';
 import type { NodeId } from '../../node/types.ts';
+import { type Group, plainMap } from '../../system/cluster-map.ts';
+import { hasMajorities } from '../../system/quorum.ts';
 import type { ExitError } from '../panics/exit-error.ts';
 import type { NodeEnd, PanicWatch } from '../panics/watch.ts';
 import type { Crash, FaultRecord } from '../types.ts';
@@ -22,6 +24,8 @@ export interface NodeFacts {
   readonly isApplication: boolean;
   /** Whether the system declares that it serves only while all nodes are up. */
   readonly needsAllNodes: boolean;
+  /** Default: one group of all nodes. */
+  readonly groups?: readonly Group[] | undefined;
   readonly faults: readonly FaultRecord[];
   readonly crashes: readonly Crash[];
   readonly recoverWithinMs: number;
@@ -76,7 +80,9 @@ export class NodeFailures {
     const { nodes, needsAllNodes, isApplication, recoverWithinMs } = this.#facts;
     const needed = node === undefined ? nodes : [node];
     const dead = this.#deadAmong(needed, time, time + recoverWithinMs * 1e6);
-    const isTooFew = needsAllNodes || 2 * dead.length >= needed.length;
+    const { groups = plainMap(nodes).groups } = this.#facts;
+    const living = nodes.filter((id) => dead.every((failure) => failure.node !== id));
+    const isTooFew = needsAllNodes || !hasMajorities(groups, living);
     return dead.length === needed.length || (isTooFew && !isApplication) ? dead : [];
   }
 

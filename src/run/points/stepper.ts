@@ -18,6 +18,7 @@ import type { Supervisor } from '../live/supervisor.ts';
 import type { Monitor } from '../monitor.ts';
 import { isRegularRefusal } from '../recovery/service.ts';
 import type { RecoveryWatch } from '../recovery/watch.ts';
+import type { TopologyWatch } from '../topology/watch.ts';
 import type { RunSpec } from '../types.ts';
 
 /** The parts of a live run that explorers use. */
@@ -25,6 +26,7 @@ export interface SteppedRun {
   readonly cluster: Cluster;
   readonly clients: RunClients;
   readonly monitor: Monitor;
+  readonly topology: TopologyWatch;
   readonly signals: RunSignals;
   readonly supervisor: Supervisor;
   readonly recording: Recording;

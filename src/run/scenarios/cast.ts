@@ -1,11 +1,15 @@
-// Assigns the nodes of a cluster to the roles of one scenario.
+// Assigns the nodes of a group to the roles of one scenario.
 
-import { minorityOf } from '../../../nemeses/parts/targets.ts';
 import type { CastRole, EventRole } from '../../faults/vocabulary/scenario.ts';
 import type { NodeId } from '../../node/types.ts';
+import { minorityOf } from '../../system/quorum.ts';
 
 export interface CastParts {
+  /** The voters of the group. */
   readonly nodes: readonly NodeId[];
+  /** They share the faults of `others` and `all`, so that no copy survives a full restart. */
+  readonly nonVoters?: readonly NodeId[];
+  readonly gateways?: readonly NodeId[];
   /** Null if the nodes take turns. */
   readonly leader: NodeId | null;
   readonly turn: number;
@@ -18,19 +22,31 @@ export interface CastParts {
 export class Cast {
   there: NodeId | null = null;
   readonly #nodes: readonly NodeId[];
+  readonly #nonVoters: readonly NodeId[];
+  readonly #gateways: readonly NodeId[];
   readonly #followers: readonly NodeId[];
   readonly #follower: readonly NodeId[];
   /** In order. */
   readonly #leaders: [NodeId, ...NodeId[]];
   readonly #disturbed = new Set<NodeId>();
 
-  constructor({ nodes, leader, turn, preferred, wipeable }: CastParts) {
+  constructor({
+    nodes,
+    nonVoters = [],
+    gateways = [],
+    leader,
+    turn,
+    preferred,
+    wipeable,
+  }: CastParts) {
     const first = leader ?? (nodes[turn % nodes.length] as NodeId);
     const rest = nodes.filter((node) => node !== first);
     const shift = (leader === null ? nodes.indexOf(first) : turn) % Math.max(1, rest.length);
     const suitable = wipeable ?? (leader === null ? nodes : preferred);
     const rank = (node: NodeId): number => Number(!suitable.includes(node));
     this.#nodes = nodes;
+    this.#nonVoters = nonVoters;
+    this.#gateways = gateways;
     this.#leaders = [first];
     this.#followers = [...rest.slice(shift), ...rest.slice(0, shift)].sort(
       (a, b) => rank(a) - rank(b),
@@ -48,12 +64,12 @@ export class Cast {
       leader: [leader],
       follower: this.#follower,
       minority: this.#followers.slice(0, size),
-      others,
+      others: [...others, ...this.#nonVoters],
       'leader-side': [leader, ...others.slice(0, size - 1)],
-      all: this.#nodes,
+      all: [...this.#nodes, ...this.#nonVoters],
       successor: this.#leaders.length > 1 ? this.#leaders.slice(-1) : this.#followers.slice(0, 1),
       there: this.there === null ? [] : [this.there],
-      gateways: [],
+      gateways: this.#gateways,
     };
     return byRole[role];
   }

@@ -13,6 +13,7 @@ import {
 } from '../../faults/vocabulary/scenario.ts';
 import { disturbsClocks } from '../../runtime/clocks/wrong-clocks.ts';
 import type { PlannedFault } from '../../runtime/faults.ts';
+import { describeMap } from '../../system/cluster-map.ts';
 import { declaresLeader, mustFailOver } from '../failover-promise.ts';
 import type { LiveRun } from '../live-run.ts';
 import { expectsLeader } from '../stages/failover.ts';
@@ -60,7 +61,7 @@ export async function driveScenarios(
   controller: FaultController,
   { records, feed }: ScenarioRun,
 ): Promise<void> {
-  const { cluster, signals, reactions, recovery } = live;
+  const { cluster, signals, reactions, recovery, topology } = live;
   const start = cluster.clock.now();
   const until = (timeMs: number, signal: AbortSignal): Promise<void> =>
     sleep(cluster.clock, Math.max(0, timeMs - (cluster.clock.now() - start) / 1e6), signal);
@@ -73,20 +74,28 @@ export async function driveScenarios(
     (isGap ? run.doubts : run.warnings).push({ code: 'no-failover', text });
     if (isGap) return;
   }
-  const scope = new Scope(
-    live,
-    run.plan.some((fault) => scenarioOf(fault)?.ignoreRoles),
-  );
+  // The steps would target the wrong nodes. The run reports why.
+  if (topology.contradictions.length > 0) return;
+  const ignoresRoles = run.plan.some((fault) => scenarioOf(fault)?.ignoreRoles);
   const learns = run.plan.some((fault) => scenarioOf(fault)?.race?.learn);
-  const context = {
-    run,
-    live,
-    controller,
-    feed,
-    scope,
-    timing: new FailoverTiming(run, live, scope),
-    start,
-    common: learns ? await learnCommonFunctions(live, scope.nodes) : new Set<string>(),
+  const common = learns ? await learnCommonFunctions(live, topology.group) : new Set<string>();
+  const contexts = new Map<string, Context>();
+  const contextOfTarget = (): Context => {
+    const { name } = topology.target;
+    const scope = new Scope(live, ignoresRoles);
+    const timing = new FailoverTiming(run, live, scope);
+    const context = contexts.get(name) ?? {
+      run,
+      live,
+      controller,
+      feed,
+      scope,
+      timing,
+      start,
+      common,
+    };
+    contexts.set(name, context);
+    return context;
   };
   for (const fault of run.plan) {
     await until(fault.at, signals.work);
@@ -95,13 +104,32 @@ export async function driveScenarios(
     // The remaining scenarios of a sweep would wait in vain for a node that nothing restarts.
     if (fault.mayMiss && records.length > 0 && live.exits.hasAbandonedNode) return;
     if (run.dependencies.observer.beginsScenario?.(records.length) === false) return;
+    const params = scenarioOf(fault) as ScenarioParams;
+    if (!aimAt(live, params)) {
+      const text = `scenario ${params.name ?? fault.id}: the cluster has no ${params.gateway === undefined ? `group ${params.group}` : `gateway ${params.gateway}`} (${describeMap(topology.map)})`;
+      run.doubts.push({ code: 'fault-not-carried-out', text });
+      return;
+    }
     const end = new AbortController();
     const signal = AbortSignal.any([signals.work, end.signal]);
     void until(fault.until, signal).then(() => end.abort(OVER));
-    const record = await perform(fault, context, signal).finally(() => end.abort(OVER));
+    const record = await perform(fault, contextOfTarget(), signal).finally(() => end.abort(OVER));
+    aimAt(live, {});
     records.push(record);
     if (record.outcome === 'unfinished') return;
   }
+}
+
+/** Makes the run follow the leader of a scenario's group. False if the map lacks its group or gateway. */
+function aimAt(
+  { topology, reactions, monitor }: LiveRun,
+  { group, gateway }: Pick<ScenarioParams, 'group' | 'gateway'>,
+): boolean {
+  const { target, map } = topology;
+  if ((gateway !== undefined && !map.gateways.includes(gateway)) || !topology.aimAt(group))
+    return false;
+  if (topology.target !== target) reactions.follow(topology.view(monitor.last));
+  return true;
 }
 
 async function perform(
@@ -113,6 +141,8 @@ async function perform(
   const params = scenarioOf(fault) as ScenarioParams;
   const from = live.recording.recorder.history.length;
   timing.plan(params.failoverMs, fault.mayMiss === true);
+  if (fault === run.plan[0] && params.settleMs)
+    await sleep(live.cluster.clock, params.settleMs, signal);
   const cast = await castFor(params, context, signal);
   const faults = new ScenarioFaults(fault.id, live, controller, cast, scope);
   const waits = new Waits(run, live, faults, scope);
@@ -148,6 +178,7 @@ async function perform(
     ...{ id: fault.id, ...outcome, from, until: live.recording.recorder.history.length },
     hasLeader: scope.hasLeader,
     ...(timing.measuredMs !== undefined && { failoverMs: timing.measuredMs }),
+    ...(steps.settleMs !== undefined && { settleMs: steps.settleMs }),
     ...(cast.there !== null && { there: cast.there }),
     ...(steps.isPromoted !== undefined && { isPromoted: steps.isPromoted }),
     ...(steps.lacksFailover && { lacksFailover: true }),
@@ -196,16 +227,21 @@ async function castFor(
   { live, scope, timing }: Context,
   signal: AbortSignal,
 ): Promise<Cast> {
-  const { reactions, monitor, clients, cluster } = live;
+  const { reactions, monitor, clients, cluster, topology } = live;
   const hasOneLeader = (): boolean => reactions.leadership.leaders.length === 1;
   if (scope.hasLeader) await monitor.until(hasOneLeader, timing.of(ONE_LEADER_FAILOVERS), signal);
   const { leaders, lastElected } = reactions.leadership;
   const leader = hasOneLeader() ? (leaders[0] ?? null) : lastElected;
+  const { nodes, voters, group } = scope;
+  const withData = nodes.filter((node) => !group.witnesses?.includes(node));
+  const withClients = withData.filter((node) => clients.renewal.clientNodes.includes(node));
   return new Cast({
-    nodes: scope.nodes,
+    nodes: voters,
+    nonVoters: nodes.filter((node) => !voters.includes(node)),
+    gateways: params.gateway === undefined ? topology.map.gateways : [params.gateway],
     leader: scope.hasLeader ? leader : null,
     turn: params.turn ?? 0,
-    preferred: clients.renewal.clientNodes,
+    preferred: withClients.length > 0 ? withClients : withData,
     wipeable: faultsIn(params).includes('wipe') ? cluster.disks?.spareDisks : undefined,
   });
 }

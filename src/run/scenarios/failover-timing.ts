@@ -2,12 +2,20 @@
 
 import { formatDuration } from '../../base/duration.ts';
 import { USUAL_FAILOVER_MS } from '../../faults/plan/rehearsal.ts';
+import type { NodeId } from '../../node/types.ts';
 import { runDefaults } from '../defaults.ts';
-import { mustFailOver, PROMISED_REMEDY, UNPROMISED_REMEDY } from '../failover-promise.ts';
+import {
+  declaresFailover,
+  mustFailOver,
+  PROMISED_REMEDY,
+  soleVoterRemedy,
+  UNPROMISED_REMEDY,
+} from '../failover-promise.ts';
 import type { LiveRun } from '../live-run.ts';
 import { coreOf } from '../parts.ts';
-import { NODES_MIN, scaleRecovery } from '../stages/failover.ts';
+import { scaleRecovery } from '../stages/failover.ts';
 import type { PreparedRun } from '../stages/prepare.ts';
+import { leaderServingAlone } from '../topology/rejoin.ts';
 import type { Doubt } from '../types.ts';
 import type { Scope } from './scope.ts';
 
@@ -17,6 +25,15 @@ const FAILOVER_MS_MIN = 1_000;
 export const USUAL_FAILOVERS = 3;
 /** Servers may first have to start and reconnect, which the measured failover does not include. */
 const RESTART_MS = 12_000;
+const LATER_REMEDY =
+  'raise failoverWithin; if the cluster needs all its nodes after overlapping faults by design, set progress: all, or declare afterOutage';
+
+/** What a scenario has done before it waits for a failover. */
+export interface PastSteps {
+  readonly hasHealed: boolean;
+  readonly hasLostQuorum: boolean;
+  readonly mayPreventFailover: boolean;
+}
 
 export class FailoverTiming {
   /** The first failover of this run. */
@@ -35,22 +52,48 @@ export class FailoverTiming {
   }
 
   get failsOver(): boolean {
-    const { spec, dependencies } = this.#run;
-    const isAutomatic = dependencies.system.recovery?.automaticFailover !== false;
-    const { hasLeader, lacksReplica } = this.#scope;
-    return hasLeader && !lacksReplica && isAutomatic && spec.nodes >= NODES_MIN;
+    const { hasLeader, canFailOver, group } = this.#scope;
+    const isAutomatic =
+      group.automaticFailover ?? this.#run.dependencies.system.recovery?.automaticFailover;
+    return hasLeader && canFailOver && isAutomatic !== false;
   }
 
   /**
-   * Whether the next failover gets the whole limit. The first one of a user's cluster does, and so
-   * does each one if the system declares that a majority suffices. A shard may need more than that.
+   * Whether a failover with a connected quorum gets the whole limit. The first one of a user's cluster
+   * does, and so does each one that the config promises.
    */
-  get awaitsFailover(): boolean {
-    const { spec, dependencies } = this.#run;
+  awaitsFailover(past: PastSteps): boolean {
+    const { dependencies } = this.#run;
     if (!this.failsOver) return false;
-    if (coreOf(dependencies.system, spec) === 'majority' && !this.#scope.isShard) return true;
+    // The config says that an operator has to restore a lost quorum.
+    if (past.hasLostQuorum && 'afterOutage' in dependencies.system) return false;
+    if (this.#promises(past)) return true;
     if (this.hasFailedOver || dependencies.system.recovery === undefined) return false;
     return mustFailOver(this.#run, this.#live) || !(this.#hasWaitedInVain || this.#isExploring);
+  }
+
+  #promises({ hasHealed, mayPreventFailover }: PastSteps): boolean {
+    const {
+      spec,
+      dependencies: { system },
+    } = this.#run;
+    const { group, isMajorityEnough, knowsFollowers } = this.#scope;
+    const isMajority = coreOf(system, spec) === 'majority';
+    if (isMajority && isMajorityEnough) return true;
+    if (
+      mayPreventFailover ||
+      !(isMajority || (group.automaticFailover ?? declaresFailover(this.#run)))
+    )
+      return false;
+    // A node that has just returned may not count yet.
+    return hasHealed ? isMajorityEnough && system.progressCore !== 'all' : knowsFollowers;
+  }
+
+  /** The first leader, if it must be replaced, but has kept serving since its isolation. */
+  soleVoter(isolatedAt: number): NodeId | null {
+    const [run, live] = [this.#run, this.#live];
+    if (live.recovery === null || !mustFailOver(run, live)) return null;
+    return leaderServingAlone(run, live, isolatedAt, live.cluster.clock.now());
   }
 
   /** Without a leader, a promised failover means that the cluster serves without a minority. */
@@ -75,10 +118,17 @@ export class FailoverTiming {
   }
 
   /** Call it if the whole limit has passed. Returns a reason for `unknown`, or adds a warning. */
-  reportMissingFailover(): Doubt | null {
+  reportMissingFailover({ hasHealed }: PastSteps, soleVoter: NodeId | null): Doubt | null {
     const code = 'no-failover';
-    const text = `no new leader served a write within ${formatDuration(this.withinMs)}, although a majority was connected`;
-    if (mustFailOver(this.#run, this.#live)) return { code, text: `${text}; ${PROMISED_REMEDY}` };
+    const where = this.#live.topology.map.groups.length > 1 ? ` of ${this.#scope.group.name}` : '';
+    const text = `no new leader${where} served a write within ${formatDuration(this.withinMs)}, although a majority was connected`;
+    const remedy =
+      soleVoter !== null
+        ? soleVoterRemedy(soleVoter)
+        : hasHealed && this.hasFailedOver
+          ? LATER_REMEDY
+          : PROMISED_REMEDY;
+    if (mustFailOver(this.#run, this.#live)) return { code, text: `${text}; ${remedy}` };
     this.#hasWaitedInVain = true;
     this.#run.warnings.push({ code, text: `${text}; ${UNPROMISED_REMEDY}` });
     return null;

@@ -5,19 +5,17 @@ import { allEnded } from '../../faults/control/pacing.ts';
 import type { FaultController } from '../../faults/controller.ts';
 import type { CastRole, StepFault } from '../../faults/vocabulary/scenario.ts';
 import type { NodeId } from '../../node/types.ts';
+import { VOTERS_MIN } from '../../system/quorum.ts';
 import type { LiveRun } from '../live-run.ts';
 import type { Cast } from './cast.ts';
 import type { Scope } from './scope.ts';
-
-/** A smaller cluster has no node for some roles. */
-const FULL_CAST = 3;
 
 export interface ScenarioFault {
   readonly name: StepFault;
   readonly nodes: readonly NodeId[];
   /** The role by which a step can heal it. */
   readonly on?: CastRole;
-  /** Default: all other nodes. */
+  /** Default: all other nodes, except the gateways. */
   readonly peers?: readonly NodeId[] | undefined;
   /** The event that has just triggered it, and its node. */
   readonly trigger?: { readonly event: string; readonly there: NodeId };
@@ -28,6 +26,8 @@ export class ScenarioFaults {
   disabledAt = 0;
   /** Whether any fault so far can keep a correct cluster from electing a leader. */
   mayPreventFailover = false;
+  /** Whether the faults so far have ever left fewer voters than a quorum. */
+  hasLostQuorum = false;
   readonly #id: string;
   readonly #live: LiveRun;
   readonly #controller: FaultController;
@@ -63,8 +63,16 @@ export class ScenarioFaults {
     return this.available.filter((node) => this.#scope.nodes.includes(node));
   }
 
+  get remainingVoters(): readonly NodeId[] {
+    return this.available.filter((node) => this.#scope.voters.includes(node));
+  }
+
+  get active(): readonly ScenarioFault[] {
+    return [...this.#active.values()];
+  }
+
   get hasQuorum(): boolean {
-    return this.remaining.length >= this.#scope.quorum;
+    return this.remainingVoters.length >= this.#scope.quorum;
   }
 
   /** The available node that claims to lead; of several, the one that was elected last. */
@@ -90,12 +98,16 @@ export class ScenarioFaults {
 
   /** Does nothing if the cluster is too small for the fault. A procedure continues in the background. */
   async inject(fault: ScenarioFault): Promise<void> {
-    const { cluster, roster, signals, failures } = this.#live;
+    const { cluster, roster, signals, failures, topology } = this.#live;
     const { name, nodes, on, trigger } = fault;
     const { nemesis, fields, disables, mayPreventFailover = false } = stepFaultRecords[name];
-    const peers = (fault.peers ?? roster.active).filter((node) => !nodes.includes(node));
+    const others = roster.active.filter((node) => !topology.attachedGateways.includes(node));
+    const peers = (fault.peers ?? others).filter((node) => !nodes.includes(node));
     if (nodes.length === 0 || (peers.length === 0 && nemesis.nodesMin !== undefined)) {
-      if (on !== undefined && (this.#scope.nodes.length >= FULL_CAST || trigger !== undefined))
+      if (
+        on !== undefined &&
+        (this.#scope.voters.length >= VOTERS_MIN || on === 'gateways' || trigger !== undefined)
+      )
         this.#omission ??= `${name} on ${on} leaves no node on the other side`;
       return;
     }
@@ -110,6 +122,7 @@ export class ScenarioFaults {
     }
     if (nemesis.procedure === undefined) {
       this.#active.set(id, fault);
+      this.hasLostQuorum ||= !this.hasQuorum;
       const moment = trigger && { moment: trigger.event };
       return this.#controller.inject({ ...planned, ...moment }, signals.work, trigger?.there);
     }

@@ -1,53 +1,74 @@
-// The part of a cluster that a scenario applies to: all members, or the nodes of the busiest shard.
+// The group that a scenario applies to, as the map of the cluster describes it.
 
-import { majorityOf } from '../../../nemeses/parts/targets.ts';
 import type { Op } from '../../history/types.ts';
 import type { NodeId } from '../../node/types.ts';
+import { type Group, votersOf } from '../../system/cluster-map.ts';
+import { canFailOver, quorumOf, VOTERS_MIN } from '../../system/quorum.ts';
 import type { LiveRun } from '../live-run.ts';
 
 export class Scope {
   /** False if the nodes take turns in place of roles. */
   readonly hasLeader: boolean;
-  readonly isShard: boolean;
-  readonly #live: LiveRun;
+  readonly #topology: LiveRun['topology'];
 
-  /** Call it once the topology is known. */
-  constructor(live: LiveRun, ignoresRoles: boolean) {
-    const { leaders, lastElected } = live.reactions.leadership;
-    const kind = live.topology.found?.kind ?? (leaders.length <= 1 ? 'leader' : 'unknown');
-    this.#live = live;
-    this.hasLeader = !ignoresRoles && lastElected !== null && ['leader', 'sharded'].includes(kind);
-    this.isShard = this.hasLeader && kind === 'sharded';
+  /** Call it once the map is known, and use it while this group is under test. */
+  constructor({ topology, reactions }: LiveRun, ignoresRoles: boolean) {
+    const { leaders, lastElected } = reactions.leadership;
+    this.#topology = topology;
+    // A run does not learn the topology of a bundled system.
+    const isLed =
+      topology.found === null
+        ? lastElected !== null && leaders.length <= 1
+        : this.group.leader !== undefined;
+    this.hasLeader = isLed && !ignoresRoles;
   }
 
-  /** Unless the config says otherwise, the nodes that take writes may be mere frontends of the others. */
+  get group(): Group {
+    return this.#topology.target;
+  }
+
   get nodes(): readonly NodeId[] {
-    const { topology, roster } = this.#live;
-    return this.isShard || topology.found?.source === 'config' ? topology.group : roster.members;
+    return this.group.nodes;
   }
 
-  /** The fewest nodes that can have a leader. A primary with one replica relies on outside voters. */
+  get voters(): readonly NodeId[] {
+    return votersOf(this.group);
+  }
+
   get quorum(): number {
-    const { length } = this.nodes;
-    return this.isShard && length === 2 ? 1 : majorityOf(length);
+    return quorumOf(this.group, this.#topology.map);
+  }
+
+  get canFailOver(): boolean {
+    return canFailOver(this.group, this.#topology.map);
+  }
+
+  /**
+   * Whether any majority has a member that may lead. In a pair, or beside a witness, the remaining
+   * copy may be stale. Shards and sentinels that the config does not declare may have further rules.
+   */
+  get isMajorityEnough(): boolean {
+    const { isShard, electedBy, witnesses = [] } = this.group;
+    if (this.voters.length < VOTERS_MIN || witnesses.length > 0 || !this.knowsFollowers)
+      return false;
+    return !isShard && (electedBy === undefined || this.#topology.map.isDeclared);
   }
 
   /** Whether the nodes all take the same writes, so that any majority of them could serve. */
   get hasPeers(): boolean {
-    const { found, group } = this.#live.topology;
-    return found?.kind === 'leaderless' && group.length === this.nodes.length;
+    return this.group.topology === 'leaderless';
   }
 
   /** Writes show the primary of a shard, but not its replicas. */
   get knowsFollowers(): boolean {
-    return !this.isShard || this.#live.topology.found?.group !== undefined;
+    return !this.hasLeader || this.group.topology !== 'sharded';
   }
 
   get lacksReplica(): boolean {
-    return this.isShard && this.nodes.length === 1;
+    return this.hasLeader && this.group.isShard === true && this.nodes.length === 1;
   }
 
   includes(write: Op): boolean {
-    return !this.isShard || this.#live.topology.concerns(write);
+    return !this.hasLeader || this.#topology.concerns(write);
   }
 }

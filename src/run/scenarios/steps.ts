@@ -12,6 +12,7 @@ import type {
 } from '../../faults/vocabulary/scenario.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { LiveRun } from '../live-run.ts';
+import { PROMOTION_MS } from '../topology/rejoin.ts';
 import type { Doubt } from '../types.ts';
 import type { Cast } from './cast.ts';
 import { type FailoverTiming, USUAL_FAILOVERS } from './failover-timing.ts';
@@ -56,12 +57,16 @@ export class Steps {
   obstacle: Doubt | null = null;
   isPromoted: boolean | undefined;
   lacksFailover = false;
+  /** Set if the first leader's peers were given time to become voters. */
+  settleMs: number | undefined;
   readonly #parts: StepParts;
   /** In the order of the steps. */
   readonly #unmet = new Set<Premise>();
   #hasTargetedLeader = false;
   #hasHealed = false;
   #hasRaced = false;
+  /** Whether nodes have left since the last wait, and whether others returned at the same time. */
+  #change: 'none' | 'left' | 'swapped' = 'none';
   #awaitsInstall = false;
   /** The last wait for service was in vain, and no fault has been healed since. */
   #isStalled = false;
@@ -92,6 +97,7 @@ export class Steps {
     for (const group of grouped([...steps, { heal: 'all' }, { await: 'recovery' }])) {
       if (signal.aborted || this.obstacle !== null) return;
       await allEnded(group.map((step) => this.#perform(step, signal)));
+      if (group.some((step) => 'await' in step)) this.#change = 'none';
     }
   }
 
@@ -117,6 +123,7 @@ export class Steps {
   #inject({ inject: name, on, from }: InjectStep): Promise<void> {
     const { scope, cast, faults, snapshots, race } = this.#parts;
     const nodes = cast.nodesOf(on);
+    this.#change = 'left';
     if (scope.hasLeader && !this.#hasTargetedLeader && ['leader', 'leader-side'].includes(on)) {
       this.#hasTargetedLeader = true;
       if (faults.leader !== null && !nodes.includes(faults.leader)) this.#unmet.add('roles');
@@ -134,6 +141,7 @@ export class Steps {
     const { cast, faults, snapshots } = this.#parts;
     this.#isStalled = false;
     this.#hasHealed = true;
+    if (this.#change === 'left') this.#change = 'swapped';
     // A snapshot can arrive before the healing has returned.
     snapshots.noteAvailable(cast.nodesOf(heal));
     return faults.heal(
@@ -169,7 +177,7 @@ export class Steps {
 
   /** Waits for one successful operation, as a premise. */
   async #serves(kind: 'writes' | 'reads', signal: AbortSignal): Promise<boolean> {
-    const { faults, waits, timing } = this.#parts;
+    const { scope, faults, waits, timing } = this.#parts;
     const isPromised = kind === 'writes' && timing.promisesQuorum && this.#hasLostOnlyMinority;
     const limitMs = Math.max(
       timing.writesMs,
@@ -177,9 +185,30 @@ export class Steps {
       isPromised ? timing.withinMs : 0,
     );
     if (await waits[kind](1, limitMs, signal)) return true;
+    // If a quorum is a majority of the last view, as in Galera, a node counts only once it has rejoined.
+    const needsRejoin = this.#change === 'swapped' && scope.hasPeers && faults.hasQuorum;
+    if (
+      needsRejoin &&
+      (await this.#repeatFaults(0, signal)) &&
+      (await waits[kind](1, limitMs, signal))
+    )
+      return true;
     this.#unmet.add(isPromised && !this.#isRacing ? 'quorum' : kind);
     this.#isStalled = true;
     return false;
+  }
+
+  /** Heals the active faults, and injects them again `afterMs` after the recovery. False without one. */
+  async #repeatFaults(afterMs: number, signal: AbortSignal): Promise<boolean> {
+    const { live, faults } = this.#parts;
+    const { active } = faults;
+    if (signal.aborted || this.#isRacing) return false;
+    await faults.heal(() => true);
+    await this.#awaitRecovery(signal);
+    if (this.obstacle === null) await sleep(live.cluster.clock, afterMs, signal);
+    if (signal.aborted || this.obstacle !== null) return false;
+    await allEnded(active.map((fault) => faults.inject(fault)));
+    return true;
   }
 
   /** After other faults, such as the loss of its quorum, a correct cluster may wait for all nodes. */
@@ -235,12 +264,21 @@ export class Steps {
       return;
     }
     const isExpected = failovers === undefined && faults.hasQuorum && !this.#unmet.has('shard');
-    const isAwaited = isExpected && timing.awaitsFailover;
+    const { hasLostQuorum, mayPreventFailover } = faults;
+    const past = { hasHealed: this.#hasHealed, hasLostQuorum, mayPreventFailover };
+    const isAwaited = isExpected && timing.awaitsFailover(past);
     const usualMs = isExpected ? timing.patienceMs : timing.of(failovers ?? USUAL_FAILOVERS);
     const limitMs = isAwaited ? timing.withinMs : faults.remaining.length === 0 ? 0 : usualMs;
     if ((await this.#awaitLeader(limitMs, signal)) || signal.aborted) return;
+    const soleVoter = isAwaited && !this.#hasHealed ? timing.soleVoter(faults.disabledAt) : null;
+    if (soleVoter !== null && this.settleMs === undefined) {
+      this.settleMs = PROMOTION_MS;
+      if (await this.#repeatFaults(PROMOTION_MS, signal))
+        return this.#awaitFailover(failovers, signal);
+    }
     this.#isStalled = true;
-    if (isAwaited && !this.#isRacing) this.obstacle = timing.reportMissingFailover();
+    if (isAwaited && !this.#isRacing)
+      this.obstacle ??= timing.reportMissingFailover(past, soleVoter);
     if (isPremise) this.#unmet.add('failover');
     this.lacksFailover ||= failovers === undefined && this.obstacle === null;
   }
@@ -272,9 +310,9 @@ export class Steps {
       if (attempt > 0) await this.perform([], signal);
       // A returning node may start an election only now.
       await waits.writes(1, timing.of(PROMOTION.electionFailovers), signal, true);
-      const { leader, remaining } = faults;
+      const { leader, remainingVoters } = faults;
       if (leader === null || leader === node || !mayGoOn()) break;
-      const rest = remaining.filter((each) => each !== leader && each !== node);
+      const rest = remainingVoters.filter((each) => each !== leader && each !== node);
       await faults.inject({ name: 'isolate', nodes: [leader], peers: rest });
       await sleep(live.cluster.clock, timing.of(PROMOTION.leadFailovers), signal);
       if (!mayGoOn()) return;

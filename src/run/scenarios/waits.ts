@@ -6,6 +6,7 @@ import type { NodeId } from '../../node/types.ts';
 import { appliesTo } from '../../system/maintenance.ts';
 import type { LiveRun } from '../live-run.ts';
 import type { PreparedRun } from '../stages/prepare.ts';
+import { awaitRejoin } from '../topology/rejoin.ts';
 import { changesState } from '../untested.ts';
 import { warn } from '../warnings.ts';
 import { HeldTime } from './race/held-time.ts';
@@ -155,6 +156,8 @@ export class Waits {
       return isReady && this.writes(RECOVERY_WRITES, recoverWithinMs, signal);
     }
     const isOver = await this.until(() => !recovery.isWaiting, Number.POSITIVE_INFINITY, signal);
-    return isOver && recovery.failure === null;
+    if (!isOver || recovery.failure !== null) return false;
+    await awaitRejoin(this.#live, recoverWithinMs, signal);
+    return true;
   }
 }

@@ -121,6 +121,7 @@ function nodeResults(
     ...{ watch, secrets, faults, crashes, recoverWithinMs },
     nodes: live?.cluster.nodes ?? nodeNames(run.spec),
     isApplication: system.recovery?.isApplication === true,
+    groups: live?.topology.map.groups,
     needsAllNodes: system.progressCore === 'all',
   });
 }
@@ -189,6 +190,7 @@ function measurementsOf(run: PreparedRun, live: LiveRun | null): Measurements {
     ...(live && attemptsOf(run, live)),
     ...(run.inapplicableNemeses.length > 0 && { inapplicableNemeses: run.inapplicableNemeses }),
     ...(live?.topology.found && { topology: live.topology.found }),
+    ...(live?.topology.observed && { cluster: live.topology.observed }),
     ...(failovers === null ? {} : { failovers }),
     ...(failoverMs === null ? {} : { failoverMs }),
     ...(warnings.length === 0 ? {} : { warnings }),

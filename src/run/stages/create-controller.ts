@@ -8,6 +8,7 @@ import type { ExternalClients } from '../../faults/control/parts.ts';
 import { FaultController } from '../../faults/controller.ts';
 import { OwnFaults } from '../../faults/own-faults.ts';
 import type { ClusterView } from '../../faults/vocabulary/cluster-view.ts';
+import { isPlain, votersOf } from '../../system/cluster-map.ts';
 import type { LiveRun } from '../live-run.ts';
 import { type Statuses, type Survey, surveyOf } from '../monitor.ts';
 import { stoppedBy } from '../recovery/crashes.ts';
@@ -30,7 +31,9 @@ export function createController(
   // One slow status request must not aim the opening failover at a follower.
   const withSilentLeader = (survey: Survey): Survey => {
     const { lastElected: leader } = live.reactions.leadership;
-    const isFirstFault = live.nodes !== null && live.supervisor.firstFaultAt > cluster.clock.now();
+    const isFirstFault =
+      (live.nodes ?? live.topology.found) !== null &&
+      live.supervisor.firstFaultAt > cluster.clock.now();
     const isSilent = leader !== null && survey.leader === null && !(leader in survey.roles);
     return isFirstFault && isSilent ? { ...survey, leader } : survey;
   };
@@ -56,7 +59,7 @@ export function createController(
       accessTo: (node) => monitor.accessTo(node),
       async poll() {
         const statuses = await monitor.poll();
-        const { leader, phase } = surveyOf(statuses, monitor);
+        const { leader, phase } = surveyOfTopology(statuses);
         return { statuses, leader, isReady: phase !== 'stalled' };
       },
     },
@@ -85,6 +88,10 @@ export function createController(
         services?.refresh(GLANCE_MS),
       ]);
       return surveyWith(statuses);
+    },
+    group() {
+      const { map, target, attachedGateways: gateways } = live.topology;
+      return isPlain(map) ? undefined : { nodes: target.nodes, voters: votersOf(target), gateways };
     },
     statusOf: (node) => monitor.status(node),
     tolerates: (nemesis) => borne([nemesis], system, run.spec.options).length > 0,

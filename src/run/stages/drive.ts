@@ -15,6 +15,7 @@ import { leaveCoreAlone } from '../liveness-phase.ts';
 import { wipeWarnings } from '../nodes/wiped-nodes.ts';
 import { coreOf } from '../parts.ts';
 import type { PointRun } from '../points/point-run.ts';
+import { findMembers } from '../topology/find-members.ts';
 import { watchTopology } from '../topology/learn.ts';
 import { awaitAnswers } from './await-answers.ts';
 import { createController } from './create-controller.ts';
@@ -44,6 +45,7 @@ export async function drive(run: PreparedRun, live: LiveRun): Promise<void> {
   const { signals, failures, recording, attempts } = live;
   if (!(await awaitStart(run, live))) return;
   if (run.dependencies.system.recovery !== undefined) {
+    await findMembers(run, live);
     await requireRole(run, live);
     await awaitLeader(run, live);
   }
@@ -67,7 +69,7 @@ export async function drive(run: PreparedRun, live: LiveRun): Promise<void> {
     .catch((error) => failures.fail(error));
   const judging = live.watchViolations();
   const faults = createController(run, live);
-  live.reactions.startFrom(live.monitor.last);
+  live.reactions.startFrom(live.topology.view(live.monitor.last));
   live.nodes = watchNodes(run, live);
   hook(live.lateEffects, 'findViolation', () => isKnownInvalid(run, live));
   live.recovery = watchRecovery(run, live, faults);

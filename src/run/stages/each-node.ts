@@ -12,6 +12,7 @@ import type { Op } from '../../history/types.ts';
 import type { NodeId } from '../../node/types.ts';
 import { leadersIn } from '../../system/roles.ts';
 import type { LiveRun } from '../live-run.ts';
+import { statusesOf } from '../monitor.ts';
 import { awaitAgreement } from '../nodes/catch-up.ts';
 import { NodeBaseline } from '../nodes/node-baseline.ts';
 import { isReferral } from '../nodes/refusals.ts';
@@ -37,8 +38,9 @@ export function watchNodes(run: PreparedRun, live: LiveRun): NodeBaseline | null
   return new NodeBaseline(workload.operations, {
     names: cluster.nodes,
     clientNodes: () => clients.renewal.clientNodes,
-    hasOneLeader: () => leadersIn(live.monitor.last).length === 1,
-    topology: () => live.topology.found?.kind,
+    hasOneLeader: () =>
+      leadersIn(statusesOf(clients.renewal.clientNodes, live.monitor.last)).length === 1,
+    topology: () => (live.topology.hasShards ? 'sharded' : live.topology.found?.kind),
   });
 }
 

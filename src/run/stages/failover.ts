@@ -3,6 +3,7 @@
 import type { FaultController } from '../../faults/controller.ts';
 import {
   failoverMsOf,
+  lastOpening,
   OPENING_ID,
   type Opening,
   openingFor,
@@ -10,25 +11,37 @@ import {
 } from '../../faults/plan/opening.ts';
 import { slowestTurnMs } from '../../faults/plan/quorum-turns.ts';
 import { marginMsOf, type RehearsalSettings, rehearsalFor } from '../../faults/plan/rehearsal.ts';
+import type { NodeId } from '../../node/types.ts';
+import { votersOf } from '../../system/cluster-map.ts';
+import { canFailOver, VOTERS_MIN } from '../../system/quorum.ts';
 import { awaitsLeader, leadersIn } from '../../system/roles.ts';
 import { runDefaults } from '../defaults.ts';
-import { declaresLeader } from '../failover-promise.ts';
+import { declaresLeader, mustFailOver } from '../failover-promise.ts';
 import type { LiveRun } from '../live-run.ts';
 import type { Statuses } from '../monitor.ts';
+import { contradictionsOf } from '../topology/contradictions.ts';
+import { leadersOf, shardsIn } from '../topology/group-statuses.ts';
+import { leaderServingAlone, PROMOTION_MS } from '../topology/rejoin.ts';
+import type { FaultRecord } from '../types.ts';
 import { inMemoryCheck } from './in-memory.ts';
 import type { PreparedRun } from './prepare.ts';
 import { defaultLimitMs } from './recover.ts';
 
 /** A recovery may need an election, a second one after a split vote, and time to catch up. */
 const FAILOVERS_PER_RECOVERY = 3;
-/** One of two nodes is not a majority, so such a cluster need not fail over. */
-export const NODES_MIN = 3;
 
 /** Servers open their ports before their first election is over. */
 export async function awaitLeader(run: PreparedRun, live: LiveRun): Promise<void> {
-  const { monitor, signals, exits } = live;
-  const hasLeader = (statuses: Statuses): boolean => leadersIn(statuses).length > 0;
-  if (run.points !== null || !expectsLeader(run, live) || hasLeader(monitor.last)) return;
+  const { monitor, signals, exits, topology } = live;
+  const isExpected = expectsLeader(run, live);
+  const hasLeader = (statuses: Statuses): boolean => {
+    const main = topology.view(statuses);
+    const isLed =
+      leadersIn(main).length > 0 ||
+      shardsIn(main).some((shard) => leadersOf(shard, main).length > 0);
+    return (isLed || !isExpected) && contradictionsOf(topology.declared, statuses).length === 0;
+  };
+  if (run.points !== null || hasLeader(monitor.last)) return;
   run.phases.enter('start', 'waiting for a leader');
   const limitMs = run.dependencies.system.recovery?.failoverWithinMs ?? defaultLimitMs(live);
   await monitor.until(hasLeader, limitMs, AbortSignal.any([signals.run, exits.signal]));
@@ -42,9 +55,9 @@ export function expectsLeader(run: PreparedRun, live: LiveRun): boolean {
   return declaresLeader(run) || reported.some(awaitsLeader);
 }
 
-/** Leaves out `node`, the role of any node without a `status`. */
-export function reportedRoles({ monitor }: LiveRun): readonly string[] {
-  return [...new Set([...monitor.last.values()].flatMap((status) => status?.role ?? []))].filter(
+/** Those of the main group, except `node`, the role of any node without a `status`. */
+export function reportedRoles({ monitor, topology }: LiveRun): readonly string[] {
+  return [...new Set(topology.group.flatMap((node) => monitor.last.get(node)?.role ?? []))].filter(
     (role) => role !== 'node',
   );
 }
@@ -80,17 +93,46 @@ export function planOpening(
     scaleRecovery(run, failoverMs);
     return failoverMs;
   };
-  const settings = { measure, isInMemory: inMemoryCheck(run, live) };
+  const retry = {
+    afterMs: PROMOTION_MS,
+    isDue: () =>
+      mustFailOver(run, live) &&
+      hasSpareVoter(live) &&
+      soleVoter(run, live, faults.records) !== null,
+  };
+  const settings = { measure, retry, isInMemory: inMemoryCheck(run, live) };
   if (found.kind !== 'leaderless')
     return rehearsalOf(run, settings) ?? openingFor(spec, plan, nemeses, false);
   const areUnconnected = live.services?.links.length === 0;
   const quorum = {
     members: live.roster.members,
-    group,
+    group: peersOf(live),
     areUnconnected,
     records: () => faults.records,
   };
-  return group.length < NODES_MIN ? null : rehearsalOf(run, { ...settings, quorum });
+  return quorum.group.length < VOTERS_MIN ? null : rehearsalOf(run, { ...settings, quorum });
+}
+
+/** The voters that are known to take the same writes. */
+export function peersOf({ topology: { target, found } }: LiveRun): readonly NodeId[] {
+  return votersOf(target).filter((node) => found?.group?.includes(node) ?? true);
+}
+
+export function hasSpareVoter({ topology }: LiveRun): boolean {
+  return canFailOver(topology.target, topology.map);
+}
+
+/** The leader that kept serving through the opening's last isolation, if it did. */
+export function soleVoter(
+  run: PreparedRun,
+  live: LiveRun,
+  faults: readonly FaultRecord[],
+): NodeId | null {
+  const opening = lastOpening(faults);
+  if (opening === undefined) return null;
+  // Writes succeed again while the fault is being healed.
+  const until = Math.min(opening.healedAt, opening.planned?.until ?? Infinity);
+  return leaderServingAlone(run, live, opening.injectedAt, until);
 }
 
 export function scaleRecovery(run: PreparedRun, failoverMs: number): void {
@@ -119,8 +161,8 @@ export function rehearsalOf(
 
 /** Whether Ordeal generates faults that can replace the leader of a user's system. */
 export function testsFailover(run: PreparedRun, live: LiveRun): boolean {
-  const nodesMin = run.dependencies.system.progressCore === 'majority' ? NODES_MIN : 2;
-  return run.spec.nodes >= nodesMin && disruptsLeader(run, live);
+  const needsSpare = run.dependencies.system.progressCore === 'majority';
+  return (needsSpare ? hasSpareVoter(live) : run.spec.nodes > 1) && disruptsLeader(run, live);
 }
 
 export function disruptsLeader({ spec, dependencies }: PreparedRun, live: LiveRun): boolean {

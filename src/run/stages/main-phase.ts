@@ -12,6 +12,7 @@ import type { FaultPlan } from '../../runtime/faults.ts';
 import type { LiveRun } from '../live-run.ts';
 import { mainGenerator } from '../main-generator.ts';
 import { learnTopology } from '../topology/learn.ts';
+import { awaitRejoin } from '../topology/rejoin.ts';
 import { needsTopology, planOpening } from './failover.ts';
 import type { PreparedRun } from './prepare.ts';
 import { pacingOf, runWatchedLoad } from './recover.ts';
@@ -46,8 +47,19 @@ export async function mainPhase(
   const isOpenEnded = endsWithPlan && (!coversFaults || opening !== null || mustLearn);
   let limitMs = isOpenEnded ? OPEN_ENDED_MS : usualLimitMs;
   let addedMs = 0;
-  const pacing = recovery && {
-    ...pacingOf(run, recovery, limitMs),
+  const paced = recovery && pacingOf(run, recovery, limitMs);
+  const pacing = paced && {
+    ...paced,
+    async awaitService(withinMs: number): Promise<boolean> {
+      const endMs = clock.now() / 1e6 + withinMs;
+      if (!(await paced.awaitService(withinMs))) return false;
+      await awaitRejoin(
+        live,
+        Math.min(run.recoverWithinMs, endMs - clock.now() / 1e6),
+        signals.work,
+      );
+      return true;
+    },
     ...(mustLearn && { chooseOpening }),
     async awaitLateStart(): Promise<number> {
       if (!recovery.isStarting) return 0;

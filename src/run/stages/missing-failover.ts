@@ -2,34 +2,39 @@
 
 import { formatDuration } from '../../base/duration.ts';
 import { sentenceList } from '../../base/text.ts';
-import { OPENING_ID } from '../../faults/plan/opening.ts';
+import { lastOpening, OPENING_ID } from '../../faults/plan/opening.ts';
 import { hasAllTurns, unservedTurn } from '../../faults/plan/quorum-turns.ts';
+import { VOTERS_MIN } from '../../system/quorum.ts';
 import {
   declaresFailover,
   declaresLeader,
   mustFailOver,
   PROMISED_REMEDY,
+  soleVoterRemedy,
   UNPROMISED_REMEDY,
 } from '../failover-promise.ts';
 import type { LiveRun } from '../live-run.ts';
 import { faultNames } from '../recovery/result.ts';
-import { reportTopology } from '../topology/learn.ts';
+import { reportContradictions, reportTopology } from '../topology/learn.ts';
 import type { FaultRecord } from '../types.ts';
 import {
   disruptsLeader,
   expectsLeader,
   failoverLimitMs,
-  NODES_MIN,
+  hasSpareVoter,
+  peersOf,
   rehearsalOf,
   reportedRoles,
+  soleVoter,
   testsFailover,
 } from './failover.ts';
 import type { PreparedRun } from './prepare.ts';
 
-const TOO_FEW = `one of two nodes is not a majority, so use at least ${NODES_MIN} nodes to require a failover`;
+const TOO_FEW = `one of two nodes is not a majority, so use at least ${VOTERS_MIN} nodes to require a failover`;
 
 /** Call it after healing. */
 export function reportMissingFailover(run: PreparedRun, live: LiveRun): void {
+  reportContradictions(run, live);
   const { found, group } = live.topology;
   if (run.scenarios !== null || disruptsLeader(run, live)) reportTopology(run, live);
   if (found?.kind === 'leaderless') reportQuorums(run, live);
@@ -42,19 +47,22 @@ function reportQuorums(run: PreparedRun, live: LiveRun): void {
   const unserved = unservedTurn(live.faults);
   if (unserved !== undefined) {
     const text = `the remaining majority served no write in ${describeWait(unserved)}; ${remedyOf(run, live)}`;
-    if (mustFailOver(run, live) && !lacksClients(run, live))
+    if (declaresFailover(run) || (mustFailOver(run, live) && !lacksClients(run, live)))
       run.doubts.push({ code: 'no-failover', text });
     else run.warnings.push({ code: 'quorum-untested', text });
     return;
   }
-  const { length } = live.topology.group;
-  if (length >= NODES_MIN && hasAllTurns(live.faults, length)) return;
+  const { length } = peersOf(live);
+  if (length >= VOTERS_MIN && hasAllTurns(live.faults, length)) return;
   const need =
-    length < NODES_MIN
-      ? `at least ${NODES_MIN} nodes`
+    length < VOTERS_MIN
+      ? `at least ${VOTERS_MIN} nodes${hasSpareVoter(live) ? ' that take clients, or `groups`' : ''}`
       : 'partition, kill or pause, and a run without --time-limit or --nemesis-interval';
   const text = `the run did not test each quorum, which needs ${need}`;
-  run.warnings.push({ code: declaresFailover(run) ? 'no-failover' : 'quorum-untested', text });
+  const isHidden = length < VOTERS_MIN && live.topology.group.length - length >= VOTERS_MIN;
+  if (isHidden && declaresFailover(run) && !isShortRun(run, live))
+    run.doubts.push({ code: 'no-failover', text });
+  else run.warnings.push({ code: declaresFailover(run) ? 'no-failover' : 'quorum-untested', text });
 }
 
 function reportLeader(run: PreparedRun, live: LiveRun): void {
@@ -63,7 +71,7 @@ function reportLeader(run: PreparedRun, live: LiveRun): void {
   if ((failovers ?? 0) > 0) return;
   if (!testsFailover(run, live)) {
     if (
-      run.spec.nodes === 2 &&
+      run.spec.nodes > 1 &&
       (failovers !== null || declaresFailover(run)) &&
       disruptsLeader(run, live)
     )
@@ -72,11 +80,12 @@ function reportLeader(run: PreparedRun, live: LiveRun): void {
   }
   const mayBeLeaderless = failovers === null && !expectsLeader(run, live);
   if (mayBeLeaderless && reportedRoles(live).length < 2 && !declaresFailover(run)) return;
-  const isShort = run.spec.plan !== null || !hadTimeToFailOver(run, live);
+  const isShort = isShortRun(run, live);
   const isDisputed = found?.kind === 'unknown' && found.leaders.length > 1;
   const why = isDisputed ? found.reason : explain(run, live, isShort);
-  const isSmall = failovers !== null && run.spec.nodes < NODES_MIN;
-  const isExcused = isShort || isSmall || mayBeLeaderless || isDisputed || lacksClients(run, live);
+  const isSmall = (failovers !== null || mayBeLeaderless) && !hasSpareVoter(live);
+  const isUnobservable = mayBeLeaderless || isDisputed || lacksClients(run, live);
+  const isExcused = isShort || isSmall || (isUnobservable && !declaresFailover(run));
   // A cluster whose leader could not be isolated has not shown that it lacks a failover by design.
   const isUnexplained =
     failovers === null ? declaresLeader(run) : live.faults.every(({ id }) => id !== OPENING_ID);
@@ -88,10 +97,10 @@ function reportLeader(run: PreparedRun, live: LiveRun): void {
 }
 
 /** The short opening can also outlast a low `failoverWithin`. */
-function hadTimeToFailOver(run: PreparedRun, { faults }: LiveRun): boolean {
+function isShortRun(run: PreparedRun, { faults }: LiveRun): boolean {
   const opening = faults.find(({ id }) => id === OPENING_ID);
   const isolatedMs = opening === undefined ? 0 : (opening.healedAt - opening.injectedAt) / 1e6;
-  return isolatedMs >= failoverLimitMs(run) || rehearsalOf(run) !== null;
+  return run.spec.plan !== null || (isolatedMs < failoverLimitMs(run) && rehearsalOf(run) === null);
 }
 
 function explain(run: PreparedRun, live: LiveRun, isShort: boolean): string {
@@ -105,10 +114,10 @@ function explain(run: PreparedRun, live: LiveRun, isShort: boolean): string {
   if (isShort) {
     return `no new leader served a write within the time limit of ${formatDuration(spec.timeLimitMs)}; omit --time-limit to wait for one`;
   }
-  const opening = live.faults.find(({ id }) => id === OPENING_ID);
+  const opening = lastOpening(live.faults);
   if (opening === undefined)
     return 'no leader served when the faults were due; check the errors of the clients, or raise failoverWithin if the first election is slow';
-  return `no new leader served a write in ${describeWait(opening)}; ${spec.nodes < NODES_MIN ? TOO_FEW : remedyOf(run, live)}`;
+  return `no new leader served a write in ${describeWait(opening)}; ${hasSpareVoter(live) ? remedyOf(run, live) : TOO_FEW}`;
 }
 
 function describeWait(fault: FaultRecord): string {
@@ -123,5 +132,7 @@ function lacksClients({ spec }: PreparedRun, { topology: { found }, clients }: L
 
 function remedyOf(run: PreparedRun, live: LiveRun): string {
   if (lacksClients(run, live)) return 'raise --concurrency, so that each node has a client';
-  return mustFailOver(run, live) ? PROMISED_REMEDY : UNPROMISED_REMEDY;
+  if (!mustFailOver(run, live)) return UNPROMISED_REMEDY;
+  const leader = soleVoter(run, live, live.faults);
+  return leader === null ? PROMISED_REMEDY : soleVoterRemedy(leader);
 }

@@ -8,7 +8,9 @@ import { needsOf } from '../../faults/capabilities.ts';
 import { changesNodes } from '../../faults/plan/changes.ts';
 import type { RecordMessage } from '../../runtime/observation/message-trace.ts';
 import type { Cluster, ClusterSpec } from '../../runtime/types.ts';
+import { votersOf } from '../../system/cluster-map.ts';
 import { nodeNames } from '../../system/node-names.ts';
+import { declaredMap } from '../../system/replication.ts';
 import { reasonOf } from '../../verdict/reasons.ts';
 import { hasRuntimeFailed, wasEngineLost } from '../../verdict/run-facts.ts';
 import { keyPrefixOf } from '../clients/fresh-keys.ts';
@@ -111,6 +113,7 @@ function clusterSpecOf(run: PreparedRun): ClusterSpec {
   const { spec, dependencies, runId, plan, invariants, spares, versions } = run;
   const { system, directory, watchClients, needs = [] } = dependencies;
   const nodes = nodeNames(spec);
+  const main = declaredMap(system, nodes, spec.options)?.groups[0];
   return {
     runId,
     system: spec.system,
@@ -134,7 +137,11 @@ function clusterSpecOf(run: PreparedRun): ClusterSpec {
         ...(countsRequests(run) ? (['break-exchanges'] as const) : []),
       ],
     ),
-    onlyCopies: system.disks?.onlyCopies?.(nodes) ?? [],
+    // Damage must stay within a minority of one group.
+    onlyCopies: [
+      ...(system.disks?.onlyCopies?.(nodes) ?? []),
+      ...nodes.filter((node) => main && !votersOf(main).includes(node)),
+    ],
     fileSystem: system.disks?.fileSystem,
     ...invariants.listener,
     startWithinMs: system.recovery?.startWithinMs,

@@ -5,6 +5,7 @@ import type { NodeId } from '../../node/types.ts';
 import { leadersIn } from '../../system/roles.ts';
 import type { Topology } from '../../system/topology.ts';
 import type { Statuses } from '../monitor.ts';
+import { leadersOf, shardsIn } from './group-statuses.ts';
 import type { WriteResult } from './write-results.ts';
 
 /**
@@ -12,6 +13,8 @@ import type { WriteResult } from './write-results.ts';
  * few at most, for example because of a conflict.
  */
 const DECLINED_SHARE_MAX = 1 / 3;
+/** Behind a gateway, writes do not show their shard, so only its name rules out the config servers. */
+const METADATA_SHARD = /cfg|config|csrs/i;
 
 export function unknownTopology(
   source: Topology['source'],
@@ -28,26 +31,22 @@ export function topologyOfStatuses(
 ): Topology | null {
   const source = 'status';
   const leaders = leadersIn(statuses);
-  const shardOf = (node: NodeId): string | undefined => statuses.get(node)?.shard;
-  const nodes = [...statuses.keys()].filter((node) => shardOf(node) !== undefined);
-  if (new Set(nodes.map(shardOf)).size < 2)
-    return leaders.length === 1 ? { kind: 'leader', source, leaders } : null;
-  const groupOf = (node: NodeId): NodeId[] =>
-    nodes.filter((other) => shardOf(other) === shardOf(node));
-  const leads = (node: NodeId): boolean => leaders.includes(node);
-  const unsettled = nodes.find((node) => groupOf(node).filter(leads).length !== 1);
-  if (unsettled !== undefined)
-    return unknownTopology(
-      source,
-      `the shard of ${unsettled} did not have exactly one leader`,
-      leaders,
-    );
-  const unreplicated = nodes.filter((node) => groupOf(node).length === 1);
-  const rank = (node: NodeId): number =>
-    unreplicated.includes(node) ? -1 : servedBy(groupOf(node), writes);
-  const ranked = nodes.filter(leads).sort((a, b) => rank(b) - rank(a));
+  const shards = shardsIn(statuses);
+  if (shards.length === 0) return leaders.length === 1 ? { kind: 'leader', source, leaders } : null;
+  const unsettled = shards.find((shard) => leadersOf(shard, statuses).length !== 1);
+  if (unsettled !== undefined) {
+    const reason = `the shard of ${unsettled.nodes[0]} did not have exactly one leader`;
+    return unknownTopology(source, reason, leaders);
+  }
+  const unreplicated = shards.flatMap(({ nodes }) => (nodes.length === 1 ? nodes : []));
+  const rank = ({ name, nodes }: (typeof shards)[number]): number =>
+    nodes.length === 1 ? -2 : METADATA_SHARD.test(name) ? -1 : servedBy(nodes, writes);
+  const ranked = shards.toSorted((a, b) => rank(b) - rank(a));
   return {
-    ...{ kind: 'sharded', source, leaders: ranked, group: groupOf(ranked[0] as NodeId) },
+    kind: 'sharded',
+    source,
+    leaders: [...new Set(ranked.flatMap((shard) => leadersOf(shard, statuses)))],
+    group: ranked[0]?.nodes ?? [],
     ...(unreplicated.length > 0 && { unreplicated }),
   };
 }

@@ -2,6 +2,8 @@
 
 import { sleep } from '../../base/clock.ts';
 import { sentenceList } from '../../base/text.ts';
+import { VOTERS_MIN } from '../../system/quorum.ts';
+import { declaresReplication } from '../../system/replication.ts';
 import { describeTopology } from '../../system/topology.ts';
 import { declaresLeader } from '../failover-promise.ts';
 import type { LiveRun } from '../live-run.ts';
@@ -23,9 +25,10 @@ export function watchTopology(run: PreparedRun, live: LiveRun): void {
     stated: run.dependencies.system.recovery?.topology,
     declaresLeader: declaresLeader(run),
     clientNodes: live.clients.renewal.clientNodes,
+    gateways: monitor.gateways,
     statuses: () => monitor.last,
     isStarting: () => live.recovery?.isWaiting === true,
-    onFound: () => reactions.startFrom(topology.view(monitor.last)),
+    onFound: (statuses) => reactions.startFrom(statuses),
   });
 }
 
@@ -34,12 +37,14 @@ function isCluster({ dependencies, points, work }: PreparedRun, live: LiveRun): 
   const { members } = live.roster;
   if (live.recovery === null || points !== null || workload.needsNoClient) return false;
   if (members.length < 2) return false;
-  if (live.nodes !== null || system.recovery?.topology !== undefined) return true;
+  if (live.nodes !== null || declaresReplication(system)) return true;
   if (live.reactions.leadership.lastElected !== null) return true;
   // A config whose clients use a proxy counts as an application. Two services behind one are
   // usually a database and a cache, whereas three are enough for a quorum.
   const hidden = members.filter((node) => !live.clients.renewal.clientNodes.includes(node));
-  return work.probes === undefined && hidden.length >= (system.recovery?.isApplication ? 3 : 2);
+  return (
+    work.probes === undefined && hidden.length >= (system.recovery?.isApplication ? VOTERS_MIN : 2)
+  );
 }
 
 /** Call it under load, before the first fault. */
@@ -51,6 +56,13 @@ export async function learnTopology({ spec }: PreparedRun, live: LiveRun): Promi
   while (topology.isLearning && hasLoad() && cluster.clock.now() < end)
     await sleep(cluster.clock, TICK_MS, signals.work);
   topology.conclude();
+}
+
+/** Any plan may rely on the groups, so this applies to every run. */
+export function reportContradictions(run: PreparedRun, { topology }: LiveRun): void {
+  if (topology.declared !== null) topology.conclude();
+  for (const text of topology.contradictions)
+    run.doubts.push({ code: 'topology-unconfirmed', text });
 }
 
 /** For a run whose faults were meant to suit its topology. */

@@ -1,6 +1,7 @@
 // Limits disk damage to nodes that the cluster can do without.
 
 import type { NodeId } from '../../node/types.ts';
+import { toleratedOf } from '../../system/quorum.ts';
 import { initialNodes } from '../deployment/launch-table.ts';
 import type { ClusterSpec } from '../types.ts';
 
@@ -14,5 +15,5 @@ export interface DamageLimit {
 export function damageLimit(spec: ClusterSpec): DamageLimit {
   const replicas = initialNodes(spec).filter((node) => !spec.onlyCopies?.includes(node));
   const fewest = Math.min(replicas.length, spec.votersMin ?? replicas.length);
-  return { replicas, minority: Math.max(0, Math.floor((fewest - 1) / 2)) };
+  return { replicas, minority: toleratedOf(fewest) };
 }

@@ -5,6 +5,7 @@
 
 import type { Random } from '../../base/random.ts';
 import type { NodeId } from '../../node/types.ts';
+import { toleratedOf } from '../../system/quorum.ts';
 
 export class DamageAtlas {
   readonly #damageable: ReadonlySet<NodeId>;
@@ -13,7 +14,7 @@ export class DamageAtlas {
    * Draws the nodes; `nodesMax` of them at most, `minority` for as many as leave a majority whole.
    */
   constructor(nodes: readonly NodeId[], nodesMax: number | 'minority', random: Random) {
-    const count = nodesMax === 'minority' ? Math.floor((nodes.length - 1) / 2) : nodesMax;
+    const count = nodesMax === 'minority' ? toleratedOf(nodes.length) : nodesMax;
     this.#damageable = new Set(random.shuffle(nodes).slice(0, count));
   }
 

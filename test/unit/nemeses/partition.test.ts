@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Cut, cutLinks, type PartitionShape } from '../../../nemeses/partition/shapes.ts';
-import { majorityOf } from '../../../nemeses/parts/targets.ts';
 import { createRandom } from '../../../src/base/random.ts';
+import { majorityOf } from '../../../src/system/quorum.ts';
 
 const shapes: readonly PartitionShape[] = [
   'halves',

@@ -1,9 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { chooseTargets, majorityOf, minorityOf } from '../../../nemeses/parts/targets.ts';
+import { chooseTargets } from '../../../nemeses/parts/targets.ts';
 import { createRandom } from '../../../src/base/random.ts';
 import type { ClusterView } from '../../../src/faults/vocabulary/cluster-view.ts';
 import type { Target } from '../../../src/runtime/faults.ts';
+import { majorityOf, minorityOf } from '../../../src/system/quorum.ts';
 import { resolveFault } from './support/resolve.ts';
 
 const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'];

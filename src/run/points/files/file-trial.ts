@@ -7,8 +7,11 @@
 import type { FilePoint } from '../../../faults/vocabulary/point.ts';
 import type { NodeId } from '../../../node/types.ts';
 import type { PowerFate } from '../../../runtime/faults.ts';
+import { votersOf } from '../../../system/cluster-map.ts';
+import { toleratedOf } from '../../../system/quorum.ts';
 import { type Statuses, surveyOf } from '../../monitor.ts';
 import { coreOf } from '../../parts.ts';
+import { statusesIn } from '../../topology/group-statuses.ts';
 import type { Driving } from '../explorer.ts';
 import type { Injection, PointSession } from '../session.ts';
 import type { Stepper } from '../stepper.ts';
@@ -126,17 +129,20 @@ export class FileTrial {
       this.#fail(`${nodes.join(', ')} did not respond after a restart`);
   }
 
-  /** Kills the largest minority of the other nodes, so that every quorum contains this one. */
+  /** Kills the largest minority of its group, so that every quorum contains this one. */
   async #dependOn(node: NodeId): Promise<void> {
     const session = this.#session;
     const { system, workload } = session.dependencies;
-    const { monitor } = this.#stepper.live;
+    const { monitor, topology } = this.#stepper.live;
     const all = [...monitor.last.keys()];
-    const { leader } = surveyOf(monitor.last, system);
-    const others = all
+    const group = topology.map.groups.find(({ nodes }) => nodes.includes(node));
+    if (group === undefined) return;
+    const voters = votersOf(group);
+    const { leader } = surveyOf(statusesIn(group, monitor.last), { isReady: () => true });
+    const others = voters
       .filter((other) => other !== node)
       .sort((a, b) => Number(b === leader) - Number(a === leader))
-      .slice(0, Math.floor((all.length - 1) / 2));
+      .slice(0, toleratedOf(voters.length));
     if (others.length === 0 || coreOf(system, session.spec) !== 'majority') return;
     await this.#awaitReady(all);
     if (!this.#isAlive) return;
