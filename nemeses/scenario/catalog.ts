@@ -18,6 +18,7 @@ import {
   WITHOUT_LEADER,
   writes,
 } from './entry.ts';
+import { findScenario } from './targets.ts';
 import { transitions } from './transitions.ts';
 
 export type { LeaderKind, Scenario };
@@ -83,13 +84,15 @@ export const scenarios: readonly Scenario[] = [
       isolateLeader,
       { await: 'time', failovers: 1.5 },
     ],
-    nodesMin: 3,
+    losesQuorum: true,
+    votersMin: 3,
     leaders: WITHOUT_LEADER,
   },
   {
     name: 'all-restart',
     clause: 'all nodes restart at once',
     steps: [writes, { inject: 'kill', on: 'all' }, instant],
+    losesQuorum: true,
     leaders: WITHOUT_LEADER,
   },
   {
@@ -123,7 +126,7 @@ export const scenarios: readonly Scenario[] = [
     name: 'leader-in-minority',
     clause: 'the leader reaches only a minority',
     steps: [{ inject: 'isolate', on: 'leader-side' }, ...failover],
-    nodesMin: 5,
+    votersMin: 5,
   },
   {
     name: 'bridge',
@@ -132,21 +135,21 @@ export const scenarios: readonly Scenario[] = [
       { inject: 'isolate', on: 'minority', from: 'leader-side' },
       { await: 'time', failovers: 2.5 },
     ],
-    nodesMin: 3,
+    votersMin: 3,
     leaders: ANY,
   },
   {
     name: 'quorum-changes',
     clause: 'one quorum acknowledges writes, and another one serves the next reads',
     steps: quorumChanges('isolate'),
-    nodesMin: 3,
+    votersMin: 3,
     leaders: WITHOUT_LEADER,
   },
   {
     name: 'quorum-restarts',
     clause: 'a minority misses writes, and restarts just as another one is killed',
     steps: quorumChanges('kill'),
-    nodesMin: 3,
+    votersMin: 3,
     leaders: WITHOUT_LEADER,
   },
   {
@@ -159,13 +162,13 @@ export const scenarios: readonly Scenario[] = [
       { heal: 'leader-side' },
       ...failover,
     ],
-    nodesMin: 3,
+    votersMin: 3,
   },
   {
     name: 'back-to-first-leader',
     clause: 'an isolated leader is replaced and returns',
     steps: [isolateLeader, ...failover, ...recovery, { promote: 'leader' }],
-    nodesMin: 3,
+    votersMin: 3,
     suitsPair: true,
   },
   {
@@ -180,7 +183,7 @@ export const scenarios: readonly Scenario[] = [
       ...recovery,
       { promote: 'leader' },
     ],
-    nodesMin: 3,
+    votersMin: 3,
     suitsPair: true,
   },
   {
@@ -212,7 +215,7 @@ export const scenarios: readonly Scenario[] = [
       ...recovery,
       { promote: 'leader' },
     ],
-    nodesMin: 3,
+    votersMin: 3,
     suitsPair: true,
   },
   {
@@ -227,7 +230,7 @@ export const scenarios: readonly Scenario[] = [
       { heal: 'others' },
       ...failover,
     ],
-    nodesMin: 1,
+    votersMin: 1,
   },
   {
     name: 'late-node-returns',
@@ -248,7 +251,7 @@ export const scenarios: readonly Scenario[] = [
       { heal: 'successor', only: 'kill' },
       ...failover,
     ],
-    nodesMin: 3,
+    votersMin: 3,
   },
   {
     name: 'restart-after-failover',
@@ -265,7 +268,7 @@ export const scenarios: readonly Scenario[] = [
       { heal: 'others' },
       ...failover,
     ],
-    nodesMin: 3,
+    votersMin: 3,
   },
   {
     name: 'majority-loses-power',
@@ -279,7 +282,7 @@ export const scenarios: readonly Scenario[] = [
       { heal: 'others' },
       ...failover,
     ],
-    nodesMin: 1,
+    votersMin: 1,
     leaders: ANY,
   },
   {
@@ -294,7 +297,7 @@ export const scenarios: readonly Scenario[] = [
       { heal: 'leader' },
       ...failover,
     ],
-    nodesMin: 3,
+    votersMin: 3,
   },
   {
     name: 'leader-clock-jumps',
@@ -338,8 +341,33 @@ export const scenarios: readonly Scenario[] = [
     name: 'node-leaves-in-failover',
     clause: 'a follower is removed during a failover',
     steps: [{ inject: 'remove-node', on: 'follower' }, isolateLeader, ...possibleFailover],
-    nodesMin: 3,
+    votersMin: 3,
     leaders: ANY,
+  },
+];
+
+/** The scenarios that need a gateway, or a group besides the main one. */
+export const besideMain: readonly Scenario[] = [
+  {
+    name: 'leader-unreachable',
+    clause: 'the leader is isolated, also from the gateways',
+    steps: [isolateLeader, { inject: 'isolate', on: 'leader', from: 'gateways' }, ...failover],
+  },
+  {
+    name: 'gateway-restarts',
+    clause: 'a gateway restarts',
+    steps: [writes, { inject: 'kill', on: 'gateways' }, instant],
+    restarts: 'gateway',
+  },
+  {
+    // It stays down until the leases that it has granted have expired.
+    name: 'node-restarts',
+    clause: 'the only voter restarts',
+    steps: [
+      { inject: 'kill', on: 'all' },
+      { await: 'time', failovers: 1.5 },
+    ],
+    restarts: 'group',
   },
 ];
 
@@ -377,7 +405,7 @@ export function suits({ leaders = ['known', 'hidden'] }: Scenario, kind: LeaderK
 }
 
 export function scenarioNamed(name: string): Scenario | undefined {
-  return [...scenarios, ...probes, ...transitions].find((each) => each.name === name);
+  return findScenario([...scenarios, ...besideMain, ...probes, ...transitions], name);
 }
 
 /**

@@ -11,13 +11,20 @@ export interface Scenario {
   readonly clause: string;
   readonly steps: readonly ScenarioStep[];
   /** Default: 2. */
-  readonly nodesMin?: number;
-  /** A shard with one replica suffices despite `nodesMin`, because other shards vote. */
+  readonly votersMin?: number;
+  /** Two members suffice despite `votersMin`, if other nodes elect their leader. */
   readonly suitsPair?: true;
   /** The clusters that it applies to. Default: those with a known or hidden leader. */
   readonly leaders?: readonly LeaderKind[];
   /** It is a plain failover, which can be measured. */
   readonly isRehearsal?: true;
+  /** It only takes the group's quorum away for a while. */
+  readonly losesQuorum?: true;
+  /** It only restarts one gateway, or a group with one voter. */
+  readonly restarts?: 'gateway' | 'group';
+  /** From the target in its name. See `ScenarioParams`. */
+  readonly group?: string;
+  readonly gateway?: string;
 }
 
 export const writes: ScenarioStep = { await: 'writes' };

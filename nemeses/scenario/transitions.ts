@@ -20,7 +20,7 @@ export const crashUnderLoad: Scenario = {
   name: 'race-before-crash',
   clause: 'all nodes crash under load',
   steps: [{ race: 'all' }, ...load, ...load, { inject: 'kill', on: 'all' }, instant, ...recovery],
-  nodesMin: 1,
+  votersMin: 1,
   leaders: ANY,
 };
 
@@ -29,7 +29,7 @@ export const transitions: readonly Scenario[] = [
     name: 'race-under-load',
     clause: 'clients are working',
     steps: [{ race: 'all' }, ...load, ...reveal('all')],
-    nodesMin: 1,
+    votersMin: 1,
     leaders: ANY,
   },
   {

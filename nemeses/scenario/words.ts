@@ -9,6 +9,7 @@ import {
 } from '../../src/faults/vocabulary/scenario.ts';
 import { scenarioNamed } from './catalog.ts';
 import { raceText } from './race-words.ts';
+import { groupText } from './targets.ts';
 
 export const FAULT_TITLES: Readonly<Record<TriggerFault, string>> = {
   power: 'power loss',
@@ -63,15 +64,21 @@ export function eventText({ race, ...point }: EventPoint): string {
   const { event, scenario, hasNoRoles } = point;
   const raced = race && raceText(race);
   if (raced) return `${raced}, when ${eventText(point)}`;
-  if (event === undefined) {
-    const clause = scenarioNamed(scenario)?.clause ?? scenario;
-    return hasNoRoles
-      ? clause.replace(/the leader/g, 'one node').replace(/leader|follower/g, 'node')
-      : clause;
-  }
+  if (event === undefined) return scenarioText(scenario, !hasNoRoles);
   const [source, text] = splitEvent(event);
   if (source === 'becomes') return `becoming \`${text}\``;
   return source === 'moment' ? `the moment \`${text}\`` : `\`${text}\``;
+}
+
+function scenarioText(name: string, hasRoles: boolean): string {
+  const scenario = scenarioNamed(name);
+  if (scenario === undefined) return name;
+  if (scenario.gateway !== undefined) return `the gateway ${scenario.gateway} restarts`;
+  const clause = hasRoles
+    ? scenario.clause
+    : scenario.clause.replace(/the leader/g, 'one node').replace(/leader|follower/g, 'node');
+  const group = groupText(scenario);
+  return group === undefined ? clause : `${clause} in ${group}`;
 }
 
 /** A clause that follows "if". */

@@ -34,7 +34,7 @@ export function sweepJobs(
   { clusterJobs, clusterCells }: ClusterLimit,
   registry: Registry,
 ): SweepContext['jobs'] {
-  if (!wantsEvents(chooseParts(sweep.request, registry), spec, sweep.points)) return 1;
+  if (!wantsEvents(chooseParts(sweep.request, registry), spec, sweep)) return 1;
   return clusterJobs === null ? undefined : Math.max(1, Math.floor(clusterJobs / clusterCells));
 }
 

@@ -10,7 +10,8 @@ import type { RunSpec } from '../run/types.ts';
 import type { Capabilities } from '../runtime/types.ts';
 import type { Chosen } from '../spec/choose-parts.ts';
 import { nodeNames } from '../system/node-names.ts';
-import { isReplicated, type PlannedEvents, planEvents } from './events/plan-events.ts';
+import { isReplicated } from '../system/replication.ts';
+import { hasActions, type PlannedEvents, planEvents } from './events/plan-events.ts';
 import { namesOnlyScenarios } from './events/scenario-points.ts';
 import { includesCore } from './required-levels.ts';
 import type { SweepResults, SweepWarning } from './types.ts';
@@ -21,6 +22,10 @@ const STEP_LEVELS: readonly SweepLevel[] = ['equivalent', 'second-faults', 'star
 const EVENT_SETTINGS = ['nemesis', 'rate', 'concurrency'] as const;
 const NO_EVENTS =
   'events were not swept, because this system is not known to be replicated, or no scenario applies to it; --points events requests them';
+const NO_SCENARIOS: SweepWarning = {
+  code: 'no-failover',
+  text: 'this sweep has no scenarios for the groups; run another one with --level scenarios',
+};
 const NO_FILES =
   'files were not swept, because no service but a stock database has a volume; add --points calls,files to sweep them';
 const ONLY_REQUESTS =
@@ -102,7 +107,8 @@ export function chooseKinds(request: KindRequest): SweptKinds {
   if (
     events === undefined &&
     request.stored === null &&
-    (isAll || wantsEvents(chosen, spec, points))
+    system.groups === undefined &&
+    (isAll || wantsEvents(chosen, spec, selection))
   )
     notes.push(NO_EVENTS);
   return {
@@ -112,6 +118,7 @@ export function chooseKinds(request: KindRequest): SweptKinds {
       ...(wantedEvents?.warnings ?? []),
       ...(events?.races?.warnings ?? []),
       ...unswept,
+      ...(system.groups && !events ? [NO_SCENARIOS] : []),
     ],
     notes: [...notes, ...(skipsFiles ? [NO_FILES] : []), ...(events?.notes ?? [])],
   };
@@ -157,9 +164,20 @@ export function withStepLevels(
 export function wantsEvents(
   chosen: Chosen,
   spec: RunSpec,
-  points: PointSelection['points'],
+  { points, levels }: Pick<PointSelection, 'points' | 'levels'>,
 ): boolean {
-  return areAllKinds(points) ? isReplicated(chosen, spec) : points?.includes('events') === true;
+  if (!areAllKinds(points)) return points?.includes('events') === true;
+  if (!isReplicated(chosen.system, nodeNames(spec), spec.options)) return false;
+  return !includesCore({ levels }) || !hasCallsAsCore(chosen, spec);
+}
+
+/** An application keeps its sweep of calls, whatever its config says about its database. */
+function hasCallsAsCore(chosen: Chosen, spec: RunSpec): boolean {
+  const { system } = chosen;
+  if (system.groups !== undefined) return hasActions(chosen) && hasServers(system);
+  if (!system.recovery || !(system.recovery.isApplication || hasActions(chosen))) return false;
+  const { topology, automaticFailover, ...recovery } = system.recovery;
+  return !isReplicated({ ...system, recovery }, nodeNames(spec), spec.options);
 }
 
 /** This means those that apply. */
@@ -174,7 +192,7 @@ function eventsOf({
   stored,
   selection: { points, levels },
 }: KindRequest): PlannedEvents | undefined {
-  const isWanted = wantsEvents(chosen, spec, points);
+  const isWanted = wantsEvents(chosen, spec, { points, levels });
   if (!(stored === null ? isWanted : stored.resume?.hasEvents)) return undefined;
   return planEvents(chosen, spec, capabilities, levels);
 }
@@ -194,16 +212,21 @@ function requireScenarios(
   if (usesFootprints(system, workload))
     throw refusal('a sweep without checks has no scenarios', 'use --level core');
   if (stored !== null) throw refusal('the resumed sweep has no scenarios', 'start a new sweep');
-  if (wantsEvents(chosen, spec, selection.points))
+  if (wantsEvents(chosen, spec, selection))
     throw refusal(
       `no scenario applies to ${system.name} and its nemeses`,
       'scenarios need one of the nemeses partition, kill and pause',
     );
   if (!areAllKinds(selection.points))
     throw refusal('--points excludes the scenarios', 'use --points events');
+  if (wantsEvents(chosen, spec, { levels: [level] }))
+    throw refusal(
+      "it cannot be combined with an application's other levels",
+      `run one sweep with only --level ${level}, and another one for the calls`,
+    );
   throw refusal(
     `${system.name} has no scenarios, because it is not known to be replicated`,
-    'use --level core; if it is a cluster, add --points events',
+    'use --level core; if some nodes replicate data, list them under `groups` in the config',
   );
 }
 

@@ -15,7 +15,7 @@ import type { RunObserver } from '../run/types.ts';
 import { sweepGap } from '../verdict/assess/gaps.ts';
 import { STEP_POLICY } from '../verdict/assess/policy.ts';
 import { keepGaps } from '../verdict/assess/replacement.ts';
-import { discoverCluster } from './events/discover-cluster.ts';
+import { discoverCluster, resumeCluster } from './events/discover-cluster.ts';
 import type { SweepState } from './state.ts';
 import type { FinishedRun } from './sweep-runs.ts';
 
@@ -26,7 +26,7 @@ const DISCOVERY_MS = 3_600_000;
 export async function discover(state: SweepState): Promise<void> {
   const { sweep, levels, runs } = state;
   if (sweep.events !== undefined) {
-    if (state.cluster !== undefined) return;
+    if (state.cluster !== undefined) return resumeCluster(state, sweep.events);
     levels.unsearched = sweep.kinds.length === 0 ? [] : ['startup', ...sweep.kinds];
     return discoverCluster(state, sweep.events);
   }

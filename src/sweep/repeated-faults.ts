@@ -3,6 +3,7 @@
 
 import { RESTART } from '../../checkers/restart.ts';
 import { scenarioNamed } from '../../nemeses/scenario/catalog.ts';
+import { hasTarget } from '../../nemeses/scenario/targets.ts';
 import { FAULT_NOUNS } from '../../nemeses/scenario/words.ts';
 import { type PointEffect, type PointFault, triggerOf } from '../faults/vocabulary/point.ts';
 import type { StepFault } from '../faults/vocabulary/scenario.ts';
@@ -34,7 +35,8 @@ export function needsRestartAfter(kind: StepFault, { point, effect }: PointFault
   // The first start may end before it has written the file that the violation needs.
   if (point.kind !== 'events')
     return effect.startsWith(`${kind}-`) && point.kind === 'files' && point.phase !== 'start';
-  if (point.phase === 'race') return false;
+  // Another group may run other software.
+  if (point.phase === 'race' || hasTarget(point.scenario)) return false;
   if (point.phase === 'event') return triggerOf(effect)?.inject === kind;
   return (scenarioNamed(point.scenario)?.steps ?? []).some(
     (step) => 'inject' in step && step.inject === kind && ['others', 'all'].includes(step.on),

@@ -11,11 +11,13 @@ import { writeRunFile } from '../run/stored-run.ts';
 import type { RunSpec } from '../run/types.ts';
 import { unreachedWarning } from '../run/warnings.ts';
 import { obstaclesOfControl } from '../verdict/assess/discovery.ts';
+import { lacksFailover, withRecurrence } from '../verdict/assess/failover.ts';
 import { CheckerVerdicts } from './checker-verdicts.ts';
 import { Costs } from './costs.ts';
 import { Decisions } from './decisions.ts';
 import type { ClusterFacts } from './events/cluster-facts.ts';
 import { resumedCluster, resumedPoints } from './events/resumed-cluster.ts';
+import { untestedFailovers } from './events/untested-failovers.ts';
 import { FootprintFindings } from './footprint-findings.ts';
 import { Gaps, reasonsOf } from './gaps.ts';
 import { Ledger, type Trial, wasInjected } from './ledger.ts';
@@ -73,7 +75,9 @@ export class SweepState {
   cluster: ClusterFacts | undefined;
   /** The run that measured a failover, until it has been counted as its scenario's first turn. */
   rehearsal: FinishedRun | undefined;
-  /** Why that search did not succeed. */
+  /** The name of the first run that lacked a promised failover. */
+  missedFailoverIn: string | undefined;
+  /** Why the search for points did not succeed. */
   obstacles: readonly SweepGap[] = [];
   failure: { readonly error: unknown } | null = null;
   readonly sweep: PlannedSweep;
@@ -98,6 +102,7 @@ export class SweepState {
     setMaxListeners(0, this.signal);
     this.learned = stored?.resume?.learned as Learned | undefined;
     this.cluster = stored ? resumedCluster(stored, selection) : undefined;
+    this.missedFailoverIn = stored?.resume?.missedFailoverIn;
     this.regressions = new Map(stored?.regressions?.map((each) => [each.name, each]));
     this.gaps = new Gaps(stored);
     this.notes = new Set([...notes, ...(stored?.notes ?? [])]);
@@ -311,6 +316,21 @@ export class SweepState {
     return this.#footprints;
   }
 
+  /** Returns the run, whose reason says so if an earlier run lacked a promised failover too. */
+  noteMissingFailover(run: FinishedRun): FinishedRun {
+    if (!lacksFailover(run.results)) return run;
+    if (this.missedFailoverIn !== undefined) return withRecurrence(run, this.missedFailoverIn);
+    this.missedFailoverIn = run.name;
+    const text = `a promised failover did not happen in ${run.name}; it counts only if that recurs on a fresh cluster`;
+    this.notes.add(text);
+    this.#observer.warning?.(text);
+    return run;
+  }
+
+  announceMap(): void {
+    if (this.cluster?.map) this.#observer.cluster?.(this.cluster.map);
+  }
+
   announceLevels(): void {
     this.#observer.levels?.(this.levels.results);
   }
@@ -434,6 +454,7 @@ export class SweepState {
       ...(others.length > 0 && { otherViolations: others }),
       ...(this.regressions.size > 0 && { regressions: [...this.regressions.values()] }),
       ...(nemesis && { nemesis }),
+      ...(this.cluster?.map && { cluster: this.cluster.map }),
       ...(footprints && { footprints }),
       ...(this.races && { rareFunctions: this.races.coverage }),
       warnings: this.warnings.all,
@@ -449,6 +470,7 @@ export class SweepState {
         software: this.sweep.software,
         learned,
         ...(this.sweep.events && { hasEvents: true, cluster: this.cluster }),
+        missedFailoverIn: this.missedFailoverIn,
         races: this.races?.facts,
         usesSnapshot: runs.hasSnapshot,
         reasons: reasonsOf(this.gaps.lasting),
@@ -512,6 +534,7 @@ export class SweepState {
         ...this.ledger.unmatched.map((flag) => `no point matches ${flag}`),
         ...this.ledger.untestedFlags.map((flag) => `no fault that matches ${flag} was injected`),
         ...this.levels.gaps,
+        ...untestedFailovers(this),
         ...(this.races?.gaps ?? []),
       ];
     if (this.ledger.points.length === 0) return ['no point was seen, so nothing was tested'];

@@ -145,9 +145,28 @@ const sighting = object({
   afterMs: time,
   hasLeader: flag,
 });
+const group = object(
+  { name: text, nodes: list(text) },
+  {
+    voters: list(text),
+    witnesses: list(text),
+    electedBy: text,
+    topology: text,
+    automaticFailover: flag,
+    leader: text,
+    isShard: flag,
+  },
+);
+const map = object({
+  groups: list(group),
+  gateways: list(text),
+  bystanders: list(text),
+  isDeclared: flag,
+});
 const cluster = object(
   { hasLeader: flag, startMs: time, turns: record(whole) },
   {
+    map,
     failoverMs: positive,
     topology: object({ kind: text, source: text }),
     unreached: record(text),
@@ -234,6 +253,7 @@ export const sweepSchema: JsonObject = {
           estimatedMs: time,
         }),
       ),
+      cluster: map,
       nemesis: list(text),
       gaps: list(gap),
       otherViolations: list(object({ signature: text, text }, occurrences)),
@@ -269,6 +289,7 @@ export const sweepSchema: JsonObject = {
             learned,
             hasEvents: flag,
             cluster,
+            missedFailoverIn: run,
             races,
             usesSnapshot: flag,
             gaps: list(gap),

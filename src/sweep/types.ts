@@ -15,6 +15,7 @@ import type { SweepLevel } from '../run/points/types.ts';
 import type { DoubtCause, RunWarning } from '../run/types.ts';
 import type { RuntimeName } from '../runtime/types.ts';
 import type { StoredSoftware } from '../software/types.ts';
+import type { ClusterMap } from '../system/cluster-map.ts';
 import type { ReasonCode } from '../verdict/reasons.ts';
 
 export type { Damage, SkippedWrite, SweepLevel, UntestedWrite };
@@ -221,6 +222,8 @@ export interface SweepResults {
   readonly runtime: RuntimeName;
   readonly seed: number;
   readonly selection: Pick<SweepSettings, 'points' | 'only' | 'shard' | 'levels'>;
+  /** The map of the first cluster of a sweep of scenarios. Absent for bundled systems. */
+  readonly cluster?: ClusterMap;
   /** With the level `races`: how many it has learned, and in how many it has held a thread. */
   readonly rareFunctions?: { readonly learned: number; readonly delayed: number };
   /** Set if the user restricted the sweep to these nemeses. */
@@ -261,6 +264,7 @@ export interface SweepResults {
     readonly learned?: object | undefined;
     readonly hasEvents?: boolean;
     readonly cluster?: object | undefined;
+    readonly missedFailoverIn?: string | undefined;
     readonly races?: object | undefined;
     readonly usesSnapshot?: boolean;
     readonly reasons: readonly string[];
@@ -292,6 +296,8 @@ export interface SweepProgress {
 export interface SweepObserver {
   /** Called many times a second. */
   progress?(progress: SweepProgress): void;
+  /** Called once, if the sweep has a map of its cluster. */
+  cluster?(map: ClusterMap): void;
   /** Called after the search for points, and before each further set of levels. */
   levels?(levels: readonly LevelResult[]): void;
   /** Called as soon as a check stays broken after a fault, before its confirmation. */

@@ -4,6 +4,7 @@ import { FOOTPRINTS } from '../../checkers/footprints/reading.ts';
 import type { Finding as FootprintFinding } from '../../checkers/footprints/types.ts';
 import { PANIC } from '../../checkers/panic.ts';
 import { stepFaultRecords } from '../../nemeses/scenario/step-faults.ts';
+import { joinName, splitName } from '../../nemeses/scenario/targets.ts';
 import { eventFaultText, FAULT_NOUNS } from '../../nemeses/scenario/words.ts';
 import { objectIn } from '../base/json.ts';
 import { count } from '../base/text.ts';
@@ -355,11 +356,11 @@ export function distinctFirst({
   return [...new Set([...distinct, ...similar])];
 }
 
-/** Scenarios are alike if they do the same to the nodes' state, and events if they share a scenario. */
+/** Scenarios are alike if they do the same to one group's state, and events if they share a scenario. */
 function familyOf(point: EventPoint): string {
   if (point.phase !== 'scenario') return point.scenario;
   const lasting = faultsOfScenario(point).filter(
     (name) => stepFaultRecords[name].stops ?? stepFaultRecords[name].needsOwnCluster,
   );
-  return [...new Set(lasting)].join();
+  return joinName([...new Set(lasting)].join(), splitName(point.scenario).target);
 }

@@ -3,6 +3,7 @@
 
 import { assessConfirmation } from './assess/confirmation.ts';
 import { assessExploration, signaturesOfFaults } from './assess/exploration.ts';
+import { withoutMissingFailover } from './assess/failover.ts';
 import type { TrialPolicy } from './assess/policy.ts';
 import { keepGaps } from './assess/replacement.ts';
 import { assessScenarios } from './assess/scenarios.ts';
@@ -18,7 +19,9 @@ export function assess(
   if (decisions.some(({ kind }) => kind === 'find-cause')) return decisions;
   const signatures = run.kind === 'exploration' ? signaturesOfFaults(run) : run.signatures;
   const isFinal = decisions.some(({ kind }) => kind === 'violated');
-  return [...decisions, ...keepGaps({ ...run, signatures }, policy, isFinal)];
+  const kept =
+    run.kind === 'scenarios' && run.isFirstWithoutFailover ? withoutMissingFailover(run) : run;
+  return [...decisions, ...keepGaps({ ...kept, signatures }, policy, isFinal)];
 }
 
 function assessFaults(

@@ -93,7 +93,7 @@ function workOfSweep(
   const ofEvents = Object.entries({ nemeses: nemesis, rate, concurrency }).flatMap(
     ([name, value]) => (value === undefined ? [] : name),
   );
-  if (ofEvents.length > 0 && !wantsEvents(chosen, spec, sweep.points)) {
+  if (ofEvents.length > 0 && !wantsEvents(chosen, spec, sweep)) {
     throw new UsageError({
       message: `only a sweep of events supports ${ofEvents.join(', ')}`,
       hint: 'remove these settings, or add events to points',

@@ -5,6 +5,7 @@ import { count, formatNumber } from '../../base/text.ts';
 import { span } from '../../report/line.ts';
 import { levelSize } from '../../sweep/coverage-limits.ts';
 import type { SweepObserver, SweepProgress } from '../../sweep/types.ts';
+import { describeMap } from '../../system/cluster-map.ts';
 import { type Standing, showWork } from '../long-work.ts';
 import type { Output } from '../output.ts';
 
@@ -40,6 +41,7 @@ export function startSweepView(output: Output, clock: Clock = createRealClock())
     progress: (progress) => {
       latest = progress;
     },
+    cluster: (map) => output.progress([span('dim', 'cluster'), `  ${describeMap(map)}`]),
     levels: (levels) => {
       for (const each of levels) {
         if (each.faults === null && each.estimatedMs === 0) continue;

@@ -7,6 +7,7 @@ import { otherIdsOf } from '../../sweep/outcome.ts';
 import { PointLabels } from '../../sweep/point-labels.ts';
 import { isResumable } from '../../sweep/resumable.ts';
 import type { SweepViolation } from '../../sweep/types.ts';
+import { describeMap } from '../../system/cluster-map.ts';
 import { idOf } from '../../verdict/outcome.ts';
 import { siteText } from '../call-sites.ts';
 import { limitsSuffix, suggestedEntries } from '../gate.ts';
@@ -107,6 +108,7 @@ function summarySection(sweep: LinkedSweep): Markup {
   return markup`<section class="story" aria-label="Summary">
 <p class="lead">${coverageText(results)}.</p>
 <dl class="account">${[
+    results.cluster !== undefined && entry('Cluster', [describeMap(results.cluster)]),
     verdicts.length > 0 && entry('Checkers', [verdicts]),
     contents.length > 1 && entry('Violations', contents),
     entry('Scope', findingSummaries(sweep)),

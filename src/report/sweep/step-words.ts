@@ -1,6 +1,7 @@
 // The steps of a scenario as instructions that a person can follow.
-
+import { scenarioNamed } from '../../../nemeses/scenario/catalog.ts';
 import { raceText } from '../../../nemeses/scenario/race-words.ts';
+import { groupText } from '../../../nemeses/scenario/targets.ts';
 import { eventText, INJECTIONS, subjectText } from '../../../nemeses/scenario/words.ts';
 import type { EventPoint } from '../../faults/vocabulary/point.ts';
 import type { RaceParams } from '../../faults/vocabulary/race.ts';
@@ -13,7 +14,7 @@ import type {
 } from '../../faults/vocabulary/scenario.ts';
 
 export interface StepList {
-  /** Introduces the steps that follow an event. */
+  /** Names the target of the steps, or the event that they follow. */
   readonly lead?: string;
   readonly steps: readonly string[];
 }
@@ -33,6 +34,7 @@ const NODES: Readonly<Record<CastRole, readonly [withRoles: string, without?: st
   all: ['all nodes'],
   successor: ['the new leader', 'the second node'],
   there: ["the event's node"],
+  gateways: ['the gateways'],
 };
 
 /** Every scenario ends like this, although its plan does not say so. */
@@ -51,6 +53,10 @@ export function stepLists(
     ),
     LAST_STEP,
   ];
+  const scenario = scenarioNamed(point.scenario);
+  const part = scenario && (scenario.gateway ?? groupText(scenario));
+  if (part !== undefined)
+    return [{ lead: `These steps target only ${part}:`, steps: texts(steps) }];
   if (trigger === undefined || point.phase === 'scenario') return [{ steps: texts(steps) }];
   const target = trigger.on === 'there' ? nodesText('there', hasRoles) : 'the current leader';
   return [

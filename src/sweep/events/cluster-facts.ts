@@ -2,11 +2,15 @@
 
 import type { EventPoint } from '../../faults/vocabulary/point.ts';
 import type { ScenarioRecord } from '../../faults/vocabulary/scenario.ts';
+import type { ClusterMap } from '../../system/cluster-map.ts';
 import type { Topology } from '../../system/topology.ts';
 import type { ScenarioSightings } from './learn-events.ts';
 import { isWholeScenario } from './scenario-points.ts';
 
 export interface ClusterFacts {
+  /** That of the first cluster. Absent for bundled systems, and in sweeps before version 0.6. */
+  readonly map?: ClusterMap;
+  /** This field and the next two describe the main group. */
   readonly hasLeader: boolean;
   /** That of the first cluster, which the later ones must share. */
   readonly topology?: Pick<Topology, 'kind' | 'source'>;
@@ -41,7 +45,7 @@ export function whyUnreached(
   const reason = isWholeScenario(point) ? record?.unmet?.reason : undefined;
   if (point.phase !== 'scenario' || turn === 0) return reason;
   const earlier = cluster?.unreached?.[point.scenario];
-  return cluster?.hasLeader ? earlier && reason : (earlier ?? reason);
+  return point.hasNoRoles ? (earlier ?? reason) : earlier && reason;
 }
 
 export function unreachedAfter(

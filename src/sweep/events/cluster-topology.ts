@@ -1,64 +1,119 @@
-// Chooses the scenarios for the topology of a sweep's first cluster, and reports that topology.
+// Reports the map of a sweep's first cluster, and chooses the scenarios for its groups and gateways.
 
-import { type Scenario, scenarioNamed, suits } from '../../../nemeses/scenario/catalog.ts';
+import { type Scenario, suits } from '../../../nemeses/scenario/catalog.ts';
+import { joinName } from '../../../nemeses/scenario/targets.ts';
 import { count, sentenceList } from '../../base/text.ts';
-import type { NodeId } from '../../node/types.ts';
 import type { RunResults } from '../../run/types.ts';
-import { nodeNames } from '../../system/node-names.ts';
+import { type ClusterMap, type Group, votersOf } from '../../system/cluster-map.ts';
 import { describeTopology } from '../../system/topology.ts';
+import { includesCore } from '../required-levels.ts';
 import type { SweepState } from '../state.ts';
 import type { ClusterFacts } from './cluster-facts.ts';
+import { fitsGroup, isLeaderless, mainGroup, targetOf } from './cluster-groups.ts';
+import type { PlannedEvents } from './plan-events.ts';
+import { needsOwnCluster } from './scenario-points.ts';
 
 const TURNS =
   'no single node reported that it leads, so the nodes take turns in place of roles, and no failover was measured';
+/** Shards run the same code. The scenarios of this many take about a third as long as the main group's. */
+const OTHER_SHARDS_MAX = 4;
 
-/** Call it once `state.cluster` is set. Returns the scenarios that apply. */
+/** Call it once `state.cluster` is set. Returns the names of the main group's scenarios. */
 export function adoptTopology(
   state: SweepState,
-  { topology, warnings = [] }: RunResults,
+  { topology, cluster: map, warnings = [] }: RunResults,
   scenarios: readonly Scenario[],
-): readonly Scenario[] {
-  const cluster = state.cluster as ClusterFacts;
-  if (topology !== undefined) {
-    state.cluster = { ...cluster, topology: { kind: topology.kind, source: topology.source } };
-    state.notes.add(`topology: ${describeTopology(topology)}`);
-  }
+): readonly string[] {
+  const cluster: ClusterFacts = {
+    ...(state.cluster as ClusterFacts),
+    ...(topology && { topology: { kind: topology.kind, source: topology.source } }),
+    ...(map !== undefined && map.groups.length > 0 && { map }),
+  };
+  state.cluster = cluster;
+  if (topology !== undefined) state.notes.add(`topology: ${describeTopology(topology)}`);
   for (const warning of warnings)
     if (warning.code === 'topology-unknown') state.warnings.add(warning);
-  if (!cluster.hasLeader) {
-    if (topology?.source !== 'config') state.notes.add(TURNS);
-    else if (topology.group !== undefined) return forGroup(state, topology.group, scenarios);
-    return scenarios;
-  }
-  const led = scenarios.filter((scenario) => suits(scenario, 'known'));
-  const size = topology?.kind === 'sharded' ? topology.group?.length : undefined;
-  if (size === undefined) return led;
-  const omitted = led.filter((scenario) => !suitsShard(scenario, size));
-  const text = `the scenarios apply to a shard of ${count(size, 'node')}, which is too small for ${sentenceList(omitted.map(({ name }) => name))}`;
+  if (!cluster.hasLeader && !isLeaderless(cluster)) state.notes.add(TURNS);
+  const group = mainGroup(map, state.sweep.planned.spec);
+  const suited = scenarios.filter((scenario) => !cluster.hasLeader || suits(scenario, 'known'));
+  const omitted = suited.filter((scenario) => map !== undefined && !fitsGroup(scenario, group));
+  const text = `the scenarios apply to a ${group.isShard ? 'shard' : 'group'} of ${count(votersOf(group).length, 'voter')}, which is too small for ${sentenceList(omitted.map(({ name }) => name))}`;
   if (omitted.length > 0) state.notes.add(text);
-  return led.filter((scenario) => !omitted.includes(scenario));
+  return suited.flatMap((scenario) => (omitted.includes(scenario) ? [] : scenario.name));
 }
 
-/** For a leaderless cluster in which only some nodes form the quorums. */
-function forGroup(
-  { sweep, warnings }: SweepState,
-  group: readonly NodeId[],
-  scenarios: readonly Scenario[],
+/** The names of the scenarios for the other groups and the gateways. Adds a limit for the rest of the map. */
+export function adoptOtherParts(state: SweepState, events: PlannedEvents): readonly string[] {
+  const { cluster, sweep } = state;
+  const map = cluster?.map;
+  if (map === undefined) return [];
+  const leaveOut = (names: readonly string[], why: string, subject = sentenceList(names)): void => {
+    const text = `no scenario targets ${subject}: ${why}`;
+    if (names.length > 0) state.warnings.add({ code: 'service-untested', text, subject });
+  };
+  const aim = (scenarios: readonly Scenario[], target: string): readonly string[] => {
+    if (scenarios.length === 0)
+      leaveOut([target], 'the sweep lacks a suitable nemesis, such as kill');
+    return scenarios.map(({ name }) => joinName(name, target));
+  };
+  const surplus = surplusShards(map);
+  leaveOut(map.bystanders, 'a node in no group gets no fault; to include it, list it in `groups`');
+  leaveOut(
+    surplus.map(({ name }) => name),
+    `a sweep tests the busiest shard and ${OTHER_SHARDS_MAX} others`,
+    count(surplus.length, 'further shard'),
+  );
+  const { catalog, besideMain } = events;
+  const ofGroup = (group: Group): readonly Scenario[] =>
+    votersOf(group).length === 1
+      ? besideMain.filter(({ restarts }) => restarts === 'group')
+      : scenariosOfGroup(group, catalog, includesCore(sweep.selection));
+  const ofGateway = besideMain.filter(({ restarts }) => restarts === 'gateway');
+  const main = mainGroup(map, sweep.planned.spec);
+  return [
+    ...map.groups
+      .filter((group) => group !== main && !surplus.includes(group))
+      .flatMap((group) => aim(ofGroup(group), targetOf(group, map))),
+    ...map.gateways.flatMap((gateway) => aim(ofGateway, gateway)),
+    ...besideMain
+      .filter((each) => !each.restarts && map.gateways.length > 0 && fitsGroup(each, main))
+      .map(({ name }) => name),
+  ];
+}
+
+/** Sorted, so that each sweep of the same cluster chooses the same shards. */
+function surplusShards(map: ClusterMap): readonly Group[] {
+  return map.groups
+    .slice(1)
+    .filter(({ isShard }) => isShard)
+    .sort((a, b) => targetOf(a, map).localeCompare(targetOf(b, map), 'en', { numeric: true }))
+    .slice(OTHER_SHARDS_MAX);
+}
+
+function scenariosOfGroup(
+  group: Group,
+  catalog: readonly Scenario[],
+  isCore: boolean,
 ): readonly Scenario[] {
-  const subject = sentenceList(nodeNames(sweep.planned.spec).filter((id) => !group.includes(id)));
-  const text = `the scenarios target only ${sentenceList(group)}; to include ${subject}, remove topology: leaderless`;
-  warnings.add({ code: 'service-untested', text, subject });
-  return scenarios.filter(({ nodesMin = 2 }) => group.length >= nodesMin);
+  const fitting = catalog.filter((scenario) => fitsGroup(scenario, group));
+  // Both are isolations if the sweep may partition.
+  const basic = [
+    fitting.find(({ isRehearsal }) => isRehearsal),
+    fitting.find(({ losesQuorum }) => losesQuorum),
+  ];
+  const isFurther = (scenario: Scenario): boolean =>
+    scenario.isRehearsal ??
+    // The busiest shard has the long scenarios on behalf of the others.
+    (!group.isShard &&
+      suits(scenario, group.leader ? 'known' : 'none') &&
+      !needsMainGroup(scenario));
+  return fitting.filter((scenario) => basic.includes(scenario) || (isCore && isFurther(scenario)));
 }
 
-/** Whether a scenario must target each node in turn, because any of them could be a leader. */
-export function seeksHiddenLeader(cluster: ClusterFacts | undefined, name: string): boolean {
-  const scenario = scenarioNamed(name);
-  const mayHide = !cluster?.hasLeader && cluster?.topology?.source !== 'config';
-  return mayHide && scenario !== undefined && suits(scenario, 'known');
-}
-
-/** A primary without a replica must still keep its data when it is disturbed. */
-function suitsShard({ nodesMin = 2, suitsPair, isRehearsal }: Scenario, size: number): boolean {
-  return size >= (suitsPair ? 2 : nodesMin) || isRehearsal === true;
+/** The load causes snapshots only there, and the config's disks, clocks and members describe that group. */
+function needsMainGroup({ name, steps }: Scenario): boolean {
+  return (
+    needsOwnCluster({ scenario: name }) ||
+    steps.some((step) => 'await' in step && step.await === 'snapshot')
+  );
 }

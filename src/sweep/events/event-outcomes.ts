@@ -2,6 +2,7 @@
 // which violations are examined.
 
 import { stepFaultRecords } from '../../../nemeses/scenario/step-faults.ts';
+import { hasTarget } from '../../../nemeses/scenario/targets.ts';
 import { triggerOf } from '../../faults/vocabulary/point.ts';
 import {
   type ScenarioRecord,
@@ -17,23 +18,17 @@ import type { Finding } from '../../verdict/outcome.ts';
 import { idOf } from '../../verdict/outcome.ts';
 import { PARTS } from '../races/narrow-race.ts';
 import { needsRestartAfter, preventsRestart } from '../repeated-faults.ts';
-import { isScenarioLevel } from '../required-levels.ts';
 import type { SweepState } from '../state.ts';
 import type { FinishedRun } from '../sweep-runs.ts';
 import { faultsOf } from '../violations.ts';
 import { unreachedAfter, whyUnreached } from './cluster-facts.ts';
-import { seeksHiddenLeader } from './cluster-topology.ts';
+import { hasLeaderIn, turnsOf } from './cluster-groups.ts';
 import type { EventFault, EventTask } from './event-runs.ts';
 import { hasSeveralElections, Repetitions } from './repetitions.ts';
 import { faultsOfScenario, needsOwnCluster } from './scenario-points.ts';
 import { mainFindingsOf, symptomOf } from './symptoms.ts';
 import { TriggerSearch } from './trigger-search.ts';
 
-/**
- * In `core`, a scenario runs on up to this many clusters, or without roles once for each node. An
- * event must occur on two clusters to be learned.
- */
-const TURNS = 2;
 /** Greater than any number of turns or misses. */
 const RACE_RANK = 1_000;
 
@@ -153,24 +148,22 @@ export class EventOutcomes {
   }
 
   #describe(run: FinishedRun, tasks: readonly EventTask[]): ScenarioRun {
-    const { cluster, sweep } = this.#state;
-    const expectsLeader = cluster?.hasLeader === true;
-    const isOnce = isScenarioLevel(sweep.selection);
-    const turnsOf = ({ point }: EventTask): number => {
-      if (isOnce && !seeksHiddenLeader(cluster, point.scenario)) return 1;
-      return Math.max(isOnce ? 1 : TURNS, expectsLeader ? 0 : sweep.planned.spec.nodes);
-    };
+    const state = this.#state;
+    const { cluster } = state;
+    const noted = state.noteMissingFailover(run);
     return {
-      ...run,
+      ...noted,
+      isFirstWithoutFailover: run.name === state.missedFailoverIn,
       kind: 'scenarios',
       planned: tasks.map((task, index) => ({
         fault: keyOf(task),
         isAtMoment: splitEvent(task.point.event ?? '')[0] === 'moment',
         unreached: whyUnreached(cluster, task, run.results.scenarios?.[index]),
-        hasMoreTurns: task.point.phase === 'scenario' && task.turn + 1 < turnsOf(task),
+        hasMoreTurns:
+          task.point.phase === 'scenario' && task.turn + 1 < turnsOf(state, task.point.scenario),
+        expectsLeader: hasLeaderIn(cluster, task.point.scenario),
       })),
       injected: faultsOf(run).map(keyOf),
-      expectsLeader,
       topology: cluster?.topology,
       isRequested: this.#isRequested,
     };
@@ -211,10 +204,13 @@ export class EventOutcomes {
       isLearned: false,
       unreached: unreachedAfter(cluster, task, record),
       turns: { ...turns, [scenario]: task.turn + 1 },
-      sightings: sightings && {
-        ...sightings,
-        [scenario]: [...(sightings[scenario] ?? []), events.map((each) => ({ ...each, run }))],
-      },
+      // The roles of events are those of the main group.
+      sightings: hasTarget(scenario)
+        ? sightings
+        : sightings && {
+            ...sightings,
+            [scenario]: [...(sightings[scenario] ?? []), events.map((each) => ({ ...each, run }))],
+          },
     };
   }
 
@@ -222,6 +218,7 @@ export class EventOutcomes {
     const state = this.#state;
     const isOfPower =
       point.phase === 'scenario' &&
+      !hasTarget(point.scenario) &&
       !needsOwnCluster(point) &&
       faultsOfScenario(point).includes('power');
     if (isOfPower && state.cluster) state.cluster = { ...state.cluster, storesNothing: true };

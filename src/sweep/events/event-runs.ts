@@ -18,6 +18,7 @@ import type { SweepState } from '../state.ts';
 import type { FinishedRun, RunOptions } from '../sweep-runs.ts';
 import type { SweepRun } from '../types.ts';
 import { RUN_LENGTH, totalLength } from './batches.ts';
+import { hasLeaderIn } from './cluster-groups.ts';
 import { type PlannedEvents, plannedScenario, withPossiblePromotions } from './plan-events.ts';
 import { scenarioPoint } from './scenario-points.ts';
 
@@ -116,7 +117,7 @@ function paramsOf(task: EventTask, { sweep, cluster, ledger }: SweepState): Scen
   const failoverMs = cluster?.failoverMs;
   const { scenario: name, race } = task.point;
   const trigger = triggerFor(task, events);
-  const steps = (plannedScenario(events, name) ?? scenarioNamed(name))?.steps ?? [];
+  const { steps = [], group, gateway } = plannedScenario(events, name) ?? scenarioNamed(name) ?? {};
   // A survey learns the files at which to run the operations.
   const surveysFiles =
     ledger.isSurvey(task.point.id) && !race?.operation && events.races?.operations.length !== 0;
@@ -128,9 +129,11 @@ function paramsOf(task: EventTask, { sweep, cluster, ledger }: SweepState): Scen
   const needsFiles = race ? surveysFiles : awaitsSnapshot || usesFileEvents;
   return {
     name,
+    ...(group !== undefined && { group }),
+    ...(gateway !== undefined && { gateway }),
     turn: task.turn,
     // The turns must cover all nodes, even if a later cluster shows a leader.
-    ...(cluster?.hasLeader === false && { ignoreRoles: true }),
+    ...(cluster && !hasLeaderIn(cluster, name) && { ignoreRoles: true }),
     ...(failoverMs !== undefined && { failoverMs }),
     ...(events.watchesFiles && needsFiles && { watchFiles: true }),
     steps,

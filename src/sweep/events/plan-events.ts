@@ -1,11 +1,12 @@
-// Decides whether a system is swept by its events, and which scenarios and faults apply to it.
-
-import { type Scenario, scenarios, suits } from '../../../nemeses/scenario/catalog.ts';
+// Decides which scenarios and faults apply to a system, before its first cluster has started.
+import { OBSERVE_PROGRESS } from '../../../checkers/rules/rule.ts';
+import { besideMain, type Scenario, scenarios, suits } from '../../../nemeses/scenario/catalog.ts';
 import {
   faultsIn,
   stepFaultRecords,
   unaimedFields,
 } from '../../../nemeses/scenario/step-faults.ts';
+import { findScenario, hasTarget } from '../../../nemeses/scenario/targets.ts';
 import { UsageError } from '../../base/errors.ts';
 import { borne } from '../../faults/assumptions.ts';
 import { missingFor } from '../../faults/capabilities.ts';
@@ -19,15 +20,21 @@ import type { Capabilities } from '../../runtime/types.ts';
 import type { Chosen } from '../../spec/choose-parts.ts';
 import { suppliedLoad } from '../../spec/load-settings.ts';
 import { systemOptionsFrom, systemOptionsText } from '../../spec/system-options.ts';
-import { hasCustomNemeses } from '../../system/application-nemeses.ts';
+import { APPLICATION_NEMESES, hasCustomNemeses } from '../../system/application-nemeses.ts';
 import { nodeNames } from '../../system/node-names.ts';
+import { declaredMap } from '../../system/replication.ts';
 import { type PlannedRaces, planRaces, transitionsWith } from '../races/plan-races.ts';
+import { fitsGroup, mainGroup } from './cluster-groups.ts';
 
 /** Lower than that of a run, because several clusters share the processors. */
 const RATE = 40;
 
 export interface PlannedEvents {
+  /** For the main group. */
   readonly scenarios: readonly Scenario[];
+  /** The entries of the two catalogs whose faults are available. The map selects among them. */
+  readonly catalog: readonly Scenario[];
+  readonly besideMain: readonly Scenario[];
   /** Set if the sweep includes the level `races`. */
   readonly races?: PlannedRaces | undefined;
   readonly faults: readonly StepFault[];
@@ -40,12 +47,9 @@ export interface PlannedEvents {
   readonly warnings: readonly RunWarning[];
 }
 
-/** Whether its events are the level `core`. Hosted nodes and Maelstrom programs have no other points. */
-export function isReplicated({ system }: Chosen, spec: RunSpec): boolean {
-  if (!hasServers(system)) return true;
-  const nodes = nodeNames(spec);
-  const isCluster = (system.clientNodes?.(nodes, spec.options) ?? nodes).length > 1;
-  return isCluster && (system.roles.length > 0 || system.recovery?.isApplication !== true);
+/** Whether the workload consists of an application's actions and checks. */
+export function hasActions({ workload }: Chosen): boolean {
+  return OBSERVE_PROGRESS in workload.operations;
 }
 
 export function planEvents(
@@ -72,22 +76,24 @@ export function planEvents(
     return false;
   });
   const { system } = chosen;
+  const main = mainGroup(declaredMap(system, nodeNames(spec), spec.options), spec);
   // The first cluster may then show a leader, which needs fewer scenarios.
-  const kind = system.recovery?.topology === 'leaderless' ? 'none' : 'hidden';
+  const kind = (main.topology ?? system.recovery?.topology) === 'leaderless' ? 'none' : 'hidden';
   // Only servers are known to keep a longer log in memory than on disk.
   const mayRestart = faults.includes('kill') && hasServers(system);
   const adapt = (catalog: readonly Scenario[]): readonly Scenario[] =>
     catalog
-      .filter((scenario) => suits(scenario, kind))
       .map((scenario) =>
         mayRestart ? scenario : { ...scenario, steps: scenario.steps.map(withoutRestart) },
       )
       .map((scenario) => ({ ...scenario, steps: withPossiblePromotions(scenario.steps, faults) }))
-      .filter(({ nodesMin = 2 }) => spec.nodes >= nodesMin)
       .filter((scenario) => faultsIn(scenario).every((name) => faults.includes(name)));
-  const possible = adapt(scenarios);
+  const suitsMain = (scenario: Scenario): boolean =>
+    suits(scenario, kind) && fitsGroup(scenario, main);
+  const catalog = adapt(scenarios);
+  const possible = catalog.filter(suitsMain);
   const races = levels.includes('races')
-    ? planRaces(chosen, adapt(transitionsWith(faults)), capabilities)
+    ? planRaces(chosen, adapt(transitionsWith(faults)).filter(suitsMain), capabilities)
     : undefined;
   const certain = possible.filter((scenario) => kind === 'none' || suits(scenario, 'known'));
   const performed = races && levels.length === 1 ? races.transitions : certain;
@@ -98,6 +104,8 @@ export function planEvents(
     notes.add(`the scenarios run with --option ${systemOptionsText(defaults)}`);
   return {
     scenarios: possible,
+    catalog,
+    besideMain: adapt(besideMain),
     races,
     options: { ...defaults, ...spec.options },
     faults,
@@ -112,8 +120,9 @@ export function plannedScenario(
   events: PlannedEvents | undefined,
   name: string,
 ): Scenario | undefined {
-  const all = [...(events?.scenarios ?? []), ...(events?.races?.transitions ?? [])];
-  return all.find((each) => each.name === name);
+  const { scenarios = [], catalog = [], besideMain = [], races } = events ?? {};
+  const ofGroup = hasTarget(name) ? catalog : scenarios;
+  return findScenario([...ofGroup, ...besideMain, ...(races?.transitions ?? [])], name);
 }
 
 /** For the options that the user has not set. */
@@ -144,16 +153,22 @@ function isDeclared(name: StepFault, { system }: Chosen, spec: RunSpec): boolean
   return untolerated.length === 0 && changeProblems([fault], { system, nodes }).length === 0;
 }
 
-function exclusionOf(nemesis: Nemesis, { system, request, options }: Chosen): string | undefined {
+function exclusionOf(nemesis: Nemesis, chosen: Chosen): string | undefined {
+  const { system, request, options } = chosen;
   const { name, includes = [], procedure, unbearable } = nemesis;
   if (request.nemesis !== undefined)
     return request.nemesis.includes(name) ? undefined : '--nemesis does not list it';
   if (borne([name], system, options).length === 0)
     return 'the system assumes that such faults do not occur';
   // A declared tolerance is a request in itself.
-  if (!hasCustomNemeses(system) || (procedure ?? unbearable) !== undefined) return undefined;
-  const isListed = [name].concat(includes).some((each) => system.usualNemeses?.includes(each));
-  return isListed ? undefined : "it is not among the config's nemeses";
+  if ((procedure ?? unbearable) !== undefined) return undefined;
+  const isIn = (list: readonly string[] = []): boolean =>
+    [name].concat(includes).some((each) => list.includes(each));
+  if (hasCustomNemeses(system))
+    return isIn(system.usualNemeses) ? undefined : "it is not among the config's nemeses";
+  if (system.groups === undefined || !hasActions(chosen) || isIn(APPLICATION_NEMESES))
+    return undefined;
+  return "it is not among an application's default nemeses";
 }
 
 function refuseUnused(

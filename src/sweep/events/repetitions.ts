@@ -3,6 +3,7 @@
 import { scenarioNamed } from '../../../nemeses/scenario/catalog.ts';
 import { keyOf } from '../../run/points/selection.ts';
 import type { SweepState } from '../state.ts';
+import { hasLeaderIn } from './cluster-groups.ts';
 import type { EventTask } from './event-runs.ts';
 import { scenariosWithRareEvents } from './learn-events.ts';
 import { namesOnlyScenarios } from './scenario-points.ts';
@@ -29,7 +30,7 @@ export class Repetitions {
   propose(task: EventTask): void {
     const { cluster, sweep } = this.#state;
     const { scenario } = task.point;
-    if (!cluster?.hasLeader || namesOnlyScenarios(sweep.selection.only)) return;
+    if (!hasLeaderIn(cluster, scenario) || namesOnlyScenarios(sweep.selection.only)) return;
     const steps = sweep.events?.scenarios.find(({ name }) => name === scenario)?.steps ?? [];
     // The events of a snapshot are rare, and its long scenario should not be repeated last.
     const hasSnapshot = steps.some((step) => 'await' in step && step.await === 'snapshot');

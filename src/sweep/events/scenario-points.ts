@@ -1,7 +1,8 @@
 // The points that stand for whole scenarios.
 
-import { scenarioNamed, scenarios } from '../../../nemeses/scenario/catalog.ts';
+import { besideMain, scenarioNamed, scenarios } from '../../../nemeses/scenario/catalog.ts';
 import { faultsIn, stepFaultRecords } from '../../../nemeses/scenario/step-faults.ts';
+import { splitName } from '../../../nemeses/scenario/targets.ts';
 import type { EventPoint, Point } from '../../faults/vocabulary/point.ts';
 import type { StepFault } from '../../faults/vocabulary/scenario.ts';
 import { pointId } from '../../run/points/selection.ts';
@@ -50,8 +51,14 @@ export function needsOwnCluster(point: Pick<EventPoint, 'scenario'>): boolean {
   return faultsOfScenario(point).some((name) => stepFaultRecords[name].needsOwnCluster);
 }
 
-/** Whether `--only` lists nothing but scenarios, by name or id. */
+/** Whether `--only` lists nothing but scenarios, by name or, without a target, by id. */
 export function namesOnlyScenarios(only: readonly string[] = []): boolean {
-  const known = scenarios.flatMap(({ name }) => [name, scenarioPoint(name, true).id]);
-  return only.length > 0 && only.every((text) => known.includes(text.replace(/:scenario$/, '')));
+  const known = [...scenarios, ...besideMain].flatMap(({ name }) => [
+    name,
+    scenarioPoint(name, true).id,
+  ]);
+  return (
+    only.length > 0 &&
+    only.every((text) => known.includes(splitName(text).base.replace(/:scenario$/, '')))
+  );
 }

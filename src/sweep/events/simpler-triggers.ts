@@ -2,6 +2,7 @@
 
 import { LONE_FAULTS, type Scenario, scenarioNamed } from '../../../nemeses/scenario/catalog.ts';
 import { faultsIn, stepFaultRecords } from '../../../nemeses/scenario/step-faults.ts';
+import { joinName, splitName } from '../../../nemeses/scenario/targets.ts';
 import { type EventPoint, type PointFault, triggerOf } from '../../faults/vocabulary/point.ts';
 import { triggerFaults } from '../../faults/vocabulary/scenario.ts';
 import { faultsOfScenario } from './scenario-points.ts';
@@ -20,12 +21,14 @@ export function compareTriggers(one: Trigger, other: Trigger): number {
   );
 }
 
-/** Each fault alone, and then a shorter scenario. `hasPassed` excludes those that need no run. */
+/** Each fault alone, and then a shorter scenario, on the same group. `hasPassed` excludes some. */
 export function simplerScenarios(
   { point, effect }: PointFault & { readonly point: EventPoint },
   applicable: readonly Scenario[],
   hasPassed: (scenario: string) => boolean,
 ): readonly string[] {
+  if (scenarioNamed(point.scenario)?.restarts) return [];
+  const { target } = splitName(point.scenario);
   const trigger = triggerOf(effect);
   const own = applicable.filter(({ name }) => name === point.scenario).flatMap(faultsIn);
   const faults = trigger ? [trigger.inject] : own;
@@ -34,6 +37,7 @@ export function simplerScenarios(
   const alone = triggerFaults
     .filter((name) => faults.includes(name))
     .flatMap((name) => Object.values(LONE_FAULTS[name]))
+    .map((name) => joinName(name, target))
     .filter(isCandidate);
   // The scenario of an event has passed, but its bug may depend on chance.
   if (trigger) return [...new Set([...alone, point.scenario])];
@@ -41,6 +45,7 @@ export function simplerScenarios(
   if (own.length === 1) return own.some((name) => stepFaultRecords[name].stops) ? alone : [];
   const shorter = applicable.find(
     (each) =>
+      splitName(each.name).target === target &&
       isCandidate(each.name) &&
       !alone.includes(each.name) &&
       kindsOf(faultsIn(each)) === kindsOf(own),

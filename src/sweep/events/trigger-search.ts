@@ -2,6 +2,7 @@
 
 import { join } from 'node:path';
 import { LONE_FAULTS } from '../../../nemeses/scenario/catalog.ts';
+import { hasTarget, splitName } from '../../../nemeses/scenario/targets.ts';
 import { type StepFault, triggerFaults } from '../../faults/vocabulary/scenario.ts';
 import { findingsOfRun, idsOfRun } from '../../run/findings.ts';
 import { keyOf } from '../../run/points/selection.ts';
@@ -16,6 +17,7 @@ import type { SweepState } from '../state.ts';
 import type { FinishedRun } from '../sweep-runs.ts';
 import type { SweepViolation } from '../types.ts';
 import { faultsOf, isLike, type TriggerFacts } from '../violations.ts';
+import { hasLeaderIn } from './cluster-groups.ts';
 import {
   type Attempt,
   type EventFault,
@@ -23,6 +25,7 @@ import {
   runScenarios,
   shows,
 } from './event-runs.ts';
+import { plannedScenario } from './plan-events.ts';
 import { faultsOfScenario, scenarioPoint } from './scenario-points.ts';
 import { compareTriggers, simplerScenarios } from './simpler-triggers.ts';
 
@@ -124,8 +127,8 @@ export class TriggerSearch {
       this.#failed
         .filter(({ run }) => shows(run, id))
         .reduce((a, b) => (compareTriggers(b.task.point, a.task.point) < 0 ? b : a), first);
-    const applicable = (sweep.events?.scenarios ?? []).filter(({ name }) =>
-      ledger.points.some(({ point }) => point.id === this.#taskOf(name).point.id),
+    const applicable = ledger.points.flatMap(({ point }) =>
+      point.phase === 'scenario' ? (plannedScenario(sweep.events, point.scenario) ?? []) : [],
     );
     let left = simplerScenarios(first.task, applicable, (name) => this.#hasPassed(name));
     while (left.length > 0) {
@@ -162,7 +165,7 @@ export class TriggerSearch {
   async #repeat(task: EventTask, times: number, id: string): Promise<readonly FinishedRun[]> {
     const runs = this.#runsOf(task);
     const takesTurns = Object.values(LONE_FAULTS).some(
-      ({ follower }) => follower === task.point.scenario,
+      ({ follower }) => follower === splitName(task.point.scenario).base,
     );
     while (runs.length < times)
       runs.push(this.#run(takesTurns ? { ...task, turn: runs.length } : task, id));
@@ -188,7 +191,7 @@ export class TriggerSearch {
   }
 
   #taskOf(scenario: string): EventTask {
-    const point = scenarioPoint(scenario, this.#state.cluster?.hasLeader === true);
+    const point = scenarioPoint(scenario, hasLeaderIn(this.#state.cluster, scenario));
     return { point, effect: 'scenario', turn: 0 };
   }
 
@@ -206,7 +209,10 @@ export class TriggerSearch {
 
   #hasPassedWith(kind: StepFault): boolean {
     return Object.keys(this.#state.cluster?.turns ?? {}).some(
-      (scenario) => this.#hasPassed(scenario) && faultsOfScenario({ scenario }).includes(kind),
+      (scenario) =>
+        !hasTarget(scenario) &&
+        this.#hasPassed(scenario) &&
+        faultsOfScenario({ scenario }).includes(kind),
     );
   }
 }

@@ -92,7 +92,7 @@ function ofScenario(
   const record = run.results.scenarios?.[index] as ScenarioRecord;
   const { fault } = planned;
   const hasChanged = run.topology !== undefined && run.topology.kind !== run.results.topology?.kind;
-  if (run.expectsLeader && (!record.hasLeader || hasChanged))
+  if (planned.expectsLeader && (!record.hasLeader || hasChanged))
     return ofOtherTopology(run, fault, earlier);
   switch (record.outcome) {
     case 'performed':

@@ -51,6 +51,8 @@ export interface ConfirmingRun extends NamedRun {
 export interface PlannedScenario {
   readonly fault: string;
   readonly isAtMoment: boolean;
+  /** Whether its group had a known leader in the sweep's first cluster. */
+  readonly expectsLeader: boolean;
   /** Whether it must also pass on another cluster, or with other nodes. */
   readonly hasMoreTurns: boolean;
   /** Why its premise has not occurred, in this run and its earlier turns. */
@@ -64,7 +66,8 @@ export interface ScenarioRun extends NamedRun {
   readonly planned: readonly PlannedScenario[];
   /** For each scenario that began: its fault, or the plain scenario if its event did not occur. */
   readonly injected: readonly string[];
-  readonly expectsLeader: boolean;
+  /** Whether it is the sweep's first run that lacks a promised failover. */
+  readonly isFirstWithoutFailover: boolean;
   /** That of the sweep's first cluster. */
   readonly topology?: Pick<NonNullable<RunResults['topology']>, 'kind' | 'source'> | undefined;
   /** Whether the user named the nemeses. */
