@@ -160,7 +160,10 @@ function faultTexts(fault: PlannedFault): readonly string[] {
   const first = scenario.steps.map((step) =>
     'race' in step ? { ...step, ...scenario.race } : step,
   );
-  return [...first, trigger, ...steps].map(fieldsText).filter((text) => text !== '');
+  const { group, gateway } = scenario;
+  return [{ group, gateway }, ...first, trigger, ...steps]
+    .map(fieldsText)
+    .filter((text) => text !== '');
 }
 
 function fieldsText(fields: object): string {

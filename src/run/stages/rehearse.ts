@@ -49,7 +49,9 @@ function deriveSettings(run: PreparedRun, live: LiveRun, concurrency: number): v
     concurrency,
     sharesProcessors: isSequential && spec.runtime !== 'sim',
   });
-  const { rate } = toDerive.includes('rate') && !isSequential ? derived : spec;
+  // A sweep of scenarios has a lower default than a run.
+  const isLower = (derived.rate ?? Infinity) < (spec.rate ?? Infinity);
+  const { rate } = toDerive.includes('rate') && !isSequential && isLower ? derived : spec;
   const { operationTimeoutMs } = toDerive.includes('operationTimeoutMs') ? derived : spec;
   run.spec = { ...spec, rate, operationTimeoutMs };
   storeResolvedPlan(run);

@@ -1,6 +1,7 @@
 // The kinds and levels that a sweep's flags select.
 
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import { OBSERVE_PROGRESS } from '../../../checkers/rules/rule.ts';
 import { registryFor } from '../../../src/registry/open.ts';
 import { ordinaryLevels } from '../../../src/run/points/types.ts';
 import { chooseParts } from '../../../src/spec/choose-parts.ts';
@@ -10,11 +11,12 @@ import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const ALL = ['calls', 'files', 'events'];
 
-async function plan(request, settings, lacking = []) {
+async function plan(request, settings, lacking = [], change = () => null) {
   const capabilityOf = (name) => ({ available: !lacking.includes(name), reason: 'not here' });
   const capabilities = new Proxy({}, { get: (_, name) => name !== 'then' && capabilityOf(name) });
+  const chosen = chooseParts(request, await registryFor([request.system], null));
   return planSweep({
-    chosen: chooseParts(request, await registryFor([request.system], null)),
+    chosen: { ...chosen, ...change(chosen) },
     runtime: { name: 'process', capabilities: async () => capabilities },
     settings,
     signal: new AbortController().signal,
@@ -101,4 +103,45 @@ it.each([
   [{ system: 'etcd', nemesis: ['kill', 'pause'] }, 'no scenario for this system uses pause'],
 ])('refuses races for %j', async (request, text) => {
   await expect(plan(request, { levels: ['races'] }, ['trace-functions'])).rejects.toThrow(text);
+});
+
+describe('an application', () => {
+  const groups = (nodes) => [{ name: 'database', nodes }];
+  const planWith = ({ groups, ...recovery }, levels) =>
+    plan({ system: 'etcd' }, { levels }, [], ({ system, workload }) => ({
+      system: {
+        ...system,
+        groups,
+        usualNemeses: undefined,
+        clientNodes: () => ['n1'],
+        recovery: { isApplication: true, ...recovery },
+      },
+      workload: { ...workload, operations: { ...workload.operations, [OBSERVE_PROGRESS]: {} } },
+    }));
+
+  it.each([
+    {},
+    { groups },
+    { automaticFailover: true },
+    { topology: 'leader', isApplication: false },
+  ])('with %o keeps its sweep of calls', async (fields) => {
+    for (const levels of [undefined, ['core'], ordinaryLevels]) {
+      const { events, kinds } = await planWith(fields, levels);
+      expect([events, kinds[0]]).toEqual([undefined, 'calls']);
+    }
+  });
+
+  it('has scenarios for its group, with its default nemeses', async () => {
+    const { faults } = (await planWith({ groups }, ['scenarios'])).events;
+    expect([faults.includes('power'), faults.includes('clock-ahead')]).toEqual([true, false]);
+  });
+
+  it.each([
+    [{}, ['scenarios'], '`groups`'],
+    [{ groups }, ['scenarios', 'core'], 'only --level scenarios'],
+  ])('with %o cannot have the levels %j', async (fields, levels, hint) => {
+    await expect(planWith(fields, levels)).rejects.toMatchObject({
+      hint: expect.stringContaining(hint),
+    });
+  });
 });

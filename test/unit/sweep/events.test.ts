@@ -72,7 +72,9 @@ describe('a sweep of events', () => {
     expect(results).toMatchObject({
       verdict: 'unknown',
       ending: 'abandoned',
-      reasons: ['no-failover (run-2)'],
+      reasons: [
+        'a failover was missing in run-2, and again on a fresh cluster: no-failover (run-3)',
+      ],
     });
     expect(await sweepEvents({ stored: results })).toMatchObject({
       verdict: 'unknown',

@@ -3,6 +3,7 @@
 import { expect, it } from 'vitest';
 import { scenarios, suits } from '../../../nemeses/scenario/catalog.ts';
 import { coverageLimits } from '../../../src/sweep/coverage-limits.ts';
+import { mapOf } from '../../../src/system/cluster-map.ts';
 import { sweepEvents } from './scripted-events.ts';
 
 const selection = { only: ['bridge'] };
@@ -55,7 +56,10 @@ it('names the nodes outside the quorums, and omits the scenarios that need them'
   const results = await sweepEvents({
     selection: { levels: ['scenarios'] },
     record: () => ({ hasLeader: false }),
-    result: () => ({ topology }),
+    result: () => ({
+      topology,
+      cluster: mapOf([{ name: 'main', nodes: topology.group }], ['n1', 'n2', 'n3'], [], false),
+    }),
   });
   expect(results.warnings).toMatchObject([{ code: 'service-untested', subject: 'n3' }]);
   expect(results.performed.map(({ name }) => name)).not.toContain('bridge');
@@ -114,8 +118,16 @@ it.each([
   async (kind, group, included, omitted) => {
     const { performed, notes } = await sweepEvents({
       selection: { only: [included, omitted] },
-      events: { scenarios: scenarios.filter((each) => suits(each, 'hidden')), faults: [] },
-      result: () => ({ topology: { kind, source: 'status', leaders: ['n1'], group } }),
+      events: {
+        scenarios: scenarios.filter((each) => suits(each, 'hidden')),
+        besideMain: [],
+        faults: [],
+      },
+      result: () => ({
+        topology: { kind, source: 'status', leaders: ['n1'], group },
+        cluster:
+          group && mapOf([{ name: 'main', nodes: group, isShard: true }], group, group, false),
+      }),
     });
     expect(new Set(performed.map(({ name }) => name))).toEqual(
       new Set(['leader-isolated', included]),

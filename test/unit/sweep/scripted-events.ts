@@ -58,6 +58,7 @@ export async function sweepEvents({
     planned: { spec: { system: 'store', runtime: 'sim', seed: 1, nodes: 3 } },
     events: {
       scenarios: scenarios.filter(({ name }) => NAMES.includes(name)),
+      besideMain: [],
       faults: ['isolate', 'kill', 'pause', 'power'],
       rate: 40,
     },
