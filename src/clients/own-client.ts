@@ -63,7 +63,7 @@ export class OwnClient implements Client {
     // They may be the methods of an object.
     const bound: Perform = perform.bind(functions);
     route.node = null;
-    const result = await this.#withDeadline(f, shape, (call) =>
+    const result = await this.#withDeadline(shape, (call) =>
       this.#perform(bound, shape, invocation, invocation.onHome ? { ...call, onHome: true } : call),
     );
     const completion = route.node === null ? result : { ...result, node: route.node };
@@ -73,30 +73,25 @@ export class OwnClient implements Client {
   }
 
   /**
-   * An answer that comes too late changes nothing any more, but it is told: the client may have
-   * tried again by itself. Of what has no effect that would not matter, and a client is kept after
-   * it, so that a node which was paused still answers.
+   * An answer after the deadline is ignored, because the operation is already indeterminate. It is
+   * no evidence of a retry: many drivers cannot cancel a slow request.
    */
   #withDeadline(
-    f: string,
-    { idempotent = false, timeoutMs: neededMs = 0 }: OperationShape,
+    { timeoutMs: neededMs = 0 }: OperationShape,
     work: (call: Call) => Promise<Completion>,
   ): Promise<Completion> {
-    const { clock, process, answeredLate } = this.#parts.context;
+    const { clock, process } = this.#parts.context;
     const timeoutMs = Math.max(neededMs, this.#parts.context.timeoutMs);
     const end = new AbortController();
     return new Promise((resolve) => {
-      let isOver = false;
       let timer = clock.setTimer(timeoutMs, () => {
         end.abort();
         timer = clock.setTimer(SLACK_MS, () => {
-          isOver = true;
           resolve(indeterminate('timeout', `no answer within ${timeoutMs} ms`));
         });
       });
       void work(createCall(end, timeoutMs, process)).then((completion) => {
         timer.cancel();
-        if (isOver && completion.type === 'ok' && !idempotent) answeredLate(f);
         resolve(completion);
       });
     });

@@ -74,8 +74,6 @@ export interface ClientContext extends MessagingContext {
   readonly options: JsonObject;
   /** To be told of each node that an operation turns to over such a port. */
   asks(node: NodeId): void;
-  /** To be told of an operation that was answered after its time was up. */
-  answeredLate(f: string): void;
   /** Ends the run: the client itself is broken, and would be in every operation. */
   giveUp(error: OrdealError): void;
 }

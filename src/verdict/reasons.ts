@@ -72,6 +72,7 @@ export const reasons: Readonly<Record<ReasonCode, Reason>> = {
   'rehearsal-failed': reason('setup'),
   'action-untested': reason('setup'),
   'no-checker': reason('setup', { isDerived: true, isAcceptable: false }),
+  // Only in the stored runs of versions before 0.6.
   'client-answered-late': reason('setup'),
   'client-misspoke': reason('setup'),
   'client-went-on': reason('setup'),

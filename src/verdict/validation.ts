@@ -13,7 +13,6 @@ const subjects = {
     'operations-failed': 'operations',
   },
   mistakes: {
-    'client-answered-late': 'client-answered-late',
     'client-misspoke': 'client-misspoke',
     'client-went-on': 'client-went-on',
     'node-misspoke': 'node-misspoke',

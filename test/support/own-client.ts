@@ -18,8 +18,6 @@ export interface OwnClients {
   readonly misspoken: readonly string[];
   /** Why the run was given up. */
   readonly why: readonly string[];
-  /** Operations that were answered after their time. */
-  readonly late: readonly string[];
 }
 
 export interface OwnClientsParts {
@@ -35,7 +33,7 @@ export function clientsOf(
   client: ClientMaker,
   { workload, address, folder = '/', timeoutMs = 2_000, options = {} }: OwnClientsParts,
 ): OwnClients {
-  const [misspoken, why, late]: string[][] = [[], [], []];
+  const [misspoken, why]: string[][] = [[], []];
   const over = new AbortController();
   const definition = defineSystem({
     name: 'store',
@@ -60,7 +58,6 @@ export function clientsOf(
     access: () => ({ host: (node: string) => node }) as never,
     asks: () => undefined,
     run: { signal: over.signal, misspoke: (text) => void misspoken?.push(text) },
-    answeredLate: (f) => void late?.push(f),
     giveUp: ({ message }) => void why?.push(message),
   };
   return {
@@ -68,6 +65,5 @@ export function clientsOf(
     end: () => over.abort(),
     misspoken: misspoken ?? [],
     why: why ?? [],
-    late: late ?? [],
   };
 }

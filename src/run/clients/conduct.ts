@@ -1,6 +1,5 @@
-// What clients were seen to do that can make a right system look wrong. A client that goes on after
-// the time for an operation tries again by itself, and a write that is tried again may take effect
-// twice: what a checker finds then may be the client's doing.
+// Records client behaviour that can cause a false positive. A client that still sends after an
+// indeterminate result is retrying, and a retried write may take effect twice.
 
 import { formatElapsed } from '../../base/duration.ts';
 import type { Op } from '../../history/types.ts';
@@ -10,8 +9,6 @@ import type { Doubt } from '../types.ts';
 const FAREWELL_MS = 500;
 
 export class ClientConduct {
-  /** Operations that were answered after their time was up, by kind. */
-  readonly #late = new Map<string, number>();
   readonly #misspoken = new Mistakes('client-misspoke');
   readonly #lastSent: ReadonlyMap<string, number> | undefined;
   /** The indeterminate completion of each retired client. */
@@ -20,10 +17,6 @@ export class ClientConduct {
   /** `lastSent` as `Servers` has it. */
   constructor(lastSent?: ReadonlyMap<string, number>) {
     this.#lastSent = lastSent;
-  }
-
-  answeredLate(f: string): void {
-    this.#late.set(f, (this.#late.get(f) ?? 0) + 1);
   }
 
   /** See `ClientRun.misspoke`. */
@@ -54,20 +47,13 @@ export class ClientConduct {
         `process ${process} was still sending ${formatElapsed(this.#sentLaterMs(client))} after its ${f} ended as indeterminate (info): the client retries automatically, or another client uses its connection`,
       );
     }
-    return [...doubtLateAnswers(this.#late), ...this.#misspoken.doubts, ...wentOn.doubts];
+    return [...this.#misspoken.doubts, ...wentOn.doubts];
   }
 
   #sentLaterMs(client: string): number {
     const info = this.#retired.get(client);
     return info === undefined ? 0 : ((this.#lastSent?.get(client) ?? 0) - info.time) / 1e6;
   }
-}
-
-function doubtLateAnswers(late: ReadonlyMap<string, number>): readonly Doubt[] {
-  if (late.size === 0) return [];
-  const kinds = [...late].map(([f, times]) => `${times} ${f}`).join(', ');
-  const text = `operations completed after their timeout (${kinds}): the client keeps retrying; disable its retries`;
-  return [{ code: 'client-answered-late', text }];
 }
 
 /** The first mistake says most: others tend to follow from it. */

@@ -218,7 +218,6 @@ export class RunClients {
       },
       workload: spec.workload,
       options: spec.options,
-      answeredLate: (f) => this.#conduct.answeredLate(f),
       giveUp,
     });
     const { nonce } = this.#parts;

@@ -46,7 +46,6 @@ export interface ClientProcedures {
 export interface HarnessProcedures {
   clientEndpoint(client: number, node: NodeId, port: string): Promise<Address>;
   asks(client: number, node: NodeId): void;
-  answeredLate(client: number, f: string): void;
   misspoke(client: number, text: string): void;
   overdue(client: number, serial: number, process: number, isOpen: boolean): void;
   giveUp(client: number, error: SentError): void;

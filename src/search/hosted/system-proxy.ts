@@ -12,7 +12,7 @@ import { decodeError } from './sent-error.ts';
 
 export class SystemProxy {
   readonly channel: Channel<HarnessProcedures, ClientProcedures>;
-  /** Includes closed clients, which may still report a late answer. */
+  /** Includes closed clients, whose operations may still be running. */
   readonly #contexts: ClientContext[] = [];
   readonly #accesses = new Map<NodeId, NodeAccess>();
   readonly #preparations = new Map<number, (() => void) | undefined>();
@@ -24,7 +24,6 @@ export class SystemProxy {
     const procedures: HarnessProcedures = {
       clientEndpoint: (client, node, port) => context(client).endpoint(node, port),
       asks: (client, node) => context(client).asks(node),
-      answeredLate: (client, f) => context(client).answeredLate(f),
       misspoke: (client, text) => context(client).run.misspoke(text),
       overdue: (client, ...report) => context(client).run.reportOverdue?.(...report),
       giveUp: (client, error) => context(client).giveUp(decodeError(error) as OrdealError),

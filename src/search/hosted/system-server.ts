@@ -74,7 +74,6 @@ export class SystemServer implements ClientProcedures {
       connect: refuseMessages,
       endpoint: (node, port) => channel.call('clientEndpoint', client, node, port),
       asks: (node) => channel.notify('asks', client, node),
-      answeredLate: (f) => channel.notify('answeredLate', client, f),
       giveUp: (error) => channel.notify('giveUp', client, encodeError(error)),
     });
     this.#clients.set(client, opened);

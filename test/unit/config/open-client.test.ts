@@ -29,13 +29,11 @@ interface Seen {
   readonly completion: Completion | null;
   /** Why the run was given up; empty where it goes on. */
   readonly why: readonly string[];
-  readonly late: readonly string[];
 }
 
 /** Opens a client for counters, and has it read one. */
 async function readBy(client: () => { readonly counter: object }): Promise<Seen> {
   const why: string[] = [];
-  const late: string[] = [];
   const clock = createVirtualClock();
   const definition = defineSystem({
     name: 'store',
@@ -64,12 +62,11 @@ async function readBy(client: () => { readonly counter: object }): Promise<Seen>
     random: null as never,
     run: { signal: new AbortController().signal, misspoke: () => undefined },
     asks: () => undefined,
-    answeredLate: (f) => void late.push(f),
     giveUp: ({ message }) => void why.push(message),
   }).catch(() => null);
   const made = await clock.runUntilSettled(opened);
   const read = made?.invoke({ f: 'read', key: 'k1' }) ?? Promise.resolve(null);
-  return { completion: await clock.runUntilSettled(read), why, late };
+  return { completion: await clock.runUntilSettled(read), why };
 }
 
 const reading = (read: () => unknown) =>
