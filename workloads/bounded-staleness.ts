@@ -9,8 +9,8 @@ import { keyedOperations } from './keyed-operations.ts';
 import { drawPlainOperation, plainRegister } from './plain-registers.ts';
 import type { Workload, WorkloadOptions } from './workload.ts';
 
-/** Where neither the run nor the system says how stale a read may be. */
-const MAX_STALENESS_MS = 5_000;
+/** The default, if neither the run nor the system sets a bound. */
+export const MAX_STALENESS_MS = 5_000;
 
 export const boundedStaleness: Workload = {
   name: 'bounded-staleness',

@@ -27,6 +27,8 @@ export interface SweepRequest
     | 'bufferedWrites'
     | 'negativeBalances'
     | 'atLeastOnce'
+    | 'maxStalenessMs'
+    | 'maxVersionsBehind'
     | 'invariants'
     | 'seed'
     | 'out'

@@ -54,6 +54,8 @@ const requestSchema: JsonObject = {
     bufferedWrites: shared,
     negativeBalances: shared,
     atLeastOnce: shared,
+    maxStalenessMs: shared,
+    maxVersionsBehind: shared,
     invariants: shared,
     seed: shared,
     out: shared,

@@ -8,6 +8,7 @@ import type { ChangeSource } from '../clients/changes/types.ts';
 import { projectOfSystem } from '../config/compose/open-project.ts';
 import { findChangeSource } from '../config/databases/find-change-source.ts';
 import { isYaml, yamlPaths } from '../config/find-config.ts';
+import { GUARANTEE_FIELDS } from '../config/guarantee.ts';
 import { shownFile } from '../config/place-in.ts';
 import type { ActionDefinition } from '../config/rules/definition.ts';
 import { composeTargets, type RuleTargets } from '../config/rules/targets.ts';
@@ -34,7 +35,7 @@ export interface BaseSystem extends RecordedSystem {
   readonly changes: ChangeSource;
 }
 
-const REPLACED = ['actions', 'checks', 'client', 'workloads'];
+const REPLACED = ['actions', 'checks', 'client', 'workloads', ...GUARANTEE_FIELDS];
 const ONE_LINE_MAX = 70;
 
 /** The system without its rules. Throws unless YAML defines it, with Compose. */

@@ -9,13 +9,24 @@ export interface CheckNote {
   readonly isWarning: boolean;
 }
 
-/** Reads the statistics `judged` and `warnings`. */
-export function checkNotes({ checkers }: Pick<RunResults, 'checkers'>): readonly CheckNote[] {
-  return Object.entries(checkers).flatMap(([name, result]) => {
+/** Names the guarantee that was checked, unless a checker has that very name. */
+export function guaranteeTexts({
+  guarantee,
+  checkers,
+}: Pick<RunResults, 'guarantee'> & { readonly checkers: object }): readonly string[] {
+  return guarantee === undefined || guarantee.text in checkers ? [] : [guarantee.text];
+}
+
+/** The guarantee, and the statistics `judged` and `warnings`. */
+export function checkNotes(
+  results: Pick<RunResults, 'checkers' | 'guarantee'>,
+): readonly CheckNote[] {
+  const ofCheckers = Object.entries(results.checkers).flatMap(([name, result]) => {
     const { judged } = objectIn(result.statistics);
     return [
       ...(typeof judged === 'string' ? [{ text: judged, isWarning: false }] : []),
       ...warningsOfCheck(name, result).map(({ text }) => ({ text, isWarning: true })),
     ];
   });
+  return [...guaranteeTexts(results).map((text) => ({ text, isWarning: false })), ...ofCheckers];
 }

@@ -154,18 +154,17 @@ export function availableDefaults(
 }
 
 /**
- * What this workload asks for where a run asks for nothing else: what the system promises as it is
- * set. Throws a `UsageError` where its settings contradict each other.
+ * The part of the system's guarantee that this workload supports. Throws a `UsageError` if the
+ * system's options contradict each other.
  */
 export function promisedSettings(
   system: System,
   { settings: known = [] }: Workload,
   { options, nodes }: Pick<RunSpec, 'options' | 'nodes'>,
 ): WorkloadSettings {
-  const { contradiction, workloads: _, ...promised } = system.promises?.(options, nodes) ?? {};
+  const { contradiction, ...promised } = system.promises?.(options, nodes) ?? {};
   if (contradiction !== undefined) throw new UsageError({ message: `--option: ${contradiction}` });
-  const names = Object.keys(promised) as (keyof typeof promised)[];
-  const asked = names.filter((name) => known.includes(name));
+  const asked = known.filter((name) => promised[name] !== undefined);
   return Object.fromEntries(asked.map((name) => [name, promised[name]]));
 }
 

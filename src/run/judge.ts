@@ -29,6 +29,7 @@ import {
 import { unlessDistorted } from './distortions.ts';
 import { doubtFailureRate } from './failure-rate.ts';
 import { faultsOfOccurrences } from './finding-faults.ts';
+import { checkedGuarantee } from './guarantee.ts';
 import { unconfirmed } from './interruption.ts';
 import { withoutExplained } from './recovery/result.ts';
 import { checkDespiteRelayedErrors } from './relayed-errors.ts';
@@ -103,7 +104,7 @@ export async function concludeHistory(
 ): Promise<RunResults> {
   const run = { ...whole, work: unreplaced(whole.work, whole.measured) };
   const budget = isCheckable(run.measured) ? allowed : null;
-  const { doubts: known, ...measured } = run.measured;
+  const { doubts: known, guarantee: _earlier, ...measured } = run.measured;
   assert(budget !== null || known.length > 0, 'an unchecked run has a reason for unknown');
   const { checked, dropped } =
     budget === null
@@ -126,6 +127,7 @@ export async function concludeHistory(
   return withCheckWarnings({
     verdict,
     checkers,
+    ...(budget !== null && checkedGuarantee(run.spec)),
     doubts,
     operations: countOperations(history),
     reachedRate: reachedRate(history, measured.phasesNs),

@@ -8,6 +8,7 @@ import type { Json, JsonObject } from '../base/json.ts';
 import { createRandom, type Random } from '../base/random.ts';
 import { borne } from '../faults/assumptions.ts';
 import { keptWorkloads } from '../run/defaults.ts';
+import { withStatedSettings } from '../run/guarantee.ts';
 import type { RunSpec } from '../run/types.ts';
 import type { System, SystemOption } from '../system/system.ts';
 
@@ -81,8 +82,9 @@ export function drawLoad(spec: RunSpec, open: readonly DrawnSetting[], system: S
   const nemesis = borne(spec.nemesis, system, loaded.options);
   const isSpared = (name: string): boolean => borne([name], system, loaded.options).length === 0;
   const isCluster = system.recovery?.isApplication === false && open.includes('concurrency');
+  const { settings: _settings, ...withoutSettings } = loaded;
   return {
-    ...loaded,
+    ...(loaded.workload === spec.workload ? loaded : withStatedSettings(withoutSettings, system)),
     // Each node of a user's cluster needs a client.
     ...(isCluster && { concurrency: Math.max(loaded.concurrency, loaded.nodes) }),
     ...(names === undefined ? {} : { names }),

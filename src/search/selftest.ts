@@ -7,6 +7,7 @@ import pLimit from 'p-limit';
 import { medianOf } from '../base/median.ts';
 import { borne } from '../faults/assumptions.ts';
 import type { Registry } from '../registry/registry.ts';
+import { withStatedSettings } from '../run/guarantee.ts';
 import { isInside } from '../run/signature.ts';
 import type { RunSpec } from '../run/types.ts';
 import type { PlantedBug, System } from '../system/system.ts';
@@ -191,7 +192,7 @@ function specOf(base: RunSpec, system: System, { bug, planted, profile }: Cell):
   const spec = planted ? specOfBug(base, bug) : specWithoutBug(base, bug);
   const isOwn = planted && profile.name === ENTRY_PROFILE;
   const nemesis = isOwn ? profile.nemesis : borne(profile.nemesis, system, spec.options);
-  return { ...spec, nemesis };
+  return withStatedSettings({ ...spec, nemesis }, system);
 }
 
 /** In the order of the seeds; null where the self-test has ended before them. */

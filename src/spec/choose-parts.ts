@@ -98,17 +98,22 @@ export function chooseParts(
       modelsNamed(request.consistency) ??
       (consistency ?? promised.consistency)?.map((name) => modelNamed(name) ?? name) ??
       null,
-    bufferedWrites: request.bufferedWrites ?? null,
-    negativeBalances: request.negativeBalances ?? null,
-    atLeastOnce: request.atLeastOnce ?? null,
+    bufferedWrites: request.bufferedWrites ?? promised.bufferedWrites ?? null,
+    negativeBalances: request.negativeBalances ?? promised.negativeBalances ?? null,
+    atLeastOnce: request.atLeastOnce ?? promised.atLeastOnce ?? null,
     maxStaleness:
       request.maxStalenessMs ??
       promised.maxStaleness ??
       (hasStaleness ? experiment?.maxStaleness : null) ??
       null,
-    maxVersionsBehind: request.maxVersionsBehind ?? null,
+    maxVersionsBehind: request.maxVersionsBehind ?? promised.maxVersionsBehind ?? null,
   };
-  const settings = workloadSettings(workload, requested, [...registry.workloads.values()]);
+  const settings = workloadSettings(
+    workload,
+    requested,
+    [...registry.workloads.values()],
+    promised,
+  );
 
   const names = system.nodes.names?.(nodes) ?? nodeNames({ nodes });
   const zones = request.zones === undefined ? undefined : readZones(request.zones, names);

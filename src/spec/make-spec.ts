@@ -6,6 +6,7 @@ import { UsageError } from '../base/errors.ts';
 import type { Nemesis } from '../faults/vocabulary/nemesis.ts';
 import { deploymentFor, hasServers } from '../registry/node-kind.ts';
 import { defaultNemeses, runDefaults } from '../run/defaults.ts';
+import { statedGuarantee } from '../run/guarantee.ts';
 import { secretNotes } from '../run/secrets/known-secrets.ts';
 import type { RunSpec } from '../run/types.ts';
 import { ignoredSettings } from '../runtime/deployment/check-settings.ts';
@@ -53,7 +54,8 @@ export function makeSpec(
       : { nemeses: chosen.nemeses, notes: [] };
   const isSearch = request.seeds !== undefined;
   const names = system.nodes.names?.(nodes);
-  const { availability, txnLengthMax, likeMaelstrom = false } = request;
+  const stated = statedGuarantee(system, chosen);
+  const { availability = stated?.availability, txnLengthMax, likeMaelstrom = false } = request;
   const recoveryMs =
     request.recoveryMs ?? (likeMaelstrom ? runDefaults.maelstromRecoveryMs : undefined);
   const variables = neededVariables(system.variables?.());
@@ -89,7 +91,11 @@ export function makeSpec(
     script: null,
     stopOnViolation: request.stopOnViolation ?? false,
     ...(request.invariants === false ? { invariants: false } : {}),
-    liveness: request.liveness ?? inherited.liveness ?? (runtime === 'sim' ? 'core' : 'none'),
+    liveness:
+      request.liveness ??
+      inherited.liveness ??
+      stated?.liveness ??
+      (runtime === 'sim' ? 'core' : 'none'),
   };
   const open = roughness === 'calm' ? [] : openSettings(chosen);
   return {
@@ -103,12 +109,22 @@ export function makeSpec(
       ...(request.nemesisIntervalMs !== undefined && (request.plan ?? spec.plan) !== null
         ? ['--nemesis-interval is ignored: the run has a written fault plan']
         : []),
+      ...unusedAllowances(chosen),
       ...secretNotes(spec, chosen),
       ...(capabilities === null ? [] : settingNotes(system, spec)),
     ],
     roughness,
     open,
   };
+}
+
+/** These only relax a check. For the other settings, see `uncheckedGuarantees`. */
+function unusedAllowances(chosen: Chosen): readonly string[] {
+  const { system, workload } = chosen;
+  const stated = statedGuarantee(system, chosen);
+  return (['bufferedWrites', 'negativeBalances'] as const)
+    .filter((name) => stated?.[name] === true && !workload.settings?.includes(name))
+    .map((name) => `the config's ${name} does not apply to workload ${workload.name}`);
 }
 
 /** Only an attempt shows whether the clock of a real server can be shifted. */
@@ -183,13 +199,21 @@ function openSettings(chosen: Chosen): readonly DrawnSetting[] {
   if (bugs.length > 0 || finding !== null) return [];
   const has = (...names: readonly (keyof RunSettings)[]): boolean =>
     names.some((name) => request[name] !== undefined);
-  // The guarantees of a system can depend on both its options and its number of nodes.
-  const isSettled = system.promises !== undefined && Object.keys(chosen.options).length > 0;
+  const isStated = statedGuarantee(system, chosen) !== null;
+  // A config has settings for each of its workloads, whereas a flag is meant for this one.
+  const hasSettings =
+    chosen.settings !== undefined &&
+    (!isStated ||
+      has('consistency', 'bufferedWrites', 'negativeBalances', 'atLeastOnce') ||
+      has('maxStalenessMs', 'maxVersionsBehind'));
+  // The guarantees of a bundled system can depend on both its options and its number of nodes.
+  const isSettled =
+    !isStated && system.promises !== undefined && Object.keys(chosen.options).length > 0;
   // All seeds of a search share one regular plan, and a plan names nodes.
   const sharesPlan = has('seeds') && has('nemesisIntervalMs');
   const load = suppliedLoad(chosen);
   const isFixed: { readonly [Setting in DrawnSetting]: boolean } = {
-    workload: has('workload') || chosen.settings !== undefined || request.stopOnViolation === true,
+    workload: has('workload') || hasSettings || request.stopOnViolation === true,
     nemesis: has('nemesis', 'plan'),
     nodes: has('nodes', 'nodeNames', 'plan', 'zones') || isSettled || sharesPlan,
     concurrency: load.concurrency !== undefined,

@@ -15,15 +15,16 @@ const FLAGS: { readonly [Name in keyof WorkloadSettings]-?: string } = {
 
 /**
  * The settings that are set, or undefined if there are none. Throws a `UsageError` for one that the
- * workload does not support; `all` supplies the hint.
+ * workload does not support; `all` supplies the hint. `false` is kept only if it overrides `promised`.
  */
 export function workloadSettings(
   workload: Workload,
   given: { readonly [Name in keyof WorkloadSettings]: WorkloadSettings[Name] | null },
   all: readonly Workload[],
+  promised: WorkloadSettings = {},
 ): WorkloadSettings | undefined {
   const names = Object.keys(FLAGS) as (keyof WorkloadSettings)[];
-  const asked = names.filter((name) => (given[name] ?? false) !== false);
+  const asked = names.filter((name) => (given[name] ?? false) !== false || promised[name] === true);
   for (const name of asked) refuseUnless(workload, name, all);
   return asked.length === 0
     ? undefined

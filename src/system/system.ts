@@ -292,15 +292,39 @@ export interface Assumption {
   readonly that: string;
 }
 
-/** What a system promises as it is set for a run. */
-export interface Promises {
-  /** The models that hold; absent: whatever a workload asks for by itself. */
+/** The settings of the checks. Each matches a flag of `ordeal run`. */
+export interface Guarantee {
+  /** The consistency models that must all hold. The default depends on the workload. */
   readonly consistency?: readonly string[];
-  /** How stale a read may be, milliseconds; absent: nobody says. */
+  /** Allows a read to miss the earlier writes of its own transaction. */
+  readonly bufferedWrites?: boolean;
+  /** Allows negative account balances. */
+  readonly negativeBalances?: boolean;
+  /** Allows a queue to deliver an element more than once. */
+  readonly atLeastOnce?: boolean;
+  /** How long after a value was overwritten a read may still return it, in milliseconds. */
   readonly maxStaleness?: number;
-  /** Workloads whose promises it keeps, the usual one first; absent: all that it can serve. */
+  /** How many versions a read may lag behind the latest. */
+  readonly maxVersionsBehind?: number;
+  /** The fraction of operations that must succeed, from 0 to 1. */
+  readonly availability?: number;
+  /** `core` checks that the healthy nodes serve while the others stay faulty. */
+  readonly liveness?: 'core' | 'none';
+}
+
+/** The settings with which a history was checked, including the workload's defaults. */
+export interface CheckedGuarantee extends Omit<Guarantee, 'liveness'> {
+  /** The same in words, such as `at-least-once delivery`. */
+  readonly text: string;
+}
+
+/** The guarantee of a system with the options of one run. */
+export interface Promises extends Guarantee {
+  /** Present if a config states the guarantee: the part of it that each workload supports. */
+  readonly byWorkload?: ReadonlyMap<string, Guarantee>;
+  /** The workloads that it must pass, the default one first. Default: all that it can serve. */
   readonly workloads?: readonly string[];
-  /** Why it can promise nothing: its settings contradict each other. */
+  /** Set if its options contradict each other, so that it guarantees nothing. */
   readonly contradiction?: string;
 }
 
@@ -432,7 +456,7 @@ export interface System extends Lifecycle {
    * for them; absent: nothing that a nemesis could break.
    */
   readonly assumes?: (options: JsonObject) => readonly Assumption[];
-  /** What it promises with these settings; absent: the same with all. */
+  /** Its guarantee with these options. Without it, each workload's defaults apply. */
   readonly promises?: (options: JsonObject, nodes: number) => Promises;
   /** The groups that the config declares, for a cluster that starts with these nodes. */
   readonly groups?: (nodes: readonly NodeId[]) => readonly Group[];

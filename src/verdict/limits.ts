@@ -28,6 +28,7 @@ export const limitLabels: Readonly<Record<LimitCode, Label | null>> = {
   'software-changed': { general: 'the current software in kept results' },
   'regression-skipped': { general: 'regression tests' },
   'regression-ambiguous': { general: 'regression tests', of: (name) => `regression test ${name}` },
+  'guarantee-unchecked': { general: 'the stated guarantee', of: (name) => name },
   'no-failover': { general: 'failover', of: (name) => `failover of ${name}` },
   'topology-unknown': { general: 'faults aimed at a leader' },
   'quorum-untested': { general: 'quorums' },

@@ -2,6 +2,7 @@
 
 import { nodeKindOf } from '../registry/node-kind.ts';
 import type { Registry } from '../registry/registry.ts';
+import { withStatedSettings } from '../run/guarantee.ts';
 import { partsOf } from '../run/parts.ts';
 import type { RunSpec } from '../run/types.ts';
 import { chooseParts } from '../spec/choose-parts.ts';
@@ -33,7 +34,8 @@ export function currentSpec(stored: RunSpec, registry: Registry, overrides: Over
     ...(variables.length > 0 && { variables }),
   };
   checkPlan('/spec/plan', spec.plan ?? [], { ...spec, system });
-  return spec;
+  // A stored setting may have come from a flag, and a weaker check would report the finding as gone.
+  return withStatedSettings(spec, system);
 }
 
 /** A fix may add or remove a service. Only the names of Maelstrom nodes do not come from the config. */

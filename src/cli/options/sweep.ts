@@ -131,6 +131,8 @@ export const sweepOptions = {
   bufferedWrites,
   negativeBalances,
   atLeastOnce,
+  maxStaleness: runOptions.maxStaleness,
+  maxVersionsBehind: runOptions.maxVersionsBehind,
   invariants: runOptions.invariants,
   ...reportOptions,
   out,

@@ -190,7 +190,7 @@ export const runOptions = {
     summary: 'transactions: consistency models to check',
     parse: consistencyModels,
     initial: null,
-    shown: 'set by the workload',
+    shown: 'set by the system, else by the workload',
     choices: () => consistencyModelNames,
   }),
   availability: valueRow<number | null>({

@@ -30,6 +30,10 @@ export function requestOf(system: string, options: Partial<RunOptions>): TestReq
   } = options;
   const settings = withoutNulls({
     ...sameName,
+    // An absent flag must not override the config.
+    bufferedWrites: options.bufferedWrites || null,
+    negativeBalances: options.negativeBalances || null,
+    atLeastOnce: options.atLeastOnce || null,
     options: systemOptionsOf(option),
     bugs: bug,
     zones: fileOrJson<Zones>(zones),

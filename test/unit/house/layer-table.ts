@@ -271,6 +271,7 @@ export const layers: readonly Layer[] = [
       'src/registry/named.ts',
       'src/run/clients/fresh-keys.ts',
       'src/run/defaults.ts',
+      'src/run/guarantee.ts',
       'src/run/violation-watch.ts',
       'src/search/hunt-sampling.ts',
       'src/search/load.ts',
@@ -423,6 +424,8 @@ export const layers: readonly Layer[] = [
     values: [
       ...base,
       'checkers/diagnosis/classifier.ts',
+      'checkers/elle/model-table.ts',
+      'checkers/elle/models.ts',
       'checkers/footprints/reading.ts',
       'src/faults/plan/changes.ts',
       'src/faults/plan/rules.ts',
@@ -610,6 +613,9 @@ export const layers: readonly Layer[] = [
       'checkers/accepts-events.ts',
       'checkers/availability.ts',
       'checkers/crash-loop.ts',
+      // The results name the model and the defaults with which a workload was checked.
+      'checkers/elle/models.ts',
+      'workloads/bounded-staleness.ts',
       'checkers/diagnosis/nodes/',
       'workloads/rules/latency.ts',
       'checkers/liveness.ts',
