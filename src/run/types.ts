@@ -17,7 +17,7 @@ import type { MessageFate } from '../runtime/observation/message-trace.ts';
 import type { SimProfile } from '../runtime/sim/profile.ts';
 import type { NodeExit, RuntimeName, RuntimeWarning } from '../runtime/types.ts';
 import type { ClusterMap } from '../system/cluster-map.ts';
-import type { NodeStatus } from '../system/system.ts';
+import type { CheckedGuarantee, NodeStatus } from '../system/system.ts';
 import type { Topology } from '../system/topology.ts';
 import type { Zones } from '../system/zones.ts';
 import type { MetricLine } from './metrics/metric-log.ts';
@@ -281,6 +281,7 @@ export interface RunWarning {
     | 'node-untested'
     | 'node-behind'
     | 'rule-untested'
+    | 'guarantee-unchecked'
     | 'late-effect'
     | 'mostly-failed'
     | 'request-unanswered'
@@ -327,6 +328,8 @@ export interface NodeFinalReads {
 export interface RunResults {
   readonly verdict: Verdict;
   readonly checkers: Readonly<Record<string, CheckResult>>;
+  /** Absent if the checks have no settings, if nothing was checked, and before version 0.6. */
+  readonly guarantee?: CheckedGuarantee;
   /** Why the run by itself would show nothing; an `invalid` verdict stands in spite of them. */
   readonly doubts: readonly Doubt[];
   readonly faults: readonly FaultRecord[];

@@ -119,8 +119,10 @@ function baseRun(chosen: Chosen, { name }: Runtime, seed: number): PlannedRun {
   );
   // A held call needs a second client.
   const concurrency = Math.max(2, planned.spec.concurrency);
+  // A sweep causes outages on purpose, so its share of failed operations has no meaning.
+  const { availability: _availability, ...kept } = planned.spec;
   const spec = {
-    ...planned.spec,
+    ...kept,
     concurrency,
     plan: [],
     timeLimitMs: 0,

@@ -4,6 +4,7 @@ import { setMaxListeners } from 'node:events';
 import { type Clock, createRealClock, hostMonotonicMs } from '../base/clock.ts';
 import { count } from '../base/text.ts';
 import type { EventPoint, PointFault } from '../faults/vocabulary/point.ts';
+import { checkedGuarantee } from '../run/guarantee.ts';
 import { levelOfPoint } from '../run/points/levels.ts';
 import { keyOf } from '../run/points/selection.ts';
 import type { Exploration, Explored, Learned } from '../run/points/types.ts';
@@ -462,6 +463,7 @@ export class SweepState {
       opaqueLinks: learned?.opaque ?? [],
       suspects: [...this.#suspects].flatMap(([key, text]) => (ledger.statusOf(key) ? [] : text)),
       checkers: this.checkers.all,
+      ...(Object.keys(this.checkers.all).length > 0 && checkedGuarantee(planned.spec)),
       runs: [...runs.finished],
       durationMs: this.#elapsedMs,
       ...this.provisional.results,

@@ -254,6 +254,17 @@ export const sweepSchema: JsonObject = {
         }),
       ),
       cluster: map,
+      guarantee: object(
+        { text },
+        {
+          consistency: list(text),
+          bufferedWrites: flag,
+          negativeBalances: flag,
+          atLeastOnce: flag,
+          maxStaleness: time,
+          maxVersionsBehind: whole,
+        },
+      ),
       nemesis: list(text),
       gaps: list(gap),
       otherViolations: list(object({ signature: text, text }, occurrences)),

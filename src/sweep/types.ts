@@ -16,6 +16,7 @@ import type { DoubtCause, RunWarning } from '../run/types.ts';
 import type { RuntimeName } from '../runtime/types.ts';
 import type { StoredSoftware } from '../software/types.ts';
 import type { ClusterMap } from '../system/cluster-map.ts';
+import type { CheckedGuarantee } from '../system/system.ts';
 import type { ReasonCode } from '../verdict/reasons.ts';
 
 export type { Damage, SkippedWrite, SweepLevel, UntestedWrite };
@@ -245,6 +246,8 @@ export interface SweepResults {
   readonly warnings?: readonly SweepWarning[];
   /** The worst verdict of each checker. */
   readonly checkers: Readonly<Record<string, Verdict>>;
+  /** Absent if the checks have no settings, if nothing was checked, and before version 0.6. */
+  readonly guarantee?: CheckedGuarantee;
   readonly violations: readonly SweepViolation[];
   /** One for each id and each signature of its runs that `violations` lacks. Absent if there are none. */
   readonly otherViolations?: readonly OtherViolation[];

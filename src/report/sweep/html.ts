@@ -10,6 +10,7 @@ import type { SweepViolation } from '../../sweep/types.ts';
 import { describeMap } from '../../system/cluster-map.ts';
 import { idOf } from '../../verdict/outcome.ts';
 import { siteText } from '../call-sites.ts';
+import { guaranteeTexts } from '../check-notes.ts';
 import { limitsSuffix, suggestedEntries } from '../gate.ts';
 import { codeSpans } from '../html/code-spans.ts';
 import { sequenceDiagram } from '../html/drawings/sequence.ts';
@@ -110,6 +111,7 @@ function summarySection(sweep: LinkedSweep): Markup {
 <dl class="account">${[
     results.cluster !== undefined && entry('Cluster', [describeMap(results.cluster)]),
     verdicts.length > 0 && entry('Checkers', [verdicts]),
+    entry('Checked', guaranteeTexts(results)),
     contents.length > 1 && entry('Violations', contents),
     entry('Scope', findingSummaries(sweep)),
     delayed !== null && entry('Races', [delayed]),

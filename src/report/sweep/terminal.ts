@@ -13,6 +13,7 @@ import { PointLabels } from '../../sweep/point-labels.ts';
 import type { SweepResults, SweepViolation, SweptPoint } from '../../sweep/types.ts';
 import { idOf } from '../../verdict/outcome.ts';
 import { siteText } from '../call-sites.ts';
+import { guaranteeTexts } from '../check-notes.ts';
 import { limitsSuffix, reasonHints, suggestionLines } from '../gate.ts';
 import { indent, type Line, span } from '../line.ts';
 import { checkersLine } from '../terminal.ts';
@@ -122,6 +123,7 @@ function headLines(sweep: ReportedSweep, isVerbose: boolean): Line[] {
     [coverageText(results)],
     ...findingSummaries(sweep).map((text) => [text]),
     checkersLine(Object.entries(results.checkers)),
+    ...guaranteeTexts(results).map((text) => [`checked: ${text}`]),
     ...abridge(
       gapTexts(sweep).map((text) => [span('unknown', 'incomplete: '), text]),
       isVerbose,

@@ -49,3 +49,14 @@ it('names the points that it did not reach', async () => {
   const record = ({ trigger }) => trigger && { outcome: 'missed', there: undefined };
   expect(clauseOf(await sweepEvents({ record }))).toContain('points that did not recur');
 });
+
+it('names the guarantee that it checked, and a stated one that it did not', async () => {
+  const spec = { system: 'app', runtime: 'sim', seed: 1, workload: 'total-queue' };
+  const outcome = () => ({
+    checkers: { delivery: { verdict: 'valid' } },
+    warnings: [{ code: 'guarantee-unchecked', text: '', subject: 'serializable' }],
+  });
+  const results = await sweep({ planned: { spec }, outcome });
+  expect(results.guarantee).toEqual({ text: 'exactly-once delivery', atLeastOnce: false });
+  expect(clauseOf(results)).toContain('not tested: serializable');
+});
