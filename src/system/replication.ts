@@ -2,7 +2,6 @@
 
 import type { JsonObject } from '../base/json.ts';
 import type { NodeId } from '../node/types.ts';
-import { hasServers } from '../registry/node-kind.ts';
 import { type ClusterMap, dataGroupsFirst, mapOf } from './cluster-map.ts';
 import type { System } from './system.ts';
 
@@ -29,7 +28,7 @@ export function isReplicated(
   nodes: readonly NodeId[],
   options: JsonObject,
 ): boolean {
-  if (!hasServers(system)) return true;
+  if (system.implementation.kind !== 'server') return true;
   if (declaresReplication(system)) return nodes.length > 1;
   const isCluster = (system.clientNodes?.(nodes, options) ?? nodes).length > 1;
   return isCluster && (system.roles.length > 0 || system.recovery?.isApplication !== true);

@@ -65,14 +65,21 @@ describeWithEngine("the gate of a user's etcd", { timeout: 700_000 }, () => {
 
   it('shrinks the finding', async () => {
     // A stale read without a fault rarely recurs, whereas an isolated leader always serves some.
+    // Unlike a register, a set proves that the write was not lost, so the id is the same in each run.
     write('plan.json', JSON.stringify([LEADER_ISOLATED]));
-    ({ directory: failing } = await json('run --plan plan.json --time-limit 8s --rate 100', 1));
+    ({ directory: failing } = await json(
+      'run --plan plan.json --time-limit 8s --rate 100 --workload set --consistency linearizable',
+      1,
+    ));
     // Without a budget, the search would take several minutes.
     expect(await json(`shrink latest --id ${id} --budget 1m`, 1)).toMatchObject({ id });
   });
 
   it('finds it still there before the fix', async () => {
-    expect(await json(`verify ${failing} --id ${id}`, 1)).toMatchObject({ id, answer: 'still-there' });
+    expect(await json(`verify ${failing} --id ${id}`, 1)).toMatchObject({
+      id,
+      answer: 'still-there',
+    });
   });
 
   it('finds it gone after the fix, and saves a regression test', async () => {

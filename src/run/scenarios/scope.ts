@@ -45,13 +45,13 @@ export class Scope {
 
   /**
    * Whether any majority has a member that may lead. In a pair, or beside a witness, the remaining
-   * copy may be stale. Shards and sentinels that the config does not declare may have further rules.
+   * copy may be stale. Outside voters have their own rules, such as Patroni's synchronous standby.
    */
   get isMajorityEnough(): boolean {
     const { isShard, electedBy, witnesses = [] } = this.group;
     if (this.voters.length < VOTERS_MIN || witnesses.length > 0 || !this.knowsFollowers)
       return false;
-    return !isShard && (electedBy === undefined || this.#topology.map.isDeclared);
+    return !isShard && electedBy === undefined;
   }
 
   /** Whether the nodes all take the same writes, so that any majority of them could serve. */

@@ -16,6 +16,8 @@ async function ping(host) {
 function currentLeader() {
   const now = process.uptime();
   if (now < Number(ELECTION_SECONDS)) return null;
+  // A node votes only once the first leader has promoted it.
+  if (heardAt.get(hosts[0]) < Number(process.env.PROMOTION_SECONDS)) return hosts[0];
   return predecessors.find((host) => now - heardAt.get(host) < Number(LEASE_SECONDS)) ?? HOST;
 }
 

@@ -97,3 +97,30 @@ systems:
         register:
           read: { get: "/read/{key}" }
           write: { post: "/write/{key}/{value}", fail: 409 }
+
+  dynamic-quorum:
+    node: { program: ./views.js, ports: [3000], environment: { ID: "{id}", PEERS: "{peers}" } }
+    ready: { http: /ready }
+    topology: leaderless
+    failoverWithin: 10s
+    nemesis: [partition]
+    client: { http: { unique-ids: { generate: { post: /id, value: $, fail: 503 } } } }
+
+  late-voters: &late-voters
+    <<: *lease
+    failoverWithin: 8s
+    nemesis: [partition]
+    node:
+      <<: *lease-node
+      environment: { <<: *lease-environment, LEASE_SECONDS: 2, PROMOTION_SECONDS: 22 }
+
+  isolated-leader-serves:
+    <<: *late-voters
+    node:
+      <<: *lease-node
+      environment: { <<: *lease-environment, PROMOTION_SECONDS: 9999 }
+
+  leader-outside-group:
+    <<: *lease
+    failoverWithin: 2s
+    groups: { data: { nodes: [n2, n3] } }

@@ -1,0 +1,47 @@
+// Clusters whose members need time to rejoin or to vote, and a group that its cluster contradicts.
+
+import { describe, expect, it } from 'vitest';
+import { nightlyTest } from '../support/tiers.ts';
+import { LOST_WRITE } from './matrix.ts';
+import { copyProject, expectViolation, sweepIn } from './run-project.ts';
+import { simulate } from './simulate-case.ts';
+
+const gate = (flags) => sweepIn(copyProject('cases'), `${flags} --level scenarios --runtime sim`);
+
+describe('a quorum of the last view', () => {
+  it('passes a run, in which each node rejoins before the next turn', async () => {
+    const run = await simulate('dynamic-quorum --rate 6');
+    expect([run.verdict, run.limits], run.description).toEqual(['valid', []]);
+  });
+
+  nightlyTest('reaches the scenario that changes the quorum', async () => {
+    const { verdict, points } = await gate('dynamic-quorum --rate 6 --only quorum-changes');
+    const changes = points.find(({ point }) => point.scenario === 'quorum-changes');
+    expect([verdict, changes.trials.scenario]).toEqual(['valid', 'passed']);
+  });
+});
+
+describe('an isolated first leader that keeps serving', () => {
+  it('is isolated again once its peers vote', async () => {
+    const run = await simulate('late-voters --rate 6 --stop-on-violation');
+    expectViolation(run, LOST_WRITE);
+    expect(run.faults.slice(0, 2).map(({ id }) => id)).toEqual(['f0', 'f0-2']);
+  });
+
+  nightlyTest('is isolated again in a gate', async () => {
+    const { verdict } = await gate('late-voters --rate 6 --only leader-isolated --bail');
+    expect(verdict).toBe('invalid');
+  });
+
+  it('makes the run unknown if they never vote', async () => {
+    const run = await simulate('isolated-leader-serves --rate 6');
+    expect(run.verdict, run.description).toBe('unknown');
+    expect(run.description).toContain('n1 kept acknowledging writes while it was isolated');
+  });
+});
+
+it('is unknown if the leader is outside the declared group', async () => {
+  const run = await simulate('leader-outside-group --rate 10 --nemesis none --time-limit 2s');
+  expect(run.verdict).toBe('unknown');
+  expect(run.description).toContain('none of its members led (n2: follower, n3: follower)');
+});
