@@ -212,7 +212,7 @@ export function readyClientWith(
     }),
     async setup(cluster: HookLinks, signal: AbortSignal, servers?: readonly NodeId[]) {
       // Throws if the port is not declared.
-      if (chosenPort !== undefined) cluster.address(chosenPort);
+      if (chosenPort !== undefined) cluster.address(chosenPort, cluster.home);
       const hidden = servers?.filter((node) => !cluster.nodes.includes(node)) ?? [];
       const surveyHidden = (): Promise<Survey> =>
         survey({ ...cluster, nodes: hidden }, signal).catch(() => []);
