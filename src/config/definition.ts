@@ -4,6 +4,7 @@ import type { WorkloadClients } from '../../workloads/client-types.ts';
 import type { Workload } from '../../workloads/workload.ts';
 import type { Json, JsonObject } from '../base/json.ts';
 import type { Random } from '../base/random.ts';
+import type { StatusRequest } from '../clients/hooks/node-requests.ts';
 import type { TlsOptions, TlsSetting } from '../clients/tls/settings.ts';
 import type { Body, CreateProgram, NodeId } from '../node/types.ts';
 import type { Target } from '../runtime/faults.ts';
@@ -24,7 +25,6 @@ import type {
   PlantedBug,
   SystemOption,
 } from '../system/system.ts';
-import type { GroupDefinition } from './groups/definition.ts';
 import type { GuaranteeDefinition } from './guarantee.ts';
 import type { LifecycleDefinition } from './lifecycle.ts';
 import type { StubDefinition } from './stubs/definition.ts';
@@ -193,6 +193,35 @@ export interface ClusterDefinition extends GuaranteeDefinition, LifecycleDefinit
   readonly versions?: readonly VersionDefinition[];
   /** Commands that a sweep triggers to reach more file operations, such as a compaction. */
   readonly maintenance?: readonly MaintenanceDefinition[];
+}
+
+/** Nodes that replicate the same data. The name of a Compose service stands for all its instances. */
+export interface GroupDefinition {
+  /** The members. A node can be in several groups. */
+  readonly nodes: readonly string[];
+  /** The members that count toward a quorum. Default: all. */
+  readonly voters?: readonly string[];
+  /** The members that hold no data, such as arbiters. */
+  readonly witnesses?: readonly string[];
+  /** The group or node that elects the leader. Default: the group's own voters. */
+  readonly electedBy?: string;
+  /**
+   * A function, a request, the name of a bundled client, or `none` for a port check. Default: the
+   * system's `status`, or the bundled status of the group's server.
+   */
+  readonly status?:
+    | StatusHook
+    | (StatusRequest & { readonly role: string })
+    | 'etcd'
+    | 'postgresql'
+    | 'redis'
+    | 'none';
+  /** Default: learned in each run. */
+  readonly topology?: 'leader' | 'sharded' | 'leaderless';
+  /** The role of the leader, unless it is `leader`, `primary` or `master` in any letter case. */
+  readonly leaderRole?: string;
+  /** `true` requires a failover. Set it to `false` if only an operator replaces a lost leader. */
+  readonly automaticFailover?: boolean;
 }
 
 /** How mappings, steps, status requests and metrics reach HTTP ports. Values may contain `${NAME}`. */

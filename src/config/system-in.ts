@@ -13,7 +13,7 @@ import { withJoiningEnv } from './changes/membership.ts';
 import { withVersions } from './changes/versions.ts';
 import { composedNodes } from './compose/composed-nodes.ts';
 import type { NodeDefinition, NodePlace, SystemDefinition } from './definition.ts';
-import { groupStatuses, withGroups } from './groups/declared.ts';
+import { CLUSTER, groupStatuses, isMember, type ReadDefinition } from './groups/declared.ts';
 import { withHttpAccess } from './http-access.ts';
 import { checkMaintenance } from './maintenance.ts';
 import { withProgramPaths } from './node-programs.ts';
@@ -54,6 +54,20 @@ export function systemIn(
   checkMaintenance(file, own);
   const { node } = definition;
   return 'attach' in node ? attachedSystem(systemOf(own), node, own.folder) : systemOf(own);
+}
+
+function withGroups({ [CLUSTER]: cluster }: ReadDefinition, own: OwnNodes): OwnNodes {
+  if (cluster === undefined) return own;
+  const { clients, groups, minimum } = cluster;
+  const [main] = groups;
+  return {
+    ...own,
+    nodes: { ...own.nodes, minimum: Math.max(own.nodes.minimum, minimum) },
+    takesClients: (node) =>
+      clients === undefined
+        ? isMember(cluster, main, node) && !main.witnesses?.includes(node)
+        : clients === 'all' || clients.includes(node),
+  };
 }
 
 /** A client's packages are loaded by Ordeal, and those of the definition by its config file. */

@@ -92,6 +92,7 @@ export type {
   Config,
   DisksDefinition,
   FaultCall,
+  GroupDefinition,
   HookLinks,
   HttpDefinition,
   Links,
@@ -115,7 +116,6 @@ export type {
   VersionDefinition,
   WorkloadName,
 } from '../config/definition.ts';
-export type { GroupDefinition } from '../config/groups/definition.ts';
 export { type MaelstromSettings, maelstrom } from '../config/maelstrom/maelstrom.ts';
 export { httpClient } from '../config/mapping/http-client.ts';
 export { httpClientSchema } from '../config/mapping/http-schema.ts';

@@ -4,7 +4,6 @@ import { UsageError } from '../../base/errors.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { Group } from '../../system/cluster-map.ts';
 import type { StatusHook, SystemDefinition } from '../definition.ts';
-import type { OwnNodes } from '../own.ts';
 
 type Nodes = readonly NodeId[];
 
@@ -86,18 +85,4 @@ export function groupsAmong(cluster: DeclaredCluster, nodes: Nodes): readonly Gr
     const { status, leaderRole, database, ...group } = declared;
     return { ...group, nodes: nodes.filter((node) => isMember(cluster, declared, node)) };
   });
-}
-
-export function withGroups({ [CLUSTER]: cluster }: ReadDefinition, own: OwnNodes): OwnNodes {
-  if (cluster === undefined) return own;
-  const { clients, groups, minimum } = cluster;
-  const [main] = groups;
-  return {
-    ...own,
-    nodes: { ...own.nodes, minimum: Math.max(own.nodes.minimum, minimum) },
-    takesClients: (node) =>
-      clients === undefined
-        ? isMember(cluster, main, node) && !main.witnesses?.includes(node)
-        : clients === 'all' || clients.includes(node),
-  };
 }
