@@ -10,14 +10,15 @@ import { installedProject } from './project.ts';
 const EXAMPLE = 'node_modules/ordeal/examples/compose/etcd/docker-compose.yml';
 /** `init` recognises etcd by the name of its image. */
 const STAND_IN = 'ordeal-stand-in/etcd';
-const id = 'stale-read';
+const id = 'lost-write';
 const GATE = 'sweep --level scenarios --seed 1';
-const LEADER_ISOLATED = {
+const POWER_LOSS = {
   id: 'f1',
-  kind: 'partition',
-  at: 1_000,
-  until: 7_000,
-  params: { shape: 'leader' },
+  kind: 'power',
+  at: 3_000,
+  until: 3_500,
+  targets: { select: 'all' },
+  params: { unsynced: 'lost' },
 };
 
 // The timeout is longer than a sweep's default budget, so that a slow gate fails with its own output.
@@ -27,13 +28,14 @@ describeWithEngine("the gate of a user's etcd", { timeout: 700_000 }, () => {
   const json = async (line, exitCode) => JSON.parse(await ordeal(`${line} --json`, exitCode));
   const write = (path, text) => writeFileSync(join(folder, path), text);
   let config = '';
+  let compose = '';
   let failing = '';
 
   beforeAll(async () => {
     // An image of Debian's etcd replaces the official one, so that no registry is needed.
     const { images } = await json('images build etcd', 0);
     await engine().docker.getImage(images[0].name).tag({ repo: STAND_IN });
-    const compose = read(EXAMPLE).replace(/image: .*/, `image: ${STAND_IN}\n  user: root`);
+    compose = read(EXAMPLE).replace(/image: .*/, `image: ${STAND_IN}\n  user: root`);
     write('compose.yaml', compose);
     await ordeal('init', 0);
     config = read('ordeal.yaml');
@@ -58,17 +60,21 @@ describeWithEngine("the gate of a user's etcd", { timeout: 700_000 }, () => {
       config.replace('client: etcd', 'client: { name: etcd, reads: serializable }'),
     );
     const { results } = await json(`${GATE} --bail`, 1);
-    // One stale read in the run without faults ends the gate, and may fit a lost write too.
+    // A few stale reads may fit a lost write too.
     const ids = results.violations.map((violation) => violation.id.replace('lost-write-or-', ''));
-    expect([...new Set(ids)]).toEqual([id]);
+    expect(ids).toContain('stale-read');
   });
 
   it('shrinks the finding', async () => {
-    // A stale read without a fault rarely recurs, whereas an isolated leader always serves some.
-    // Unlike a register, a set proves that the write was not lost, so the id is the same in each run.
-    write('plan.json', JSON.stringify([LEADER_ISOLATED]));
+    // That gate can end on a stale read that rarely recurs. Without fsync, every run loses writes.
+    write(
+      'ordeal.yaml',
+      config.replace(/^( +)client: etcd/m, '$1disks: { syncFirstStart: true }\n$&'),
+    );
+    write('compose.yaml', compose.replace('  ETCD_DATA_DIR', '  ETCD_UNSAFE_NO_FSYNC: "true"\n$&'));
+    write('plan.json', JSON.stringify([POWER_LOSS]));
     ({ directory: failing } = await json(
-      'run --plan plan.json --time-limit 8s --rate 100 --workload set --consistency linearizable',
+      'run --plan plan.json --time-limit 5s --workload set --rate 40',
       1,
     ));
     // Without a budget, the search would take several minutes.
@@ -83,7 +89,7 @@ describeWithEngine("the gate of a user's etcd", { timeout: 700_000 }, () => {
   });
 
   it('finds it gone after the fix, and saves a regression test', async () => {
-    write('ordeal.yaml', config);
+    write('compose.yaml', compose);
     const verified = await json(`verify ${failing} --id ${id}`, 0);
     expect(verified).toMatchObject({ id, answer: 'gone' });
     expect(JSON.parse(read(verified.regression)).finding.id).toBe(id);
