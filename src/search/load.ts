@@ -81,12 +81,12 @@ export function drawLoad(spec: RunSpec, open: readonly DrawnSetting[], system: S
   const names = open.includes('nodes') ? system.nodes.names?.(loaded.nodes) : undefined;
   const nemesis = borne(spec.nemesis, system, loaded.options);
   const isSpared = (name: string): boolean => borne([name], system, loaded.options).length === 0;
-  const isCluster = system.recovery?.isApplication === false && open.includes('concurrency');
+  const variesClients = system.recovery?.isApplication === false && open.includes('concurrency');
   const { settings: _settings, ...withoutSettings } = loaded;
   return {
     ...(loaded.workload === spec.workload ? loaded : withStatedSettings(withoutSettings, system)),
     // Each node of a user's cluster needs a client.
-    ...(isCluster && { concurrency: Math.max(loaded.concurrency, loaded.nodes) }),
+    ...(variesClients && { concurrency: Math.max(loaded.concurrency, loaded.nodes) }),
     ...(names === undefined ? {} : { names }),
     ...(open.includes('nemesis') ? { nemesis } : {}),
     ...(isSpared('clock') ? { steadyClocks: true } : {}),

@@ -2,6 +2,7 @@
 // is parsed once.
 
 import './house/layers.ts';
+import './house/quorums.ts';
 import './house/reads.ts';
 import './house/reason-codes.ts';
 import './house/tidy.ts';

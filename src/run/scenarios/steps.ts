@@ -65,7 +65,7 @@ export class Steps {
   #hasTargetedLeader = false;
   #hasHealed = false;
   #hasRaced = false;
-  /** Whether nodes have left since the last wait, and whether others returned at the same time. */
+  /** `left`: nodes have left since the last wait. `swapped`: others returned at the same time. */
   #change: 'none' | 'left' | 'swapped' = 'none';
   #awaitsInstall = false;
   /** The last wait for service was in vain, and no fault has been healed since. */
@@ -97,7 +97,7 @@ export class Steps {
     for (const group of grouped([...steps, { heal: 'all' }, { await: 'recovery' }])) {
       if (signal.aborted || this.obstacle !== null) return;
       await allEnded(group.map((step) => this.#perform(step, signal)));
-      if (group.some((step) => 'await' in step)) this.#change = 'none';
+      if (this.#change === 'left' && group.some((step) => 'await' in step)) this.#change = 'none';
     }
   }
 
