@@ -14,7 +14,10 @@ import type { OwnSystem } from './own.ts';
 import type { FoundFile } from './place-in.ts';
 
 /** `word` leads to the position within one command. */
-type Problem = (word: string, text: string, hint: string) => InputError;
+export type Problem = (word: string, text: string, hint: string) => InputError;
+
+/** The fields that `afterStart` and `afterOutage` share with a maintenance command. */
+type Command = Omit<MaintenanceDefinition, 'name' | 'run'> & { readonly run?: unknown };
 
 export function maintenanceOf(own: OwnSystem): readonly Maintenance[] {
   return (own.definition.maintenance ?? []).map((command) => {
@@ -33,9 +36,9 @@ export function maintenanceOf(own: OwnSystem): readonly Maintenance[] {
   });
 }
 
-function nodesOf(
+export function nodesOf(
   { instances }: OwnSystem,
-  { services }: MaintenanceDefinition,
+  { services }: Command,
 ): readonly NodeId[] | undefined {
   return services?.flatMap((service) => instances?.get(service) ?? []);
 }
@@ -59,22 +62,27 @@ export function checkMaintenance(file: FoundFile, own: OwnSystem): void {
     }
     const problem: Problem = (word, text, hint) =>
       inSystem([...path, word], `${name}: ${text}`, hint);
-    if (typeof run !== 'function' && own.implementation.kind !== 'server') {
-      const field = run === undefined ? 'post' : 'run';
-      throw problem(
-        field,
-        'commands and HTTP requests apply only to servers',
-        'set run to a function',
-      );
-    }
-    checkScope(own, command, problem);
-    checkRequest(own, command, problem);
+    checkCommand(own, command, problem);
   }
+}
+
+export function checkCommand(own: OwnSystem, command: Command, problem: Problem): void {
+  const { run } = command;
+  if (typeof run !== 'function' && own.implementation.kind !== 'server') {
+    const field = run === undefined ? 'post' : 'run';
+    throw problem(
+      field,
+      'commands and HTTP requests apply only to servers',
+      'set run to a function',
+    );
+  }
+  checkScope(own, command, problem);
+  checkRequest(own, command, problem);
 }
 
 function checkScope(
   { instances, definition }: OwnSystem,
-  { services = [], workloads = [] }: MaintenanceDefinition,
+  { services = [], workloads = [] }: Command,
   problem: Problem,
 ): void {
   for (const service of services) {
@@ -97,7 +105,7 @@ function checkScope(
   );
 }
 
-function checkRequest(own: OwnSystem, command: MaintenanceDefinition, problem: Problem): void {
+function checkRequest(own: OwnSystem, command: Command, problem: Problem): void {
   const { post, port } = command;
   if (post === undefined) {
     if (port !== undefined) throw problem('port', 'port applies only to post', 'remove it');

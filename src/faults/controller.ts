@@ -235,6 +235,11 @@ export class FaultController {
     return turns.begin((turn) => turn.step(null, () => active.apply(null)));
   }
 
+  /** Reports the desired state of the active faults, each time before it is applied. */
+  onChange(listener: (asks: readonly Asks[]) => void): void {
+    this.#parts.active.onChange = listener;
+  }
+
   /** The nodes that must start on whatever a fault left of their data. */
   mustRestart(): readonly NodeId[] {
     return this.#parts.disturbance.mustRestart();

@@ -114,6 +114,13 @@ export type {
   VersionDefinition,
   WorkloadName,
 } from '../config/definition.ts';
+export type {
+  AfterOutageDefinition,
+  AfterStartDefinition,
+  LifecycleDefinition,
+  OutageHook,
+  OutageLinks,
+} from '../config/lifecycle.ts';
 export { type MaelstromSettings, maelstrom } from '../config/maelstrom/maelstrom.ts';
 export { httpClient } from '../config/mapping/http-client.ts';
 export { httpClientSchema } from '../config/mapping/http-schema.ts';
@@ -165,6 +172,7 @@ export type {
   ServerRuntime,
   ServerSource as Source,
   SpeakerPlace,
+  StartOverride,
 } from '../runtime/implementation.ts';
 export type { Address, RuntimeName } from '../runtime/types.ts';
 export type { RecordSettings, RunSettings, SearchSettings, SpecSettings } from '../spec/request.ts';

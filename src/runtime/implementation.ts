@@ -132,6 +132,16 @@ export interface ServerPlace {
   data(name: string): string;
 }
 
+/** Changes to the first process of a server, for one start. */
+export interface StartOverride {
+  /** Replaces its arguments, or its Compose `command`. */
+  readonly args?: readonly string[];
+  /** Follows its arguments. */
+  readonly extraArgs?: readonly string[];
+  /** Further environment variables. */
+  readonly env?: Readonly<Record<string, string>>;
+}
+
 export interface ServerNode {
   /** Started together, in this order, and sharing the node's network. At least one. */
   readonly processes: readonly ServerProcess[];

@@ -148,6 +148,8 @@ export interface ClusterSpec {
   readonly gate?: PointGate<NodeExit> | undefined;
   /** Replaces the runtime's limits on the start of a node. */
   readonly startWithinMs?: number | undefined;
+  /** The nodes with `afterStart`. Their health checks may fail until it has run, after `start`. */
+  readonly hookedNodes?: readonly NodeId[] | undefined;
   /** The initial contents of the volumes, from a cluster of the same servers and runtime. */
   readonly snapshot?: VolumeSnapshot | undefined;
   /** Replaced in the nodes' logs. */

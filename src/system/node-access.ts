@@ -5,7 +5,15 @@ import type { OrdealError } from '../base/errors.ts';
 import type { JsonObject } from '../base/json.ts';
 import type { Secrets } from '../base/secrets/secrets.ts';
 import type { NodeId } from '../node/types.ts';
+import type { StartOverride } from '../runtime/implementation.ts';
 import type { Address, Connection } from '../runtime/types.ts';
+
+/** A call of one of these functions of `OutageLinks`. */
+export interface NodeOperation {
+  readonly type: 'stop' | 'restart' | 'runToExit';
+  readonly node: NodeId;
+  readonly changes?: StartOverride | undefined;
+}
 
 /**
  * The way to one node for whoever asks it how it is; unlike a client's, no fault disturbs it. The
@@ -27,6 +35,8 @@ export interface NodeAccess {
   readonly giveUp?: ((error: OrdealError) => void) | undefined;
   /** Reports a refused login. The run fails with it, unless a later call with null withdraws it. */
   readonly noteRefusal?: ((id: string, error: OrdealError | null) => void) | undefined;
+  /** Only for `afterOutage`. For `runToExit`, it resolves to the end of the node's log. */
+  readonly operate?: (operation: NodeOperation, signal: AbortSignal) => Promise<string>;
   /** Set if the hook runs in a simulated process. */
   readonly isSimulated?: true;
   /** Adds a warning to the run, once for each text. */

@@ -72,6 +72,7 @@ export const limitLabels: Readonly<Record<LimitCode, Label | null>> = {
   'tracer-failed': { general: 'delayed functions' },
   'retries-exhausted': null,
   'start-abandoned': null,
+  'operator-step': null,
   'late-effect': null,
   'request-unanswered': null,
   'output-unverified': null,

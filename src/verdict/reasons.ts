@@ -70,6 +70,7 @@ export const reasons: Readonly<Record<ReasonCode, Reason>> = {
   'node-stuck': reason('system', { endsRun: true, source: 'runtime' }),
 
   'rehearsal-failed': reason('setup'),
+  'hook-failed': reason('setup', { endsRun: true }),
   'action-untested': reason('setup'),
   'no-checker': reason('setup', { isDerived: true, isAcceptable: false }),
   'client-answered-late': reason('setup'),

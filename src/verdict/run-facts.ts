@@ -42,6 +42,11 @@ export function hasRuntimeFailed(doubts: readonly Doubt[]): boolean {
   return doubts.some(({ code }) => reasonOf(code).source === 'runtime');
 }
 
+/** If so, the system is not responsible for staying down. */
+export function hasHookFailed(run: Doubted): boolean {
+  return has(run, 'hook-failed');
+}
+
 export function wasEngineLost(run: Doubted): boolean {
   return has(run, 'engine-lost');
 }

@@ -27,6 +27,7 @@ export interface Carried {
 export class ActiveFaults {
   /** What is asked besides the plan. */
   held: Asks = {};
+  onChange: ((asks: readonly Asks[]) => void) | null = null;
   /** The nodes that a procedure has stopped. */
   readonly stopped = new Set<NodeId>();
   /** By fault, the cuts of nodes that joined after its injection. */
@@ -87,6 +88,7 @@ export class ActiveFaults {
 
   /** Brings these places of the cluster to the desired state. */
   apply(places: Places): Promise<void> {
+    this.onChange?.(this.asked());
     const nodes = [...this.stopped].map((node) => ({ node, status: 'stopped' as const }));
     return this.#disturbance.apply([...this.asked(), this.held, { nodes }], places);
   }

@@ -81,6 +81,11 @@ export class Round {
     return Math.max(this.#parts.from, this.#service.servedAt, ...times);
   }
 
+  /** When the limit began. */
+  get from(): number {
+    return this.#from;
+  }
+
   /** Counts the limit from `now`. */
   postpone(now: number): void {
     this.#from = now;

@@ -57,6 +57,7 @@ export interface RecoveryWatchParts {
   readonly isFutile: () => boolean;
   readonly onLongWait: (faults: readonly FaultRecord[]) => void;
   readonly onLongJoin: (nodes: readonly NodeId[]) => void;
+  readonly onFailure: (obstacle: Obstacle) => void;
   readonly signal: AbortSignal;
 }
 
@@ -80,6 +81,8 @@ export class RecoveryWatch {
   round: Round | null = null;
   /** False once the workload has no more operations, so that only the nodes can be checked. */
   hasLoad = true;
+  /** When the system last recovered from a fault. */
+  recoveredAt = 0;
   readonly #parts: RecoveryWatchParts;
   readonly #active = new Set<string>();
   /** Procedures last long, and the system is meant to serve during them. */
@@ -92,6 +95,7 @@ export class RecoveryWatch {
   #joinWait: AbortController | null = null;
   #shards: ShardRecovery | null = null;
   #isLastWait = false;
+  #isPostponed = false;
 
   constructor(parts: RecoveryWatchParts) {
     this.#parts = parts;
@@ -121,6 +125,11 @@ export class RecoveryWatch {
 
   get isWaiting(): boolean {
     return this.#wait !== null;
+  }
+
+  /** How much of its limit the round in progress has used. */
+  get waitedMs(): number {
+    return this.round === null ? 0 : (this.#parts.clock.now() - this.round.from) / 1e6;
   }
 
   op(op: Op): void {
@@ -236,6 +245,15 @@ export class RecoveryWatch {
     if (wait !== null) this.reconsider();
   }
 
+  /** No round ends during an operator's `work`, and the limit begins again after it. */
+  async postponeDuring(work: () => Promise<void>): Promise<void> {
+    this.#isPostponed = true;
+    await work().finally(() => {
+      this.#isPostponed = false;
+      this.round?.postpone(this.#parts.clock.now());
+    });
+  }
+
   /** Ends the wait in progress without a result. */
   cancel(): void {
     if (this.#wait === null) return;
@@ -323,6 +341,7 @@ export class RecoveryWatch {
       if (before < from + NOTICE_NS && now >= from + NOTICE_NS)
         this.#parts.onLongWait(this.#healed);
       before = now;
+      if (this.#isPostponed) continue;
       if (this.#procedures.size > 0) round.postpone(now);
       const nodes = this.#procedures.size > 0 ? null : nodesObstacle(upSince);
       // The final observations will show whether these requests had their effects.
@@ -352,6 +371,7 @@ export class RecoveryWatch {
     this.failure = { faults, obstacle, waitedMs, stall, starvation: starvation?.evidence ?? null };
     for (const { id } of faults) this.outcomes.delete(id);
     this.#record('not-recovered', now);
+    this.#parts.onFailure(obstacle);
   }
 
   #obstacleOf(round: Round, nodes: Obstacle | null): Obstacle | null {
@@ -362,6 +382,7 @@ export class RecoveryWatch {
 
   /** For the faults that have no outcome yet. */
   #record(outcome: FaultRecovery['outcome'], time: number): void {
+    if (outcome === 'recovered') this.recoveredAt = time;
     const faults = this.#healed.slice(
       this.#healed.findLastIndex(({ id }) => this.outcomes.has(id)) + 1,
     );

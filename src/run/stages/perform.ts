@@ -138,6 +138,7 @@ function clusterSpecOf(run: PreparedRun): ClusterSpec {
     fileSystem: system.disks?.fileSystem,
     ...invariants.listener,
     startWithinMs: system.recovery?.startWithinMs,
+    hookedNodes: system.afterStart && (system.afterStart.nodes ?? nodes),
     gate: run.points?.gate ?? run.scenarios?.gate,
     secrets: dependencies.secrets,
     onAssertion: run.assertions.record,

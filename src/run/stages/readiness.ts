@@ -1,12 +1,14 @@
 // Waits until the cluster serves: after it has started, and again after healing.
 
-import { HarnessError } from '../../base/errors.ts';
+import { HarnessError, HookError } from '../../base/errors.ts';
 import { hook } from '../../base/hook.ts';
 import { START_WITHIN_MS } from '../../base/start-limit.ts';
 import { lastEvent } from '../../history/recorded-history.ts';
 import type { NodeId } from '../../node/types.ts';
 import { startError } from '../../runtime/abilities/refusals.ts';
 import { leadersIn } from '../../system/roles.ts';
+import { endForHook } from '../lifecycle/hook-failure.ts';
+import { StartHooks } from '../lifecycle/start-hooks.ts';
 import type { LiveRun } from '../live-run.ts';
 import type { Statuses } from '../monitor.ts';
 import type { PreparedRun } from './prepare.ts';
@@ -19,7 +21,20 @@ const SETTLE_MS = 5_000;
 
 /** Waits until the cluster serves for the first time; throws where the user is to mend that. */
 export function awaitStart(run: PreparedRun, live: LiveRun): Promise<boolean> {
+  const { afterStart } = run.dependencies.system;
+  if (afterStart !== undefined) {
+    // No wait for the hook is longer than this limit.
+    const attemptMs = (): number =>
+      live.failures.hasServed ? run.recoverWithinMs : startLimitMs(run);
+    const hooks = new StartHooks(afterStart, live, attemptMs);
+    live.startHooks = hooks;
+    hook(live.monitor, 'pendingHook', (node, life) => hooks.observe(node, life));
+  }
   return watchStart(run, live, (abandoned) => awaitReady(run, live, abandoned));
+}
+
+function startLimitMs({ dependencies }: PreparedRun): number {
+  return dependencies.system.recovery?.startWithinMs ?? START_WITHIN_MS;
 }
 
 async function awaitReady(
@@ -28,17 +43,21 @@ async function awaitReady(
   abandoned: AbortSignal,
 ): Promise<boolean> {
   const { system } = run.dependencies;
-  const { monitor, signals, exits } = live;
+  const { monitor, signals, exits, startHooks } = live;
   // A node that exits before any fault will not come back, unless it has a restart policy.
   const isFinal = system.explainStart !== undefined;
   const overdue = run.points === null ? [abandoned] : [abandoned, run.points.session.start.signal];
   const signal = isFinal ? AbortSignal.any([signals.run, exits.signal, ...overdue]) : signals.run;
-  const limitMs = system.recovery?.startWithinMs ?? START_WITHIN_MS;
-  const setUp = (): Promise<boolean> => monitor.setUp(limitMs, signal);
+  const limitMs = startLimitMs(run);
+  const setUp = (): Promise<boolean> =>
+    startHooks ? startHooks.setUp(system, limitMs, signal) : monitor.setUp(limitMs, signal);
   const session = run.points?.session;
   if (session) hook(monitor, 'beginPreparation', (services) => session.beginPreparation(services));
   const isUp = (statuses: Statuses): boolean =>
-    monitor.isReady(statuses) && live.supervisor.unstable === null && !session?.isBusy;
+    monitor.isReady(statuses) &&
+    live.supervisor.unstable === null &&
+    !session?.isBusy &&
+    !startHooks?.problem();
   try {
     const isSetUp = await (session?.repeatIfInterrupted(setUp) ?? setUp());
     if (isSetUp && (await monitor.until(isUp, limitMs, signal))) {
@@ -55,6 +74,10 @@ async function awaitReady(
     throw startError(system.name, live.refusals);
   const { refusal } = live.failures;
   if (refusal !== null && exits.fatal === null) throw refusal;
+  const isCrashing =
+    exits.fatal !== null || (session?.start.signal.aborted && session.start.obstacle.exit);
+  const message = isCrashing ? null : startHooks?.problem();
+  if (message) throw new HookError({ message, hint: 'correct this hook, or raise startWithin' });
   const waitedMs = Math.floor(live.cluster.clock.now() / 1e9) * 1_000;
   if (system.explainStart !== undefined) {
     const cause = await system.explainStart({
@@ -96,12 +119,17 @@ export async function awaitRecovery(run: PreparedRun, live: LiveRun): Promise<bo
     waitedMs() >= SETTLE_MS &&
     living.every((node) => statuses.get(node)) &&
     mayServeReads(run, live);
+  // A damaged node may refuse its hook, and one that keeps exiting cannot accept it.
+  const hookProblem = (): string | null =>
+    hasWaited || run.exemption !== null ? null : (live.startHooks?.problem() ?? null);
   const isDecided = (statuses: Statuses): boolean =>
-    monitor.isReady(statuses) || lacksOnlyDead(statuses);
+    !hookProblem() && (monitor.isReady(statuses) || lacksOnlyDead(statuses));
   if (await monitor.until(isDecided, hasWaited ? LAST_POLLS_MS : limitMs, signals.run)) {
     if (dead.length === 0 || monitor.isReady(monitor.last)) return true;
     limitMs = Math.floor(waitedMs() / 1_000) * 1_000;
   }
+  const problem = hookProblem();
+  if (problem !== null) endForHook(live, problem);
   if (!live.signals.run.aborted && failure === null) {
     // The restart check may have ended before the limit.
     const when =

@@ -7,9 +7,11 @@ import type { FaultController } from '../../faults/controller.ts';
 import type { Generator } from '../../generator/generator.ts';
 import type { Op } from '../../history/types.ts';
 import type { NodeId } from '../../node/types.ts';
-import { hasRuntimeFailed } from '../../verdict/run-facts.ts';
+import { hasHookFailed, hasRuntimeFailed } from '../../verdict/run-facts.ts';
 import { runDefaults } from '../defaults.ts';
 import type { Interpreted } from '../interpreter.ts';
+import { endForHook } from '../lifecycle/hook-failure.ts';
+import { Operator } from '../lifecycle/operator.ts';
 import type { LiveRun } from '../live-run.ts';
 import { type JoinLimits, NodeNeeds } from '../nodes/node-needs.ts';
 import { Baseline } from '../recovery/baseline.ts';
@@ -76,6 +78,11 @@ export function watchRecovery(
     signal: live.signals.work,
     nodesObstacle: (since) => crashLoop(live, since) ?? unready(live, faults, since),
     isFutile: () => !isGuaranteed(run) && live.exits.hasAbandonedNode,
+    onFailure({ exit }) {
+      // A node that keeps exiting cannot accept its hook.
+      const problem = hookProblem(live, faults, exit?.node);
+      if (problem !== null) endForHook(live, problem);
+    },
     onLongJoin(nodes) {
       if (isRealTime && (spec.plan === null || run.scenarios !== null))
         observer.warning?.(`the first fault is waiting for ${nodes.join(', ')} to serve`);
@@ -88,6 +95,7 @@ export function watchRecovery(
     },
   });
   if (!baseline.hasServed) watch.verify();
+  if (system.afterOutage) new Operator(system.afterOutage, run, live, faults, watch).start();
   return watch;
 }
 
@@ -152,8 +160,15 @@ function crashLoop({ supervisor, crashLoops }: LiveRun, healedAt: number): Obsta
   };
 }
 
+function hookProblem(live: LiveRun, faults: FaultController, except?: NodeId): string | null {
+  const isObliged = (node: NodeId): boolean => node !== except && faults.undamaged().includes(node);
+  return live.startHooks?.problem(live.roster.members.filter(isObliged)) ?? null;
+}
+
 /** A node with a damaged disk may refuse to start, so then only operations count. */
 function unready(live: LiveRun, faults: FaultController, since: number): Obstacle | null {
+  const text = hookProblem(live, faults);
+  if (text !== null) return { kind: 'not-recovered', text, isCertain: false, ops: [] };
   if (live.readyAt > since || hasDamage(live, faults)) return null;
   const silent = [...live.monitor.last].flatMap(([node, status]) => (status === null ? node : []));
   const why = silent.length === 0 ? 'it was not ready' : `${silent.join(', ')} did not respond`;
@@ -257,7 +272,7 @@ export function recordRecovery(run: PreparedRun, live: LiveRun): void {
     return recovery === undefined ? fault : { ...fault, recovery };
   });
   run.crashes = crashesOf(live.exits.unexpected, live.faults, limitMs);
-  const failure = watch?.failure ?? null;
+  const failure = hasHookFailed(run) ? null : (watch?.failure ?? null);
   const isUnstartable = cannotRestart(run, live);
   const { result, doubts } = recoveryResult({
     ...{ limitMs, faults: live.faults, crashes: run.crashes },
@@ -265,7 +280,11 @@ export function recordRecovery(run: PreparedRun, live: LiveRun): void {
     isGuaranteed: isGuaranteed(run) || isUnstartable,
     isApplication: dependencies.system.recovery?.isApplication === true,
     isOnlyCheck: dependencies.workload.needsNoClient === true,
-    exemption: hasRuntimeFailed(run.doubts) ? 'the runtime failed' : run.exemption,
+    exemption: hasRuntimeFailed(run.doubts)
+      ? 'the runtime failed'
+      : hasHookFailed(run)
+        ? 'a hook failed'
+        : run.exemption,
   });
   const earlier = result?.verdict === 'invalid' ? result.anomalies : [];
   run.recovery =

@@ -1,12 +1,15 @@
 // The ability to change how a node starts: in another version, or as a new member.
 
 import type { NodeId } from '../../node/types.ts';
+import type { StartOverride } from '../implementation.ts';
 
 export interface Launch {
   /** One of the system's versions. */
   readonly version?: string;
   /** For a spare node: the members of the cluster that it joins, without itself. */
   readonly joining?: readonly NodeId[];
+  /** For servers only. */
+  readonly override?: StartOverride | undefined;
 }
 
 export interface Launches {

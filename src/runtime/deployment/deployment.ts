@@ -11,6 +11,7 @@ import type {
   ServerImplementation,
   ServerNode,
   ServerRuntime,
+  StartOverride,
 } from '../implementation.ts';
 import type { ClusterSpec } from '../types.ts';
 import { firstLaunch, initialNodes, possibleLaunches } from './launch-table.ts';
@@ -105,16 +106,31 @@ export class Deployment {
       return path;
     };
     const place = { id, nodes: initialNodes(this.#servers), options: this.#servers.options };
+    const { override, ...settings } = launch;
     const node = this.#servers.node({
       ...place,
-      ...launch,
+      ...settings,
       runtime,
       life: incarnation,
       host,
       data,
     });
-    return { ...node, id, launch, directories: [...directories] };
+    return {
+      ...(override ? overridden(node, override) : node),
+      id,
+      launch,
+      directories: [...directories],
+    };
   }
+}
+
+function overridden(node: ServerNode, { args, extraArgs = [], env }: StartOverride): ServerNode {
+  const processes = node.processes.map((each, index) =>
+    index > 0
+      ? each
+      : { ...each, args: [...(args ?? each.args), ...extraArgs], env: { ...each.env, ...env } },
+  );
+  return { ...node, processes };
 }
 
 /** Throws a `UsageError` unless both the nodes and the runtime are for a running cluster, or neither. */

@@ -35,7 +35,10 @@ export interface StartupParts {
   >;
   readonly clock: Clock;
   readonly pollMs: number;
-  readonly spec: Pick<ClusterSpec, 'startWithinMs' | 'snapshot' | 'gate' | 'onWarning'>;
+  readonly spec: Pick<
+    ClusterSpec,
+    'startWithinMs' | 'snapshot' | 'gate' | 'onWarning' | 'hookedNodes'
+  >;
   start(id: NodeId): Promise<void>;
   /** True once the cluster is stopping or has failed, which its owner reports. */
   isAbandoned(): boolean;
@@ -49,6 +52,8 @@ const QUOTED = { lines: 5, length: 200 };
 const JOB_HINT =
   'if it is a long-running service, add `x-ordeal: { job: false }` to it; if it needs more time, raise startWithin or set `x-ordeal: { job: true, timeout: 10m }`';
 const HEALTH_HINT = 'correct the health check, or the problem that it reports';
+const HOOK_HINT =
+  'afterStart runs only once all services have started; if this health check needs it, use the condition service_started';
 
 interface Progress {
   readonly service: StartingService;
@@ -213,7 +218,8 @@ export class Startup {
   #monitor(progress: Progress): void {
     if (this.#hasEnded) return;
     const { clock, implementation, spec } = this.#parts;
-    const { id, isChecked } = progress.service;
+    const { id } = progress.service;
+    const isChecked = progress.service.isChecked && !spec.hookedNodes?.includes(id);
     const probe = progress.service.probeHealth();
     const timing = implementation.healthTimings?.[id];
     const isAwaited = [...this.#services.values()].some(({ service }) =>
@@ -323,7 +329,8 @@ export class Startup {
   #healthError(progress: Progress, { kind, text }: HealthProblem): InputError {
     const { service } = progress;
     const what = `${service.id} did not become healthy ${this.#within(progress)}: ${text}`;
-    const remedy = kind === 'initializing' ? START_WITHIN_HINT : HEALTH_HINT;
+    const hint = this.#parts.spec.hookedNodes?.includes(service.id) ? HOOK_HINT : HEALTH_HINT;
+    const remedy = kind === 'initializing' ? START_WITHIN_HINT : hint;
     return new InputError(failed(service, what, remedy));
   }
 

@@ -3,7 +3,7 @@
 import type { KnownSecrets } from '../../base/secrets/secrets.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { Address } from '../../runtime/types.ts';
-import type { NodeAccess } from '../../system/node-access.ts';
+import type { NodeAccess, NodeOperation } from '../../system/node-access.ts';
 import type { SystemOrigin } from '../../system/origin.ts';
 import type { ClientContext, Completion, FailedStart, Invocation } from '../../system/system.ts';
 import type { SentError } from './sent-error.ts';
@@ -61,6 +61,7 @@ export interface HarnessProcedures {
     signal: AbortSignal,
   ): Promise<string>;
   setProcess(home: NodeId, name: string, isUp: boolean): Promise<void>;
+  operate(operation: NodeOperation, signal: AbortSignal): Promise<string>;
   beginPreparation(home: NodeId, services: readonly NodeId[], id: number): void;
   endPreparation(id: number): void;
   conceal(value: string): void;

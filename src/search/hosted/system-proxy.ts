@@ -17,6 +17,8 @@ export class SystemProxy {
   readonly #accesses = new Map<NodeId, NodeAccess>();
   readonly #preparations = new Map<number, (() => void) | undefined>();
   #secrets: Secrets | undefined;
+  /** Kept apart, because a status request replaces the access of its node. */
+  #operate: NodeAccess['operate'];
 
   constructor(post: (message: unknown) => void, onCrash: (error: Error) => void) {
     const context = (client: number): ClientContext => this.#contexts[client] as ClientContext;
@@ -35,6 +37,10 @@ export class SystemProxy {
       isListening: (home, port, timeoutMs) => access(home).isListening(port, timeoutMs),
       execute: (home, node, argv, signal) => access(home).execute(argv, signal, node),
       setProcess: (home, name, isUp) => access(home).setProcess(name, isUp),
+      operate: (operation, signal) => {
+        assert(this.#operate !== undefined, 'only afterOutage restarts nodes');
+        return this.#operate(operation, signal);
+      },
       beginPreparation: (home, services, id) => {
         this.#preparations.set(id, access(home).beginPreparation?.(services));
       },
@@ -50,7 +56,7 @@ export class SystemProxy {
 
   /** Without `hasStatus`, status checks run no code of the user's, and stay in the harness. */
   wrap(system: System, hasStatus: boolean): System {
-    const { membership, maintenance = [], faults = [] } = system;
+    const { membership, afterStart, afterOutage, maintenance = [], faults = [] } = system;
     const status = hasStatus ? (['status'] as const) : [];
     return {
       ...this.#withHooks(system, [], ['setup', 'metrics', 'wallClock', ...status]),
@@ -63,6 +69,8 @@ export class SystemProxy {
           ['members', 'add', 'promote', 'remove', 'replace'],
         ),
       }),
+      ...(afterStart && { afterStart: this.#withHooks(afterStart, ['afterStart'], ['run']) }),
+      ...(afterOutage && { afterOutage: this.#withHooks(afterOutage, ['afterOutage'], ['run']) }),
       maintenance: maintenance.map((command, index) =>
         this.#withHooks(command, ['maintenance', index], ['run']),
       ),
@@ -118,6 +126,7 @@ export class SystemProxy {
   #share(access: NodeAccess): SentAccess {
     const { node, nodes, allNodes = nodes, options } = access;
     this.#accesses.set(node, access);
+    this.#operate ??= access.operate;
     const hosts = Object.fromEntries(allNodes.map((each) => [each, access.host(each)]));
     const secrets = this.#secrets === undefined ? access.secrets?.known : undefined;
     this.#secrets ??= access.secrets;

@@ -137,6 +137,7 @@ export class SystemServer implements ClientProcedures {
       host: (node) => hosts[node] ?? node,
       isListening: (port, timeoutMs) => channel.call('isListening', home, port, timeoutMs),
       execute: (argv, signal, node = home) => channel.call('execute', home, node, argv, signal),
+      operate: (operation, signal) => channel.call('operate', operation, signal),
       setProcess: (name, isUp) => channel.call('setProcess', home, name, isUp),
       beginPreparation:
         tracksPreparations && ((services) => this.#beginPreparation(home, services)),
