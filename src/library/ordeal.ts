@@ -109,18 +109,13 @@ export type {
   ServedDefinition,
   SpeakerDefinition,
   StatusAnswer,
+  StatusHook,
   SystemDefinition,
   UnservedDefinition,
   VersionDefinition,
   WorkloadName,
 } from '../config/definition.ts';
-export type {
-  AfterOutageDefinition,
-  AfterStartDefinition,
-  LifecycleDefinition,
-  OutageHook,
-  OutageLinks,
-} from '../config/lifecycle.ts';
+export type { GroupDefinition } from '../config/groups/definition.ts';
 export { type MaelstromSettings, maelstrom } from '../config/maelstrom/maelstrom.ts';
 export { httpClient } from '../config/mapping/http-client.ts';
 export { httpClientSchema } from '../config/mapping/http-schema.ts';
@@ -172,7 +167,6 @@ export type {
   ServerRuntime,
   ServerSource as Source,
   SpeakerPlace,
-  StartOverride,
 } from '../runtime/implementation.ts';
 export type { Address, RuntimeName } from '../runtime/types.ts';
 export type { RecordSettings, RunSettings, SearchSettings, SpecSettings } from '../spec/request.ts';
