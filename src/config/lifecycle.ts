@@ -1,103 +1,24 @@
-// Defines and checks `afterStart` and `afterOutage`, and turns them into the hooks of a system.
+// Checks `afterStart` and `afterOutage`, and turns them into the hooks of a system.
 
 import { assert, HookError } from '../base/errors.ts';
-import type { JsonObject } from '../base/json.ts';
 import { maintenanceHook } from '../clients/hooks/maintenance.ts';
 import type { NodeId } from '../node/types.ts';
-import type { StartOverride } from '../runtime/implementation.ts';
 import type { Lifecycle, OutageStep, StartHook } from '../system/lifecycle.ts';
 import type { NodeAccess, NodeOperation } from '../system/node-access.ts';
 import type { LocatedValue } from '../yaml/located-value.ts';
 import { callHook } from './call-hook.ts';
 import { problemsOf } from './changes/check-changes.ts';
-import type { HookLinks, MaintenanceDefinition, MaintenanceHook } from './definition.ts';
+import type {
+  AfterOutageDefinition,
+  AfterStartDefinition,
+  LifecycleDefinition,
+  OutageHook,
+  OutageLinks,
+} from './definition.ts';
 import { checkCommand, nodesOf, type Problem } from './maintenance.ts';
 import type { OwnSystem } from './own.ts';
 
-/** The steps that an operator performs. Each is repeated until it succeeds. */
-export interface LifecycleDefinition {
-  /** Runs on a node after each of its starts, for example to unseal it. */
-  readonly afterStart?: MaintenanceHook | AfterStartDefinition;
-  /** Runs if a group does not come back by itself after it has lost its quorum. */
-  readonly afterOutage?: OutageHook | AfterOutageDefinition;
-}
-
-/** A step after each start of a node. It has either `run` or `post`. */
-export type AfterStartDefinition = Omit<MaintenanceDefinition, 'name' | 'workloads'>;
-
-/** A step on one member after an outage. It has one of `run`, `post` and `restart`. */
-export interface AfterOutageDefinition extends Omit<AfterStartDefinition, 'run'> {
-  /** A command that prints a number. The step runs on the member with the highest, or else the first. */
-  readonly rank?: string | readonly string[];
-  /** A shell command or a list of arguments to run in that member, or a function. */
-  readonly run?: string | readonly string[] | OutageHook;
-  /** Restarts that member with these changes. */
-  readonly restart?: StartOverride;
-}
-
-/** Brings a group back after an outage. It throws to be called again. */
-export type OutageHook = (cluster: OutageLinks, signal: AbortSignal) => unknown;
-
-/** The access of `afterOutage` to the nodes. */
-export interface OutageLinks extends HookLinks {
-  /** The members of the group, limited to `services`. */
-  readonly members: readonly NodeId[];
-  /** Stops a node gracefully. It starts again when the step ends. */
-  stop(node: NodeId): Promise<void>;
-  /** Stops a node and starts it. The changes apply to this start only. */
-  restart(node: NodeId, changes?: StartOverride): Promise<void>;
-  /** Like `restart`, but waits until the node exits, and resolves to the end of its log. */
-  runToExit(node: NodeId, changes: StartOverride): Promise<string>;
-}
-
-function schemasWith(functions: readonly JsonObject[]): JsonObject {
-  const text = { type: 'string', minLength: 1 };
-  const words = { type: 'array', items: { type: 'string' }, minItems: 1 };
-  const object = (description: string, properties: JsonObject): JsonObject => ({
-    type: 'object',
-    description,
-    additionalProperties: false,
-    properties,
-  });
-  const step = (description: string, more: JsonObject = {}): JsonObject => {
-    const schema = object(description, {
-      run: { anyOf: [text, words, ...functions], description: 'a command that runs in the node' },
-      post: { ...text, description: 'instead of run: the path of an HTTP POST request' },
-      port: {
-        anyOf: [{ type: 'integer', minimum: 1, maximum: 65_535 }, text],
-        description: 'port number or name for post; default: the first port',
-      },
-      services: { ...words, description: 'the services that have this step' },
-      ...more,
-    });
-    return functions.length === 0 ? schema : { anyOf: [...functions, schema] };
-  };
-  return {
-    afterStart: step('a step after each start of a node, such as an unseal'),
-    afterOutage: step("the operator's step after a lost quorum, such as a bootstrap", {
-      rank: {
-        anyOf: [text, words],
-        description: 'a command that prints a number; the step runs on the member with the highest',
-      },
-      restart: object('instead of run: restarts the member with these changes', {
-        args: { ...words, description: 'replaces its arguments, or its Compose command' },
-        extraArgs: { ...words, description: 'follows its arguments' },
-        env: {
-          type: 'object',
-          additionalProperties: { type: 'string' },
-          description: 'further environment variables',
-        },
-      }),
-    }),
-  };
-}
-
-export const lifecycleSchemas: Readonly<Record<'yaml' | 'typescript', JsonObject>> = {
-  yaml: schemasWith([]),
-  typescript: schemasWith([{ callable: true }]),
-};
-
-export function readLifecycle(system: LocatedValue, _folder: string): LifecycleDefinition {
+export function readLifecycle(system: LocatedValue): LifecycleDefinition {
   const { afterStart, afterOutage } = system.value as LifecycleDefinition;
   return { ...(afterStart && { afterStart }), ...(afterOutage && { afterOutage }) };
 }

@@ -84,6 +84,8 @@ export {
   nodeProgram,
 } from '../config/define.ts';
 export type {
+  AfterOutageDefinition,
+  AfterStartDefinition,
   AttachDefinition,
   ClientDefinition,
   ClientLinks,
@@ -94,6 +96,7 @@ export type {
   FaultCall,
   HookLinks,
   HttpDefinition,
+  LifecycleDefinition,
   Links,
   MaintenanceDefinition,
   MaintenanceHook,
@@ -102,6 +105,8 @@ export type {
   NemesisDefinition,
   NodeDefinition,
   NodePlace,
+  OutageHook,
+  OutageLinks,
   Ports,
   ProcessDefinition,
   ProgramDefinition,
@@ -167,6 +172,7 @@ export type {
   ServerRuntime,
   ServerSource as Source,
   SpeakerPlace,
+  StartOverride,
 } from '../runtime/implementation.ts';
 export type { Address, RuntimeName } from '../runtime/types.ts';
 export type { RecordSettings, RunSettings, SearchSettings, SpecSettings } from '../spec/request.ts';

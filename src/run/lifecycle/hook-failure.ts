@@ -2,7 +2,13 @@
 
 import { messageOf } from '../../base/errors.ts';
 import { clip, sanitize } from '../../base/text.ts';
-import type { LiveRun } from '../live-run.ts';
+import type { Failures } from '../live/failures.ts';
+import type { RunSignals } from '../live/run-signals.ts';
+
+export interface EndableRun {
+  readonly failures: Failures;
+  readonly signals: RunSignals;
+}
 
 /** Includes the cause: `fetch` reports every network error as "fetch failed". */
 export function describeError(error: unknown): string {
@@ -12,6 +18,6 @@ export function describeError(error: unknown): string {
 }
 
 /** Ends the run, because each later check of progress would only repeat this failure. */
-export function endForHook({ failures, signals }: LiveRun, text: string): void {
+export function endForHook({ failures, signals }: EndableRun, text: string): void {
   if (!signals.run.aborted) failures.give({ code: 'hook-failed', text, endedRun: true });
 }

@@ -11,10 +11,9 @@ import type { FaultController } from '../../faults/controller.ts';
 import { abilityOf } from '../../faults/vocabulary/ability-of.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { NodeExit } from '../../runtime/types.ts';
-import { DEFAULT_GROUP, type Group } from '../../system/cluster-map.ts';
+import type { Group } from '../../system/cluster-map.ts';
 import type { OutageStep } from '../../system/lifecycle.ts';
 import type { NodeOperation } from '../../system/node-access.ts';
-import { declaredMap } from '../../system/replication.ts';
 import type { LiveRun } from '../live-run.ts';
 import type { RecoveryWatch } from '../recovery/watch.ts';
 import type { PreparedRun } from '../stages/prepare.ts';
@@ -35,10 +34,10 @@ export class Operator {
   readonly #faults: FaultController;
   readonly #recovery: RecoveryWatch;
   readonly #outage: OutageWatch;
-  /** The declared groups, with the main group first. */
-  readonly #groups: readonly Group[];
   /** The nodes that have exited during the outage or that the step has stopped, with the time. */
   readonly #down = new Map<NodeId, number>();
+  /** The nodes for whose exit `runToExit` waits. */
+  readonly #exiting = new Set<NodeId>();
   /** Aborted by the next change of the faults. */
   #calm = new AbortController();
   /** True from the start of the step until the recovery or the next fault. */
@@ -57,7 +56,6 @@ export class Operator {
     this.#live = live;
     this.#faults = faults;
     this.#recovery = recovery;
-    this.#groups = declaredMap(system, live.cluster.nodes, run.spec.options)?.groups ?? [];
     const responds = (node: NodeId): boolean => live.monitor.last.get(node) != null;
     this.#outage = new OutageWatch({
       group: () => this.#group,
@@ -81,12 +79,14 @@ export class Operator {
     });
     reactions.watchWrites((invokedAt, op) => {
       // Such a write may not have needed this group.
-      if (system.recovery?.isApplication || this.#declared !== this.#groups[0]) return;
-      if (topology.concerns(op) && (op.f !== 'txn' || changesState(op, workload.operations)))
+      if (system.recovery?.isApplication || topology.hasShards) return;
+      if (this.#group !== topology.map.groups[0]) return;
+      if (op.f !== 'txn' || changesState(op, workload.operations))
         this.#outage.noteService(invokedAt);
     }, signals.watch);
     const { excuses, causeOf } = exits;
     hook(exits, 'excuses', (exit) => excuses?.(exit) === true || this.#excuses(exit));
+    hook(exits, 'isRequested', (node) => this.#exiting.delete(node));
     // A member without a quorum may abort, like one that has left its cluster.
     hook(
       exits,
@@ -98,16 +98,10 @@ export class Operator {
     });
   }
 
-  get #declared(): Group | undefined {
-    const { nodes } = this.#step;
-    const own = this.#groups.find((group) => nodes?.some((node) => group.nodes.includes(node)));
-    return own ?? this.#groups[0];
-  }
-
   get #group(): Group {
-    const { topology, roster } = this.#live;
-    const group = this.#declared ?? { name: DEFAULT_GROUP, nodes: topology.group };
-    return { ...group, nodes: group.nodes.filter((node) => roster.members.includes(node)) };
+    const { groups } = this.#live.topology.map;
+    const own = groups.find(({ nodes }) => nodes.some((node) => this.#step.nodes?.includes(node)));
+    return own ?? (groups[0] as Group);
   }
 
   #mayExit(node: NodeId): boolean {
@@ -172,6 +166,7 @@ export class Operator {
         () => null,
         describeError,
       );
+      this.#exiting.clear();
       await this.#startNodes(clock.now());
       if (error === null || signal.aborted) return;
       if (clock.now() >= end)
@@ -191,6 +186,7 @@ export class Operator {
     signal.throwIfAborted();
     if (type === 'stop') return '';
     const before = exits.all.length;
+    if (type === 'runToExit') this.#exiting.add(node);
     cluster.launches?.setLaunch(node, { override: changes });
     await this.#faults
       .retry(node)

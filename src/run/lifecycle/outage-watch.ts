@@ -1,11 +1,11 @@
 // Decides whether faults have taken a group's quorum. Nodes that fail by themselves do not count,
 // because the operator's step would then hide a failure to recover from a lesser fault.
 
-import { majorityOf } from '../../../nemeses/parts/targets.ts';
 import type { Asks } from '../../faults/vocabulary/asks.ts';
 import { isStopped, statusOf } from '../../faults/wanted.ts';
 import type { NodeId } from '../../node/types.ts';
-import { type Group, votersOf } from '../../system/cluster-map.ts';
+import type { Group } from '../../system/cluster-map.ts';
+import { hasMajorities } from '../../system/quorum.ts';
 
 export interface OutageWatchParts {
   group(): Group;
@@ -54,17 +54,9 @@ export class OutageWatch {
     if (group.electedBy !== undefined) return nodes;
     const isCut = (from: NodeId, to: NodeId): boolean =>
       isStopped({ from, to }, this.#asks, 'cut', 'clogged');
-    const voters = votersOf(group);
-    return [
-      ...new Set(
-        nodes
-          .map((node) => nodes.filter((peer) => !isCut(node, peer) && !isCut(peer, node)))
-          .filter(
-            (side) =>
-              side.filter((node) => voters.includes(node)).length >= majorityOf(voters.length),
-          )
-          .flat(),
-      ),
-    ];
+    const sides = nodes.map((node) =>
+      nodes.filter((peer) => !isCut(node, peer) && !isCut(peer, node)),
+    );
+    return [...new Set(sides.filter((side) => hasMajorities([group], side)).flat())];
   }
 }

@@ -3,11 +3,13 @@
 
 import { OVER, sleep, within } from '../../base/clock.ts';
 import { HarnessError, HookError, messageOf } from '../../base/errors.ts';
+import type { Roster } from '../../faults/roster.ts';
 import type { NodeId } from '../../node/types.ts';
+import type { Cluster } from '../../runtime/types.ts';
 import type { StartHook } from '../../system/lifecycle.ts';
 import type { System } from '../../system/system.ts';
-import type { LiveRun } from '../live-run.ts';
-import { describeError } from './hook-failure.ts';
+import type { Monitor } from '../monitor.ts';
+import { describeError, type EndableRun } from './hook-failure.ts';
 
 /** Short compared with the start of a server, so that it adds little to a recovery. */
 const POLL_MS = 100;
@@ -18,6 +20,12 @@ const NEEDS_SETUP_NS = 3e9;
 /** The probe is repeated, so this only has to outlast a busy host. */
 const PROBE_MS = 1_000;
 
+interface HookedRun extends EndableRun {
+  readonly cluster: Cluster;
+  readonly roster: Roster;
+  readonly monitor: Monitor;
+}
+
 interface Incarnation {
   readonly life: string | null;
   readonly end: AbortController;
@@ -27,11 +35,11 @@ interface Incarnation {
 
 export class StartHooks {
   readonly #hook: StartHook;
-  readonly #live: LiveRun;
+  readonly #live: HookedRun;
   readonly #attemptMs: () => number;
   readonly #current = new Map<NodeId, Incarnation>();
 
-  constructor(hook: StartHook, live: LiveRun, attemptMs: () => number) {
+  constructor(hook: StartHook, live: HookedRun, attemptMs: () => number) {
     this.#hook = hook;
     this.#live = live;
     this.#attemptMs = attemptMs;

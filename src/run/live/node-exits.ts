@@ -27,6 +27,8 @@ export class NodeExits {
   excuses: ((exit: NodeExit) => boolean) | null = null;
   /** The fault for which a node may exit on purpose now. Unlike `excuses`, it changes nothing. */
   causeOf: ((node: string) => ExitCause | null) | null = null;
+  /** Whether a hook started the node in order to let it exit, which needs no report. */
+  isRequested: ((node: string) => boolean) | null = null;
   /** Told of every exit that no fault calls for. */
   onExit: ((exit: NodeExit) => void) | null = null;
   readonly #failures: Failures;
@@ -79,7 +81,7 @@ export class NodeExits {
     this.#crashLoops.exited(exit);
     const isExcused = this.excuses?.(exit) ?? false;
     if (!isExcused) this.#handleUnexpected(exit, time);
-    if (isMember || !isExcused) this.#observer.nodeExit?.(exit);
+    if (!isExcused || (isMember && !this.isRequested?.(exit.node))) this.#observer.nodeExit?.(exit);
     this.all.push(exit);
   }
 

@@ -53,7 +53,7 @@ describe('rank', () => {
     const bootstrapped = [];
     const execute = async ([command], _, node) =>
       command === 'rank' ? outputs[node] : String(bootstrapped.push(node));
-    const access = { node: 'a', nodes, options: {}, execute, operate() {} };
+    const access = { node: 'a', nodes, options: {}, execute, operate: async () => '' };
     await afterOutage.run(access, nodes, new AbortController().signal);
     return bootstrapped;
   }
