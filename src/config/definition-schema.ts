@@ -8,7 +8,7 @@ import { loadSchema } from './default-load.ts';
 import { disksSchema } from './disks.ts';
 import { guaranteeSchemas } from './guarantee.ts';
 import { httpAccessSchema } from './http-access.ts';
-import { lifecycleSchemas } from './lifecycle.ts';
+import { lifecycleSchemas } from './lifecycle-schema.ts';
 import { recoverySchemas } from './recovery.ts';
 import { stubsSchema } from './stubs/stubs-schema.ts';
 

@@ -12,6 +12,7 @@ import type {
   ServerRuntime,
   ServerSource as Source,
   SpeakerPlace,
+  StartOverride,
 } from '../runtime/implementation.ts';
 import type { Address } from '../runtime/types.ts';
 import type { Members } from '../system/changes.ts';
@@ -26,7 +27,6 @@ import type {
   SystemOption,
 } from '../system/system.ts';
 import type { GuaranteeDefinition } from './guarantee.ts';
-import type { LifecycleDefinition } from './lifecycle.ts';
 import type { StubDefinition } from './stubs/definition.ts';
 
 /** The default export of a config file. */
@@ -254,6 +254,42 @@ export interface MaintenanceDefinition {
 
 /** Resolves when the work on `node.home` is done. It may reject if a fault interrupts it. */
 export type MaintenanceHook = (node: HookLinks, signal: AbortSignal) => unknown;
+
+/** The steps that an operator performs. Each is repeated until it succeeds. */
+export interface LifecycleDefinition {
+  /** Runs on a node after each of its starts, for example to unseal it. */
+  readonly afterStart?: MaintenanceHook | AfterStartDefinition;
+  /** Runs if a group does not come back by itself after it has lost its quorum. */
+  readonly afterOutage?: OutageHook | AfterOutageDefinition;
+}
+
+/** A step after each start of a node. It has either `run` or `post`. */
+export type AfterStartDefinition = Omit<MaintenanceDefinition, 'name' | 'workloads'>;
+
+/** A step on one member after an outage. It has one of `run`, `post` and `restart`. */
+export interface AfterOutageDefinition extends Omit<AfterStartDefinition, 'run'> {
+  /** A command that prints a number. The step runs on the member with the highest, or else the first. */
+  readonly rank?: string | readonly string[];
+  /** A shell command or a list of arguments to run in that member, or a function. */
+  readonly run?: string | readonly string[] | OutageHook;
+  /** Restarts that member with these changes. */
+  readonly restart?: StartOverride;
+}
+
+/** Brings a group back after an outage. It throws to be called again. */
+export type OutageHook = (cluster: OutageLinks, signal: AbortSignal) => unknown;
+
+/** The access of `afterOutage` to the nodes. */
+export interface OutageLinks extends HookLinks {
+  /** The members of the group, limited to `services`. */
+  readonly members: readonly NodeId[];
+  /** Stops a node gracefully. It starts again when the step ends. */
+  stop(node: NodeId): Promise<void>;
+  /** Stops a node and starts it. The changes apply to this start only. */
+  restart(node: NodeId, changes?: StartOverride): Promise<void>;
+  /** Like `restart`, but waits until the node exits, and resolves to the end of its log. */
+  runToExit(node: NodeId, changes: StartOverride): Promise<string>;
+}
 
 /** The hooks that change a cluster's members. A new member has a new name and an empty disk. */
 export interface MembershipDefinition {

@@ -18,6 +18,7 @@ import { claimsToLead } from '../system/roles.ts';
 import { OverdueRequests } from './clients/overdue-requests.ts';
 import { RunClients } from './clients/run-clients.ts';
 import type { RunDependencies } from './dependencies.ts';
+import type { StartHooks } from './lifecycle/start-hooks.ts';
 import { AttemptWatch } from './live/attempt-watch.ts';
 import { CrashLoops } from './live/crash-loops.ts';
 import { Failures, lossOf } from './live/failures.ts';
@@ -74,6 +75,8 @@ export class LiveRun {
   /** Which of the system's moments have come, as far as the runtime sees them. */
   readonly moments: Readonly<Record<string, boolean>>;
   faults: RunResults['faults'] = [];
+  /** Set at the start, if the system has `afterStart`. */
+  startHooks: StartHooks | null = null;
   /** Set before the main phase, if the run waits for recovery. */
   recovery: RecoveryWatch | null = null;
   /** Set before the main phase, if the run checks each node. */

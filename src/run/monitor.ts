@@ -2,10 +2,8 @@
 // serves, and for the report's lanes of roles and terms.
 
 import { OVER, sleep } from '../base/clock.ts';
-import { messageOf } from '../base/errors.ts';
 import type { Json, JsonObject } from '../base/json.ts';
 import type { Secrets } from '../base/secrets/secrets.ts';
-import { clip, sanitize } from '../base/text.ts';
 import { Roster } from '../faults/roster.ts';
 import type { NodeId } from '../node/types.ts';
 import type { Phase } from '../runtime/faults.ts';
@@ -14,6 +12,7 @@ import { noCommands } from '../system/explain-command.ts';
 import type { NodeAccess } from '../system/node-access.ts';
 import { claimsToLead, hasMemberRole } from '../system/roles.ts';
 import type { NamedTarget, NodeStatus, System } from '../system/system.ts';
+import { describeError } from './lifecycle/hook-failure.ts';
 import { connectTo, endpointOf } from './reach-node.ts';
 
 /**
@@ -41,6 +40,8 @@ export class Monitor {
   giveUp: NodeAccess['giveUp'];
   noteRefusal: NodeAccess['noteRefusal'];
   warn: NodeAccess['warn'];
+  /** Why `afterStart` has not yet succeeded for an incarnation, which until then has no status. */
+  pendingHook: ((node: NodeId, life: string | null) => string | null) | null = null;
   /** Once `status` has worked for a whole start, an error in a rare state is only a failed poll. */
   hasStarted = false;
   /** The members without clients, and the gateways in front of them. See `findMembers`. */
@@ -129,10 +130,15 @@ export class Monitor {
 
   /** Requests the status of one node. The answer is not part of any poll. */
   async status(node: NodeId): Promise<NodeStatus | null> {
-    const { status } = await this.#cluster.nodeState(node, true);
+    const { status, life } = await this.#cluster.nodeState(node, true);
     if (status !== 'running') {
       this.#errors.delete(node);
-      this.#drop(node);
+      this.drop(node);
+      return null;
+    }
+    const pending = this.pendingHook?.(node, life) ?? null;
+    if (pending !== null) {
+      this.#errors.set(node, pending);
       return null;
     }
     try {
@@ -142,14 +148,14 @@ export class Monitor {
         this.#system.memberStatus?.(access, statusTimeoutMs)) ||
         this.#system.status(access, statusTimeoutMs));
       this.#errors.delete(node);
-      if (answer === null) this.#drop(node);
+      if (answer === null) this.drop(node);
       // A gateway may have forwarded the request to a member.
       const isForwarded = this.gateways.includes(node) && hasMemberRole(answer, node);
       return isForwarded ? { role: 'node', leader: null, details: {} } : answer;
     } catch (error) {
       this.#errors.set(node, describeError(error));
       // Not reachable now, or not over this connection any more: the next poll tries again.
-      this.#drop(node);
+      this.drop(node);
       return null;
     }
   }
@@ -189,7 +195,8 @@ export class Monitor {
     return connection;
   }
 
-  #drop(node: NodeId): void {
+  /** Closes the kept connection to a node, so that the next request opens a new one. */
+  drop(node: NodeId): void {
     this.#connections.get(node)?.close();
     this.#connections.delete(node);
   }
@@ -229,20 +236,13 @@ export class Monitor {
   }
 
   close(): void {
-    for (const node of this.#cluster.nodes) this.#drop(node);
+    for (const node of this.#cluster.nodes) this.drop(node);
   }
 }
 
 /** The statuses of exactly these nodes. */
 export function statusesOf(nodes: readonly NodeId[], statuses: Statuses): Statuses {
   return new Map(nodes.map((node) => [node, statuses.get(node) ?? null]));
-}
-
-/** Includes the cause: `fetch` reports every network error as "fetch failed". */
-function describeError(error: unknown): string {
-  const cause = error instanceof Error && error.cause !== undefined ? messageOf(error.cause) : '';
-  const message = messageOf(error);
-  return clip(sanitize(message.includes(cause) ? message : `${message} (${cause})`), 300);
 }
 
 /** Of the nodes that claim to lead, the first with the highest term. */

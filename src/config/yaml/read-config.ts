@@ -94,7 +94,7 @@ export function readYamlConfig(
       definition: {
         ...definition,
         ...readChanges(at, file, folder),
-        ...readLifecycle(at, folder),
+        ...readLifecycle(at),
         ...readGuarantee(at, folder),
       },
       rules,

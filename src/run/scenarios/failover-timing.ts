@@ -66,7 +66,7 @@ export class FailoverTiming {
     const { dependencies } = this.#run;
     if (!this.failsOver) return false;
     // The config says that an operator has to restore a lost quorum.
-    if (past.hasLostQuorum && 'afterOutage' in dependencies.system) return false;
+    if (past.hasLostQuorum && dependencies.system.afterOutage !== undefined) return false;
     if (this.#promises(past)) return true;
     if (this.hasFailedOver || dependencies.system.recovery === undefined) return false;
     return mustFailOver(this.#run, this.#live) || !(this.#hasWaitedInVain || this.#isExploring);
