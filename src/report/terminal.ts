@@ -7,12 +7,14 @@ import { formatMoment } from '../base/duration.ts';
 import { count, formatNumber } from '../base/text.ts';
 import type { History } from '../history/types.ts';
 import type { RunResults, RunSpec, Traffic } from '../run/types.ts';
+import { describeMap } from '../system/cluster-map.ts';
 import { INSIDE } from '../system/invariant.ts';
 import type { PlantedBug } from '../system/system.ts';
 import { findingsOf } from './account.ts';
 import { attemptNotes } from './attempts.ts';
 import { checkNotes } from './check-notes.ts';
 import { clientSuspicions, otherDoubts } from './client-suspicion.ts';
+import { shownMap } from './cluster.ts';
 import { diagnosisSummary } from './diagnoses.ts';
 import { failoverNotes } from './failovers.ts';
 import { abridgedDoubts, faultLines, faultSummary, punctualityLine } from './faults.ts';
@@ -153,6 +155,7 @@ function countLines(run: ReportedRun): Line[] {
   const { results } = run;
   const { invoked, ok, fail, info } = results.operations;
   const latency = latencyLine(results);
+  const map = shownMap(results);
   const checkers = checkersLine(
     Object.entries(results.checkers).map(([name, { verdict }]) => [name, verdict]),
   );
@@ -169,6 +172,7 @@ function countLines(run: ReportedRun): Line[] {
       ({ text, isWarning }): Line =>
         isWarning ? [span('unknown', 'warning: '), text] : [`checked: ${text}`],
     ),
+    ...(map === null ? [] : [[`cluster  ${describeMap(map)}`]]),
     ...[
       ...scenarioNotes(run.spec, results),
       ...failoverNotes(results),

@@ -18,6 +18,7 @@ import type { History } from '../../history/types.ts';
 import { deploymentFor, hasServers, isStockServer, nodeKindOf } from '../../registry/node-kind.ts';
 import { registryOfSystem } from '../../registry/open.ts';
 import { findingsOf } from '../../report/account.ts';
+import { shownMap } from '../../report/cluster.ts';
 import { evidenceText } from '../../report/faults.ts';
 import { span } from '../../report/line.ts';
 import { commandLine, configArguments } from '../../report/repeat-command.ts';
@@ -31,6 +32,7 @@ import { sharedVolumes } from '../../runtime/deployment/volumes.ts';
 import { triedCapabilities } from '../../runtime/disk/capabilities.ts';
 import { type Chosen, chooseParts } from '../../spec/choose-parts.ts';
 import { planRun } from '../../spec/plan-run.ts';
+import { describeMap } from '../../system/cluster-map.ts';
 import { claimsToLead } from '../../system/roles.ts';
 import type { System } from '../../system/system.ts';
 import { describeTopology } from '../../system/topology.ts';
@@ -133,6 +135,7 @@ export async function run(
     ...limitFindings(outcome),
     ...wrongFindings(chosen, history, outcome),
     ...leaderFindings(system, outcome),
+    ...clusterFindings(outcome),
     ...topologyFindings(system, outcome),
   ];
   const findings = [
@@ -309,6 +312,20 @@ function violationFindings({ results, directory }: RunOutcome, config: string | 
     shown.add(checker);
     return [{ state: 'wrong', what: 'violation', text: `${checker}: ${summary}`, hint }];
   });
+}
+
+/** The map of the cluster, and each declared group that the run contradicts. */
+export function clusterFindings({ results }: RunOutcome): Finding[] {
+  const map = shownMap(results);
+  if (map === null) return [];
+  const finding = { what: 'cluster', text: describeMap(map) };
+  // Without groups, this reason is about `topology`, which has its own row.
+  const contradictions = results.doubts.flatMap(({ code, text }): Finding[] =>
+    map.isDeclared && code === 'topology-unconfirmed'
+      ? [{ state: 'wrong', what: 'groups', text }]
+      : [],
+  );
+  return [{ ...finding, state: contradictions.length > 0 ? 'wrong' : 'works' }, ...contradictions];
 }
 
 export function topologyFindings(

@@ -4,6 +4,7 @@
 import { formatMoment } from '../../base/duration.ts';
 import { unreachable } from '../../base/errors.ts';
 import { count, formatNumber } from '../../base/text.ts';
+import { describeMap } from '../../system/cluster-map.ts';
 import { INSIDE } from '../../system/invariant.ts';
 import {
   type Account,
@@ -16,6 +17,7 @@ import type { Finding } from '../anomaly-details.ts';
 import { attemptNotes } from '../attempts.ts';
 import { checkNotes } from '../check-notes.ts';
 import { clientSuspicions, otherDoubts } from '../client-suspicion.ts';
+import { shownMap } from '../cluster.ts';
 import { failoverNotes } from '../failovers.ts';
 import { abridgedDoubts, type FaultsThen } from '../faults.ts';
 import { latencyLine } from '../latency.ts';
@@ -67,7 +69,9 @@ function noteParagraphs({ test, results }: ReportData): Content {
     ({ text, isWarning }) =>
       markup`<p>${isWarning ? markup`<b>Warning.</b> ` : nothing}${sentence(text)}</p>`,
   );
-  return [...warnings, ...notes];
+  const map = shownMap(results);
+  const cluster = map === null ? [] : [markup`<p><b>Cluster:</b> ${describeMap(map)}.</p>`];
+  return [...warnings, ...cluster, ...notes];
 }
 
 function storyOf(data: ReportData): Content {

@@ -1,6 +1,7 @@
 // The table of nodes: each one's final state, its operations, and both role and operations over time.
 
 import { formatNumber } from '../../base/text.ts';
+import { groupLabel, shownMap } from '../cluster.ts';
 import { nodesHit } from '../faults.ts';
 import { countsByNode, finalState, OUTCOMES, type OutcomeCounts } from '../nodes.ts';
 import { nodeStrip } from './drawings/node-strip.ts';
@@ -19,6 +20,7 @@ export function nodesSection(data: ReportData): Markup {
     .flatMap(({ intervals }) => intervals)
     .reduce((most, { ok, fail, info }) => Math.max(most, ok + fail + info), 1);
   const names = new Set([...data.nodes, ...activity.map(({ node }) => node)]);
+  const map = shownMap(data.results);
   const rows = [...names].map((node) => {
     const strip = nodeStrip({
       span,
@@ -31,14 +33,14 @@ export function nodesSection(data: ReportData): Markup {
       (outcome) => markup`<td class="n">${formatNumber(totals.get(node)?.[outcome] ?? 0)}</td>`,
     );
     return markup`
-<tr><th scope="row">${node}</th><td class="words">${stateCell(node, data)}</td>${totals.size > 0 && counts}<td>${strip}</td></tr>`;
+<tr><th scope="row">${node}</th>${map !== null && markup`<td>${groupLabel(map, node)}</td>`}<td class="words">${stateCell(node, data)}</td>${totals.size > 0 && counts}<td>${strip}</td></tr>`;
   });
   return markup`
 <section id="node-summary" aria-labelledby="node-summary-title">
 <h2 id="node-summary-title">Nodes</h2>
 <p class="hint">Each strip shows a node's role, and below it the faults on the node or its links.${activity.length > 0 && markup` The bars count the operations that its clients began: <span class="ok">■ ok</span>, <span class="fail">■ failed</span>, <span class="info">■ indeterminate</span>.`}${overview !== undefined && ' The other columns describe the whole run.'}</p>
 <div class="scroll" tabindex="0" role="group" aria-label="Table of nodes"><table>
-<thead><tr><th scope="col">Node</th><th scope="col">Final state</th>${totals.size > 0 && markup`<th scope="col">ok</th><th scope="col">failed</th><th scope="col">indeterminate</th>`}<th scope="col">From ${spanText(span)}</th></tr></thead>
+<thead><tr><th scope="col">Node</th>${map !== null && markup`<th scope="col">Group</th>`}<th scope="col">Final state</th>${totals.size > 0 && markup`<th scope="col">ok</th><th scope="col">failed</th><th scope="col">indeterminate</th>`}<th scope="col">From ${spanText(span)}</th></tr></thead>
 <tbody>${rows}</tbody>
 </table></div>
 </section>`;

@@ -2,6 +2,7 @@
 
 import { expect, it } from 'vitest';
 import {
+  clusterFindings,
   faultFinding,
   leaderFindings,
   limitFindings,
@@ -86,4 +87,19 @@ it.each([
 ])('with topology: %s, a cluster that is %s by its %s: %s', (topology, kind, source, state) => {
   const results = { topology: { kind, source, leaders: ['n1', 'n2'] } };
   expect(topologyFindings({ recovery: { topology } }, { results })).toMatchObject([{ state }]);
+});
+
+it('shows the groups, which are wrong if the run contradicts them', () => {
+  const groups = [{ name: 'db', nodes: ['n1', 'n2'] }];
+  const cluster = { groups, gateways: [], bystanders: [], isDeclared: true };
+  const findingsWith = (code: string) =>
+    clusterFindings({ results: { cluster, doubts: [{ code, text: 'two leaders' }] } });
+  expect(findingsWith('no-failover')).toEqual([
+    { state: 'works', what: 'cluster', text: 'db: n1, n2' },
+  ]);
+  expect(findingsWith('topology-unconfirmed')).toMatchObject([
+    { state: 'wrong' },
+    { state: 'wrong', text: 'two leaders' },
+  ]);
+  expect(clusterFindings({ results: { doubts: [] } })).toEqual([]);
 });

@@ -3,6 +3,7 @@ import type { Anomaly } from '../../../checkers/checker.ts';
 import { statsChecker } from '../../../checkers/stats.ts';
 import type { Op, OpType } from '../../../src/history/types.ts';
 import { intervalsDrawing } from '../../../src/report/html/drawings/intervals.ts';
+import { nodesSection } from '../../../src/report/html/nodes-section.ts';
 import { roleTone } from '../../../src/report/html/role-tone.ts';
 import { servicesSection } from '../../../src/report/html/services-section.ts';
 import { plainText } from '../../../src/report/line.ts';
@@ -11,7 +12,9 @@ import { nodeActivity } from '../../../src/report/stored/node-activity.ts';
 import { OperationBuilder } from '../../../src/report/stored/operation-builder.ts';
 import { terminalReport } from '../../../src/report/terminal.ts';
 import { nodeLines } from '../../../src/report/terminal-nodes.ts';
+import { storedProblem } from '../../../src/run/stored-json.ts';
 import type { FaultRecord, RunResults } from '../../../src/run/types.ts';
+import { mapOf } from '../../../src/system/cluster-map.ts';
 import { runSpec } from '../../support/run-spec.ts';
 import { resultsWith } from './support/results.ts';
 
@@ -195,5 +198,31 @@ describe('the notes on failovers', () => {
     });
     expect(report).toContain(': n1 kept leading');
     expect(report).not.toContain('no failover seen');
+  });
+});
+
+describe('the map of the cluster', () => {
+  const nodes = ['n1', 'n2', 'lb'];
+  const cluster = mapOf([{ name: '<db>', nodes: ['n1', 'n2'], leader: 'n2' }], nodes, ['lb'], true);
+  const tableOf = (parts: Partial<RunResults>): string => {
+    const statuses = [{ node: 'n1', time: 0, role: 'follower' }];
+    return nodesSection({ results: resultsWith(parts), nodes, statuses, faults: [], endNs: 1e9 })
+      .html;
+  };
+
+  it('is in the terminal and in the table of nodes', () => {
+    expect(reportOf({ cluster })).toContain('  cluster  <db>: n2 (leader), n1; clients reach lb\n');
+    expect(tableOf({ cluster })).toMatch(/n1<\/th><td>&lt;db&gt;<.*lb<\/th><td>gateway</s);
+  });
+
+  it.each([[[{ name: 'cluster', nodes }]], [[]]])('is omitted for the groups %j', (groups) => {
+    const plain = { cluster: mapOf(groups, nodes, nodes, false) };
+    expect([reportOf(plain), tableOf(plain)]).toEqual([reportOf({}), tableOf({})]);
+  });
+
+  it('is validated in stored results', () => {
+    expect(storedProblem(resultsWith({ cluster }), 'results', { strict: true })).toBeNull();
+    const damaged = resultsWith({ cluster: { ...cluster, groups: [{ name: 'db' }] } });
+    expect(storedProblem(damaged, 'results')).toContain('nodes');
   });
 });
