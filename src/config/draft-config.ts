@@ -7,9 +7,9 @@ import { InputError } from '../base/errors.ts';
 import { LIMITS } from '../base/input/limits.ts';
 import { readHead, readText } from '../base/input/read-file.ts';
 import { chooseServices } from './compose/choose-services.ts';
+import { draftGroups, failsOver, type GroupDraft } from './compose/draft-groups.ts';
 import { explainChoice } from './compose/explain-choice.ts';
 import { exposedBy } from './compose/exposed-ports.ts';
-import { createsReplicatedShards, offersFailover } from './compose/failover.ts';
 import { findCluster } from './compose/find-cluster.ts';
 import { openProject } from './compose/open-project.ts';
 import { COMPOSE_NAMES, systemNameOf } from './find-config.ts';
@@ -25,7 +25,7 @@ export interface ConfigDraft {
   readonly choices?: readonly string[];
   /** Without a client, a run checks only recovery. */
   readonly hasClient: boolean;
-  /** Whether the nodes are the members of a replicated store. */
+  /** Whether the nodes include a replicated store. */
   readonly isCluster: boolean;
   /** Whether the draft suggests actions and checks in place of a client. */
   readonly isApplication?: boolean;
@@ -50,11 +50,21 @@ const NO_CLIENT = `    # Without a client, a run checks only that the nodes reco
 
 const CLUSTER = `    # These services form a cluster. Remove this setting if they are replicas of an application.
     application: false
-    # If the cluster has a leader, add a request for each node's role, so that runs test a failover:
+`;
+
+const NO_STATUS = `    # If the cluster has a leader, add a request for each node's role, so that runs test a failover:
     # roles: [leader, follower]
     # status: { http: /status, role: $.role }
     # automaticFailover: true # false if only an operator replaces a lost leader
-    # A node that does not serve again within this time is then a violation:
+`;
+
+const NO_GROUP_STATUS = [
+  "# If a group has a leader, add a request for each node's role, so that runs test a failover:",
+  '# status: { http: /status, role: $.role }',
+  '# automaticFailover: true # false if only an operator replaces a lost leader',
+];
+
+const RECOVERY = `    # A node that does not serve again within this time is then a violation:
     # recoverWithin: 30s
 `;
 
@@ -91,19 +101,18 @@ function forCompose(folder: string, compose: string, without: readonly string[])
   const choice = chooseServices(project);
   const cluster = findCluster(project, choice);
   const { nodes } = choice;
-  const { client } = cluster ?? choice;
-  const clientServices = cluster?.members ?? choice.clientServices;
+  const { client, clientServices, hasApplication } = cluster ?? choice;
+  const groups = cluster ? draftGroups(project, cluster, nodes) : new Map<string, GroupDraft>();
   const name = systemNameOf(project.name ?? folder);
-  const served = clientServices.flatMap((service) => project.services.get(service) ?? []);
-  const hasReplicatedShards =
-    client === 'redis' &&
-    cluster !== null &&
-    [...project.services.values()].some(createsReplicatedShards);
+  const [main] = cluster?.groups ?? [];
+  const hasFailover =
+    groups.size === 0 && client !== null && main && failsOver(main, [...project.services.values()]);
   const lines = [
     `compose: ./${compose}`,
     ...(without.length === 0 ? [] : [`without: ${yamlList(without)}`]),
     '# The services to inject faults into.',
     `nodes: ${yamlList(nodes)}`,
+    ...groupLines(groups),
     ...(clientServices.length === 0
       ? [
           '# Set clientServices to the service that receives client requests. It must declare a port.',
@@ -113,10 +122,11 @@ function forCompose(folder: string, compose: string, without: readonly string[])
           `clientServices: ${yamlList(clientServices)}`,
         ]),
     ...(client === null ? [] : [`client: ${client}`]),
-    ...(offersFailover(client, served) || hasReplicatedShards ? FAILOVER : []),
+    ...(hasFailover ? FAILOVER : []),
   ];
-  const isApplication = cluster === null && client === null && choice.hasApplication;
-  const withoutClient = isApplication ? NO_RULES : `${cluster ? CLUSTER : ''}${NO_CLIENT}`;
+  const isApplication = client === null && hasApplication;
+  const clusterAdvice = `${CLUSTER}${groups.size === 0 ? NO_STATUS : ''}${RECOVERY}`;
+  const withoutClient = isApplication ? NO_RULES : `${cluster ? clusterAdvice : ''}${NO_CLIENT}`;
   const advice = client === null ? withoutClient : '';
   return {
     name: 'ordeal.yaml',
@@ -125,15 +135,39 @@ function forCompose(folder: string, compose: string, without: readonly string[])
     isCluster: cluster !== null,
     isApplication,
     seen: `${compose} with ${nodes.join(', ')}`,
-    choices: explainChoice(project, nodes, clientServices),
+    choices: explainChoice(project, nodes, clientServices, groups),
     text: `${SCHEMA}systems:\n  ${name}:\n${lines.map((line) => `    ${line}\n`).join('')}${advice}`,
   };
 }
 
-/** Quotes the names that YAML would not read as strings. */
+function groupLines(groups: ReadonlyMap<string, GroupDraft>): readonly string[] {
+  if (groups.size === 0) return [];
+  const undescribed = [...groups.values()].find(({ status, topology }) => !status && !topology);
+  const fieldsOf = (group: GroupDraft): readonly string[] => [
+    ...Object.entries(group).map(
+      ([key, value]) =>
+        `${key}: ${typeof value === 'object' ? yamlList(value) : yamlScalar(value)}`,
+    ),
+    ...(group === undescribed ? NO_GROUP_STATUS : []),
+  ];
+  return [
+    `# The services that replicate the same data (${DOCS}/clusters.md#groups).`,
+    'groups:',
+    ...[...groups].flatMap(([name, group]) => [
+      `  ${yamlScalar(name)}:`,
+      ...fieldsOf(group).map((line) => `    ${line}`),
+    ]),
+  ];
+}
+
 function yamlList(names: readonly string[]): string {
-  const isPlain = (name: string): boolean => /^(?!(true|false|null)$)[a-z_][\w.-]*$/i.test(name);
-  return `[${names.map((name) => (isPlain(name) ? name : JSON.stringify(name))).join(', ')}]`;
+  return `[${names.map(yamlScalar).join(', ')}]`;
+}
+
+/** Quotes a name that YAML would not read as a string. */
+function yamlScalar(value: string | boolean): string {
+  const isPlain = /^(?!(true|false|null)$)[a-z_][\w.-]*$/i.test(String(value));
+  return isPlain ? String(value) : JSON.stringify(value);
 }
 
 async function forDockerfile(

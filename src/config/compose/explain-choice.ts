@@ -1,7 +1,9 @@
 // Explains what `ordeal init` chose for each service of a Compose project.
 
+import { isGateway } from './cluster-parts.ts';
+import type { GroupDraft } from './draft-groups.ts';
 import { whyNotNode } from './jobs.ts';
-import { isProxy, isStore, isTool } from './service-kinds.ts';
+import { isStore, isTool } from './service-kinds.ts';
 import type { ComposeProject, ComposeService } from './types.ts';
 
 /** One line for each service of the project's files. */
@@ -9,12 +11,15 @@ export function explainChoice(
   { services, excluded = new Map() }: ComposeProject,
   nodes: readonly string[],
   clientServices: readonly string[],
+  groups: ReadonlyMap<string, GroupDraft>,
 ): readonly string[] {
   const all = [...services.values()];
   const choiceFor = (service: ComposeService): string => {
     if (!nodes.includes(service.name)) return `no faults or requests: ${whyNotNode(service, all)}`;
-    if (clientServices.includes(service.name)) return `faults and requests${portNote(service)}`;
-    return `faults, no requests: ${whyNoRequests(service, clientServices)}`;
+    const part = partOf(service.name, groups);
+    if (clientServices.includes(service.name))
+      return `faults and requests${portNote(service)}${part === null ? '' : `: ${part}`}`;
+    return `faults, no requests: ${part ?? whyNoRequests(service, clientServices)}`;
   };
   const rows = [
     ...all.map((service) => [service.name, choiceFor(service)] as const),
@@ -24,6 +29,15 @@ export function explainChoice(
   return rows.map(([name, choice]) => `${name.padEnd(width)}  ${choice}`);
 }
 
+function partOf(service: string, groups: ReadonlyMap<string, GroupDraft>): string | null {
+  for (const [name, { nodes, witnesses, electedBy }] of groups) {
+    if (nodes.includes(service))
+      return `it is a ${witnesses?.includes(service) ? 'witness' : 'member'} of the group ${name}`;
+    if (electedBy === service) return `it elects the leader of the group ${name}`;
+  }
+  return null;
+}
+
 function portNote(service: ComposeService): string {
   const [first, ...others] = service.ports;
   if (others.length === 0 || isStore(service)) return '';
@@ -31,9 +45,10 @@ function portNote(service: ComposeService): string {
 }
 
 function whyNoRequests(service: ComposeService, [chosen]: readonly string[]): string {
+  if (isGateway(service) && service.ports.length > 0) return 'it looks like a proxy';
   if (isTool(service)) return 'it looks like an operations tool';
   if (isStore(service) && (chosen !== undefined || service.ports.length > 0))
     return 'it looks like a database or broker that other services use';
   if (service.ports.length === 0) return 'it declares no port';
-  return isProxy(service) ? 'it looks like a proxy' : `${chosen} is the more likely entry point`;
+  return `${chosen} is the more likely entry point`;
 }

@@ -1,77 +1,94 @@
-// Recognises a cluster of equal services for `ordeal init`. Its members hold the data themselves,
-// unlike the replicas of an application, which share a database.
+// Recognises a cluster for `ordeal init`: its groups, and the services through which clients use it.
 
 import type { ServiceChoice } from './choose-services.ts';
-import { instancesOf } from './composed-nodes.ts';
-import { imageNameOf, programOf, runsPatroni, settingsOf } from './known-images.ts';
-import { isProxy, isStore, isTool } from './service-kinds.ts';
+import { clientOfMember, isGateway, isWitness, mayBeMember, productOf } from './cluster-parts.ts';
+import { dependsOnAny, type FoundGroup, findGroups, haveSameImage } from './find-groups.ts';
 import type { ComposeProject, ComposeService } from './types.ts';
 
+type Services = readonly ComposeService[];
+
 export interface FoundCluster {
-  readonly members: readonly string[];
-  /** The ready-made client for them; null if there is none. */
+  /** The groups that hold data, the main one first. */
+  readonly groups: readonly FoundGroup[];
+  readonly clientServices: readonly string[];
+  /** The bundled client for them; null if there is none. */
   readonly client: string | null;
+  /** Whether the requests go to an application that uses the cluster. */
+  readonly hasApplication: boolean;
 }
 
-const COORDINATOR = /etcd|consul|zookeeper/;
-const PEER_SETTING = /peer|join|cluster|raft|seed|member|partner|nodes|replica|leader|primary/i;
-const DATABASE_SETTING =
-  /\b(postgres(ql)?|mysql|mongodb(\+srv)?|rediss?):\/\/|(DB_|DATABASE_|PG)HOST=/;
+/** The usual ports of PostgreSQL, Patroni's HAProxy, PgBouncer and Pgpool-II. */
+const POSTGRESQL_PORTS = [5432, 5000, 6432, 9999];
 
-/** Null for an application or a single server. */
+/** Null if no data is replicated. */
 export function findCluster(
   { services }: ComposeProject,
   choice: ServiceChoice,
 ): FoundCluster | null {
   const nodes = choice.nodes.flatMap((name) => services.get(name) ?? []);
-  const members = choice.hasApplication
-    ? customMembers(nodes)
-    : nodes.filter(({ name }) => choice.clientServices.includes(name));
-  if (members.flatMap(instancesOf).length < 2) return null;
-  return { members: members.map(({ name }) => name), client: choice.client ?? clientFor(members) };
+  const groups = findGroups(nodes);
+  const [main] = groups;
+  if (main === undefined) return null;
+  const members = groups.flatMap(withElectors);
+  const outside = nodes.filter((each) => !members.includes(each));
+  const applications = outside.filter((each) => mayBeMember(each) && productOf(each) === null);
+  // Beside a custom store, a program without ports is more likely a load generator than a worker.
+  if (applications.some((each) => main.product !== null || hasPort(each))) {
+    const chosen = applications.filter(({ name }) => choice.clientServices.includes(name));
+    const entries = chosen.length > 0 ? chosen : firstWithCopies(applications);
+    return { groups, clientServices: namesOf(entries), client: null, hasApplication: true };
+  }
+  // A single server may keep its metadata in a replicated store.
+  const isUser = (each: ComposeService): boolean =>
+    mayBeMember(each) && productOf(each) !== main.product && dependsOnAny(each, main.members);
+  if (outside.some((each) => isUser(each) && choice.clientServices.includes(each.name)))
+    return null;
+  const [client = null] = main.members.map(clientOfMember);
+  const gateways = firstWithCopies(
+    outside.filter(
+      (each) => isGateway(each) && leadsTo(each, members, nodes) && suits(each, client),
+    ),
+  );
+  // The Redis client requests the primary's address from the Sentinels.
+  const direct =
+    client === 'redis' ? withElectors(main) : main.members.filter((each) => !isWitness(each));
+  const served = gateways.length > 0 ? gateways : direct.filter(hasPort);
+  return {
+    groups,
+    clientServices: namesOf(served),
+    client: served.length > 0 ? client : null,
+    hasApplication: false,
+  };
 }
 
-function clientFor(members: readonly ComposeService[]): string | null {
-  if (members.every(runsPatroni)) return 'postgresql';
-  return members.every((member) => programOf(member) === 'etcd') ? 'etcd' : null;
+function withElectors({ members, elector }: FoundGroup): Services {
+  return [...members, ...(elector?.members ?? [])];
 }
 
-/** The services of a store whose image is not known; empty if they look like an application. */
-function customMembers(nodes: readonly ComposeService[]): readonly ComposeService[] {
-  const stores = nodes.filter(isStore);
-  const members = nodes.filter((each) => !isStore(each) && !isTool(each) && !isProxy(each));
-  const agreeOn = (property: (member: ComposeService) => unknown): boolean =>
-    new Set(members.map((member) => JSON.stringify(property(member)))).size === 1;
-  const usesDatabase =
-    !stores.every(isCoordinator) || members.some((each) => DATABASE_SETTING.test(settingsOf(each)));
-  if (usesDatabase || !agreeOn(({ process, ports }) => [process.sources, ports.length > 0]))
-    return [];
-  if (members.some((member) => namesPeer(member, members))) return members;
-  // Different services may share one image, but are not called kv1 and kv2, or kv-a and kv-b.
-  if (!agreeOn(({ name }) => name.replace(/\d+$|(^|[-_.])[a-z]$/, ''))) return [];
-  const standsAlone = stores.length === 0 && !nodes.some(isProxy);
-  return standsAlone || members.every((member) => hasOwnVolume(member, members)) ? members : [];
+export function namesOf(services: Services): readonly string[] {
+  return services.map(({ name }) => name);
 }
 
-function isCoordinator(service: ComposeService): boolean {
-  return COORDINATOR.test(`${imageNameOf(service) ?? service.name} ${programOf(service)}`);
+/** False for a proxy in front of something else, such as a dashboard. */
+function leadsTo(gateway: ComposeService, members: Services, nodes: Services): boolean {
+  const targets = nodes.filter((each) => !isGateway(each));
+  return dependsOnAny(gateway, members) || !dependsOnAny(gateway, targets);
 }
 
-/** Whether its command or a variable names another member as a peer, as in `--join kv1:7000`. */
-function namesPeer(service: ComposeService, members: readonly ComposeService[]): boolean {
-  const others = members.flatMap(instancesOf).filter((name) => name !== service.name);
-  return settingsOf(service)
-    .split('\n')
-    .filter((line) => PEER_SETTING.test(line))
-    .some((line) => line.split(/[^\w.-]+/).some((word) => others.includes(word)));
+/**
+ * The etcd and Redis clients need the members themselves. The PostgreSQL client uses a gateway's
+ * first port, which must not be a statistics page.
+ */
+function suits({ ports: [port = 0] }: ComposeService, client: string | null): boolean {
+  return client === null || (client === 'postgresql' && POSTGRESQL_PORTS.includes(port));
 }
 
-/** Whether it writes to a mount that the other members do not have. */
-function hasOwnVolume(service: ComposeService, members: readonly ComposeService[]): boolean {
-  const mountsOf = ({ process }: ComposeService): readonly string[] =>
-    (process.container?.mounts ?? [])
-      .filter(({ isReadOnly }) => !isReadOnly)
-      .map((mount) => JSON.stringify(mount));
-  const others = members.filter((member) => member !== service).flatMap(mountsOf);
-  return service.replicas === 1 && mountsOf(service).some((mount) => !others.includes(mount));
+function hasPort({ ports }: ComposeService): boolean {
+  return ports.length > 0;
+}
+
+/** The first service that has a port, and the others of its image. */
+function firstWithCopies(services: Services): Services {
+  const [first, ...others] = services.filter(hasPort);
+  return first ? [first, ...others.filter((each) => haveSameImage(each, first))] : [];
 }

@@ -44,16 +44,17 @@ it.each([
       ...three({ image: 'patroni' }),
     },
     'postgresql',
+    ['haproxy'],
   ],
   ['etcd', three(etcd), 'etcd'],
   ['etcd in a custom image', three({ ...server, command: '/bin/etcd' }), 'etcd'],
   ['a known store without a client', three({ image: 'consul' }), undefined],
   ['a custom store', three({ build: '.' }), undefined],
-  ['peers behind a proxy', { proxy, ...three(peer) }, undefined],
+  ['peers behind a proxy', { proxy, ...three(peer) }, undefined, ['proxy']],
   ['a custom store with a coordinator', { etcd, ...withVolumes }, undefined],
-])('a cluster: %s', async (_, services, client) => {
+])('a cluster: %s', async (_, services, client, served = NAMES) => {
   const { system, ...written } = await draft(services);
-  expect([written.clientServices, written.client]).toEqual([NAMES, client]);
+  expect([written.clientServices, written.client]).toEqual([served, client]);
   expect(written.nodes).toEqual(Object.keys(services));
   expect([system.recovery.isApplication, system.usualNemeses]).toEqual([false, undefined]);
   expect(system.workloads).toContain('register');
@@ -70,4 +71,154 @@ it.each([
 ])('an application: %s', async (_, services, expected) => {
   const { system, clientServices } = await draft(services);
   expect([system.recovery.isApplication, clientServices]).toEqual([true, expected]);
+});
+
+const copies = (prefix: string, service: object) =>
+  Object.fromEntries([1, 2, 3].map((number) => [`${prefix}${number}`, service]));
+const mongod = (flags: string) => ({ image: 'mongo', command: `mongod ${flags}` });
+const elected = (status: string) => ({ status, automaticFailover: true });
+const web = { image: 'shop', expose: [3000] };
+const OTHERS = ['e1', 'e2', 'e3'];
+
+it.each([
+  [
+    'Patroni, etcd and HAProxy from one image',
+    {
+      ...copies('e', { image: 'patroni', command: 'etcd --name e' }),
+      front: { image: 'patroni', command: 'haproxy', expose: [5000, 5001] },
+      ...three({ image: 'patroni' }),
+    },
+    {
+      database: { nodes: NAMES, electedBy: 'etcd', ...elected('postgresql') },
+      etcd: { nodes: OTHERS, ...elected('etcd') },
+    },
+    ['front'],
+  ],
+  [
+    'Patroni behind a proxy whose first port serves statistics',
+    {
+      etcd: { ...etcd, scale: 3 },
+      lb: { image: 'haproxy', expose: [7000, 5000] },
+      ...three(patroni),
+    },
+    {
+      database: { nodes: NAMES, electedBy: 'etcd-group', ...elected('postgresql') },
+      'etcd-group': { nodes: ['etcd'], ...elected('etcd') },
+    },
+    NAMES,
+  ],
+  [
+    'etcd with a proxy of the same image, a UI and an exporter',
+    {
+      ...three(etcd),
+      n4: { ...etcd, command: 'etcd grpc-proxy start' },
+      ui: server,
+      'etcd-exporter': etcd,
+    },
+    { etcd: { nodes: NAMES, ...elected('etcd') } },
+    NAMES,
+  ],
+  [
+    'Redis with Sentinels',
+    {
+      ...copies('e', { image: 'bitnami/redis-sentinel', expose: [26379] }),
+      ...three({ image: 'redis' }),
+    },
+    {
+      redis: { nodes: NAMES, electedBy: 'sentinels', ...elected('redis') },
+      sentinels: { nodes: OTHERS, topology: 'leaderless' },
+    },
+    [...NAMES, ...OTHERS],
+  ],
+  [
+    'a sharded MongoDB',
+    {
+      ...copies('e', mongod('--configsvr --replSet cfg')),
+      n1: { image: 'mongo', entrypoint: '/start.sh' },
+      n2: mongod('--shardsvr --replSet=rs1'),
+      arbiter: mongod('--shardsvr --replSet rs1'),
+      second: { ...mongod('--shardsvr --replSet rs2'), scale: 3 },
+      front: { image: 'mongo', command: 'mongos --configdb cfg/e1' },
+    },
+    {
+      rs1: { nodes: ['n1', 'n2', 'arbiter'], witnesses: ['arbiter'] },
+      rs2: { nodes: ['second'] },
+      cfg: { nodes: OTHERS },
+    },
+    ['front'],
+  ],
+  [
+    'Galera behind ProxySQL',
+    {
+      ...three({ image: 'mariadb', command: '--wsrep-on' }),
+      sql: { image: 'proxysql', expose: [6033] },
+    },
+    { mysql: { nodes: NAMES, topology: 'leaderless' } },
+    ['sql'],
+  ],
+  [
+    'Consul with an agent that does not vote',
+    {
+      ...three({ image: 'consul', command: 'agent -server' }),
+      n4: { image: 'consul', command: 'agent' },
+    },
+    { consul: { nodes: [...NAMES, 'n4'], voters: NAMES } },
+    [...NAMES, 'n4'],
+  ],
+  [
+    'a custom store behind a router',
+    { ...withVolumes, router: server },
+    { cluster: { nodes: NAMES } },
+    ['router'],
+  ],
+  [
+    'a lock service',
+    { ...copies('lock', { ...server, depends_on: ['store'] }), store: server },
+    { cluster: { nodes: ['lock1', 'lock2', 'lock3'], electedBy: 'store' } },
+    ['lock1', 'lock2', 'lock3'],
+  ],
+  [
+    'an application over Patroni and a pooler',
+    {
+      etcd,
+      ...three(patroni),
+      pool: { image: 'pgbouncer', expose: [6432], depends_on: NAMES },
+      web,
+    },
+    { database: { nodes: NAMES, electedBy: 'etcd', ...elected('postgresql') } },
+    ['web'],
+  ],
+  [
+    'an application over a primary, its replica and another database',
+    { 'db-primary': db, 'db-replica': db, audit: db, web },
+    {
+      postgresql: {
+        nodes: ['db-primary', 'db-replica'],
+        status: 'postgresql',
+        automaticFailover: false,
+      },
+    },
+    ['web'],
+  ],
+  [
+    'an application over a custom store',
+    { ...three(peer), web },
+    { cluster: { nodes: NAMES } },
+    ['web'],
+  ],
+])('the groups of %s', async (_, services, groups, clientServices) => {
+  const { system, ...written } = await draft(services);
+  expect(Object.entries(written.groups)).toEqual(Object.entries(groups));
+  expect(written.clientServices).toEqual(clientServices);
+  expect(system.recovery.isApplication).toBe('web' in services);
+});
+
+it.each([
+  ['equal members', three(etcd)],
+  ['independent databases', { ...three(db), web }],
+  ['a scaled cache', { cache: { image: 'redis', scale: 3 }, web }],
+  ['workers with leases', { db, ...three({ ...server, environment: { LEASE_MS: 5 } }) }],
+  ['a single broker', { ...three({ image: 'zookeeper' }), kafka: { image: 'kafka' } }],
+])('no groups for %s', async (_, services) => {
+  expect((await draft(services)).groups).toBeUndefined();
 });
