@@ -50,9 +50,7 @@ const NO_CLIENT = `    # Without a client, a run checks only that the nodes reco
 
 const CLUSTER = `    # These services form a cluster. Remove this setting if they are replicas of an application.
     application: false
-`;
-
-const NO_STATUS = `    # If the cluster has a leader, add a request for each node's role, so that runs test a failover:
+    # If the cluster has a leader, add a request for each node's role, so that runs test a failover:
     # roles: [leader, follower]
     # status: { http: /status, role: $.role }
     # automaticFailover: true # false if only an operator replaces a lost leader
@@ -122,10 +120,11 @@ function forCompose(folder: string, compose: string, without: readonly string[])
           `clientServices: ${yamlList(clientServices)}`,
         ]),
     ...(client === null ? [] : [`client: ${client}`]),
+    ...(hasApplication && groups.size > 0 ? ['application: true'] : []),
     ...(hasFailover ? FAILOVER : []),
   ];
   const isApplication = client === null && hasApplication;
-  const clusterAdvice = `${CLUSTER}${groups.size === 0 ? NO_STATUS : ''}${RECOVERY}`;
+  const clusterAdvice = `${groups.size === 0 ? CLUSTER : ''}${RECOVERY}`;
   const withoutClient = isApplication ? NO_RULES : `${cluster ? clusterAdvice : ''}${NO_CLIENT}`;
   const advice = client === null ? withoutClient : '';
   return {

@@ -4,7 +4,6 @@
 import { SENTINEL } from '../../clients/known-servers.ts';
 import { instancesOf } from './composed-nodes.ts';
 import {
-  databaseOf,
   imageNameOf,
   isSentinel,
   programOf,
@@ -21,6 +20,7 @@ const GATEWAY_NAME = /(^|[-_.])(router|mongos|lb|(load-?)?balancer)($|[-_.\d])|^
 const GATEWAY_SETTING =
   /(^|[\s/])mongos\s+-|SHARDING_MODE=mongos|\b(gateway|grpc-proxy) start\b|(--proxy|ETCD_PROXY)[= ]on\b/;
 const TOOL_NAME = /(^|[-_.])(exporter|(web)?ui|dashboard|shell|cli)[-_]?\d*$/;
+const TOOL_IMAGE = /^(adminmongo|kouncil|etcdkeeper|cerebro|zoonavigator)$/;
 const WITNESS_NAME = /arbiter|arbitrator|witness|garbd?\b/;
 
 /** Servers that have several images, or that run from a custom one. */
@@ -36,8 +36,14 @@ const PRODUCTS: Readonly<Record<string, RegExp>> = {
 };
 const SERVER_PROGRAM = /^(etcd|mongod|(redis|valkey)-server|postgres|mysqld|mariadbd|garbd)$/;
 
+function isClusterTool(service: ComposeService): boolean {
+  return (
+    isTool(service) || TOOL_NAME.test(service.name) || TOOL_IMAGE.test(imageNameOf(service) ?? '')
+  );
+}
+
 export function isGateway(service: ComposeService): boolean {
-  if (isTool(service) || TOOL_NAME.test(service.name)) return false;
+  if (isClusterTool(service)) return false;
   const names = [service.name, imageNameOf(service) ?? '', programOf(service)];
   return (
     isProxy(service) ||
@@ -48,7 +54,7 @@ export function isGateway(service: ComposeService): boolean {
 }
 
 export function mayBeMember(service: ComposeService): boolean {
-  return !isTool(service) && !TOOL_NAME.test(service.name) && !isGateway(service);
+  return !isClusterTool(service) && !isGateway(service);
 }
 
 export function isWitness(service: ComposeService): boolean {
@@ -75,7 +81,7 @@ export function clientOfMember(service: ComposeService): string | null {
   const product = productOf(service);
   if (product === 'patroni') return 'postgresql';
   if (product === 'sentinel') return 'redis';
-  return ['etcd', 'postgresql', 'redis'].find((name) => name === product) ?? databaseOf(service);
+  return ['etcd', 'postgresql', 'redis'].find((name) => name === product) ?? null;
 }
 
 /** The name without what distinguishes copies: `kv` for `kv1` and `kv-a`, `shard1` for `shard1a`. */

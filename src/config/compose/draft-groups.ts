@@ -3,13 +3,14 @@
 import { clientOfMember, isWitness } from './cluster-parts.ts';
 import {
   createsReplicatedShards,
-  hasFixedRedisPrimary,
+  hasFixedPrimary,
   isReplicated,
   offersFailover,
 } from './failover.ts';
 import { type FoundCluster, namesOf } from './find-cluster.ts';
 import type { FoundGroup } from './find-groups.ts';
-import { clientOfService, imageNameOf, settingsOf } from './known-images.ts';
+import { imageNameOf, settingsOf } from './known-images.ts';
+import { serverPorts } from './servers.ts';
 import type { ComposeProject, ComposeService } from './types.ts';
 
 type Names = readonly string[];
@@ -93,11 +94,10 @@ function leadershipOf(
   if (product === 'sentinel' || (product !== null && members.some(hasNoLeader)))
     return { topology: 'leaderless' };
   const [status = null] = members.map(clientOfMember);
-  if (status === null || members.some(({ ports }) => ports.length === 0)) return {};
+  if (status === null || members.some((each) => serverPorts(each).length === 0)) return {};
   if (failsOver(group, all)) return { status, automaticFailover: true };
-  const isFixed =
-    hasFixedRedisPrimary(members) ||
-    members.every((each) => clientOfService(each) === 'postgresql');
+  // `failsOver` has ruled out Sentinels, so the other services do not matter.
+  const isFixed = hasFixedPrimary(status, members, members);
   return { status, ...(isFixed && { automaticFailover: false }) };
 }
 

@@ -207,12 +207,12 @@ describe('the map of the cluster', () => {
   const tableOf = (parts: Partial<RunResults>): string => {
     const statuses = [{ node: 'n1', time: 0, role: 'follower' }];
     return nodesSection({ results: resultsWith(parts), nodes, statuses, faults: [], endNs: 1e9 })
-      .html;
+      .markup;
   };
 
   it('is in the terminal and in the table of nodes', () => {
     expect(reportOf({ cluster })).toContain('  cluster  <db>: n2 (leader), n1; clients reach lb\n');
-    expect(tableOf({ cluster })).toMatch(/n1<\/th><td>&lt;db&gt;<.*lb<\/th><td>gateway</s);
+    expect(tableOf({ cluster })).toMatch(/n1<\/th><td>&#60;db&#62;<.*lb<\/th><td>gateway</s);
   });
 
   it.each([[[{ name: 'cluster', nodes }]], [[]]])('is omitted for the groups %j', (groups) => {

@@ -113,6 +113,7 @@ it.each([
       ...three(etcd),
       n4: { ...etcd, command: 'etcd grpc-proxy start' },
       ui: server,
+      keys: { ...server, image: 'etcdkeeper' },
       'etcd-exporter': etcd,
     },
     { etcd: { nodes: NAMES, ...elected('etcd') } },
