@@ -27,7 +27,7 @@ export type GroupDraft = {
 };
 
 const NAMES: ReadonlyMap<string | null, string> = new Map([
-  [null, 'cluster'],
+  [null, 'main'],
   ['patroni', 'database'],
   ['sentinel', 'sentinels'],
   ['controller', 'controllers'],

@@ -169,13 +169,13 @@ it.each([
   [
     'a custom store behind a router',
     { ...withVolumes, router: server },
-    { cluster: { nodes: NAMES } },
+    { main: { nodes: NAMES } },
     ['router'],
   ],
   [
     'a lock service',
     { ...copies('lock', { ...server, depends_on: ['store'] }), store: server },
-    { cluster: { nodes: ['lock1', 'lock2', 'lock3'], electedBy: 'store' } },
+    { main: { nodes: ['lock1', 'lock2', 'lock3'], electedBy: 'store' } },
     ['lock1', 'lock2', 'lock3'],
   ],
   [
@@ -204,7 +204,7 @@ it.each([
   [
     'an application over a custom store',
     { ...three(peer), web },
-    { cluster: { nodes: NAMES } },
+    { main: { nodes: NAMES } },
     ['web'],
   ],
 ])('the groups of %s', async (_, services, groups, clientServices) => {
