@@ -105,6 +105,7 @@ function forCompose(folder: string, compose: string, without: readonly string[])
   const [main] = cluster?.groups ?? [];
   const hasFailover =
     groups.size === 0 && client !== null && main && failsOver(main, [...project.services.values()]);
+  const clientValue = cluster?.port ? `{ name: ${client}, port: ${cluster.port} }` : client;
   const lines = [
     `compose: ./${compose}`,
     ...(without.length === 0 ? [] : [`without: ${yamlList(without)}`]),
@@ -119,7 +120,7 @@ function forCompose(folder: string, compose: string, without: readonly string[])
           '# The services that receive client requests.',
           `clientServices: ${yamlList(clientServices)}`,
         ]),
-    ...(client === null ? [] : [`client: ${client}`]),
+    ...(client === null ? [] : [`client: ${clientValue}`]),
     ...(hasApplication && groups.size > 0 ? ['application: true'] : []),
     ...(hasFailover ? FAILOVER : []),
   ];

@@ -18,7 +18,7 @@ export function explainChoice(
     if (!nodes.includes(service.name)) return `no faults or requests: ${whyNotNode(service, all)}`;
     const part = partOf(service.name, groups);
     if (clientServices.includes(service.name) && groups.size > 0 && isGateway(service))
-      return `faults and requests: it is a gateway, on port ${service.ports[0]}`;
+      return 'faults and requests: it is a gateway';
     if (clientServices.includes(service.name))
       return `faults and requests${portNote(service)}${part === null ? '' : `: ${part}`}`;
     return `faults, no requests: ${part ?? whyNoRequests(service, clientServices)}`;

@@ -13,6 +13,8 @@ export interface FoundCluster {
   readonly clientServices: readonly string[];
   /** The bundled client for them; null if there is none. */
   readonly client: string | null;
+  /** That client's port, if the gateway lists another one first, such as a statistics page. */
+  readonly port?: number | undefined;
   /** Whether the requests go to an application that uses the cluster. */
   readonly hasApplication: boolean;
 }
@@ -53,10 +55,12 @@ export function findCluster(
   const direct =
     client === 'redis' ? withElectors(main) : main.members.filter((each) => !isWitness(each));
   const served = gateways.length > 0 ? gateways : direct.filter(hasPort);
+  const [port] = client === null ? [] : gateways.map(sqlPortOf);
   return {
     groups,
     clientServices: namesOf(served),
     client: served.length > 0 ? client : null,
+    port: port === gateways[0]?.ports[0] ? undefined : port,
     hasApplication: false,
   };
 }
@@ -75,12 +79,13 @@ function leadsTo(gateway: ComposeService, members: Services, nodes: Services): b
   return dependsOnAny(gateway, members) || !dependsOnAny(gateway, targets);
 }
 
-/**
- * The etcd and Redis clients need the members themselves. The PostgreSQL client uses a gateway's
- * first port, which must not be a statistics page.
- */
-function suits({ ports: [port = 0] }: ComposeService, client: string | null): boolean {
-  return client === null || (client === 'postgresql' && POSTGRESQL_PORTS.includes(port));
+/** The etcd and Redis clients need the members themselves. */
+function suits(gateway: ComposeService, client: string | null): boolean {
+  return client === null || (client === 'postgresql' && sqlPortOf(gateway) !== undefined);
+}
+
+function sqlPortOf({ ports }: ComposeService): number | undefined {
+  return ports.find((port) => POSTGRESQL_PORTS.includes(port));
 }
 
 function hasPort({ ports }: ComposeService): boolean {

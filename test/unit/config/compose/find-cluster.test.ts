@@ -46,6 +46,12 @@ it.each([
     'postgresql',
     ['haproxy'],
   ],
+  [
+    'Patroni behind a proxy that lists its statistics port first',
+    { etcd, lb: { image: 'haproxy', expose: [7000, 5000] }, ...three(patroni) },
+    { name: 'postgresql', port: 5000 },
+    ['lb'],
+  ],
   ['etcd', three(etcd), 'etcd'],
   ['etcd in a custom image', three({ ...server, command: '/bin/etcd' }), 'etcd'],
   ['a known store without a client', three({ image: 'consul' }), undefined],
@@ -95,10 +101,10 @@ it.each([
     ['front'],
   ],
   [
-    'Patroni behind a proxy whose first port serves statistics',
+    'Patroni beside a proxy without a database port',
     {
       etcd: { ...etcd, scale: 3 },
-      lb: { image: 'haproxy', expose: [7000, 5000] },
+      lb: { image: 'haproxy', expose: [7000] },
       ...three(patroni),
     },
     {
