@@ -1,6 +1,5 @@
 // The map of a run's cluster, for the terminal and the HTML report.
 
-import type { NodeId } from '../node/types.ts';
 import type { RunResults } from '../run/types.ts';
 import { type ClusterMap, isPlain } from '../system/cluster-map.ts';
 
@@ -11,7 +10,7 @@ export function shownMap(results: Pick<RunResults, 'cluster'> | null): ClusterMa
 }
 
 /** The names of a node's groups, or `gateway`; empty for a bystander. */
-export function groupLabel({ groups, gateways }: ClusterMap, node: NodeId): string {
+export function groupLabel({ groups, gateways }: ClusterMap, node: string): string {
   if (gateways.includes(node)) return 'gateway';
   return groups.flatMap(({ name, nodes }) => (nodes.includes(node) ? [name] : [])).join(', ');
 }

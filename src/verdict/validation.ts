@@ -5,6 +5,7 @@ import type { Doubt, RunResults } from '../run/types.ts';
 /** The subject under which each reason is listed, by the section of the output. */
 const subjects = {
   rehearsal: { 'rehearsal-failed': 'rehearsal' },
+  cluster: { 'topology-unconfirmed': 'groups' },
   /** Not necessarily mistakes: other faults still work, or the machine was too busy. */
   limits: {
     'data-outside-volumes': 'storage',

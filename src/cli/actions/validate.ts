@@ -320,11 +320,7 @@ export function clusterFindings({ results }: RunOutcome): Finding[] {
   if (map === null) return [];
   const finding = { what: 'cluster', text: describeMap(map) };
   // Without groups, this reason is about `topology`, which has its own row.
-  const contradictions = results.doubts.flatMap(({ code, text }): Finding[] =>
-    map.isDeclared && code === 'topology-unconfirmed'
-      ? [{ state: 'wrong', what: 'groups', text }]
-      : [],
-  );
+  const contradictions = map.isDeclared ? validationFindings(results, 'cluster') : [];
   return [{ ...finding, state: contradictions.length > 0 ? 'wrong' : 'works' }, ...contradictions];
 }
 
