@@ -65,6 +65,7 @@ export const scenarioSchema: JsonObject = objectSchema(
     ),
     race: raceSchema,
     failoverMs: { type: 'integer', minimum: 1 },
+    settleMs: { type: 'integer', minimum: 0 },
     turn: { type: 'integer', minimum: 0 },
     ignoreRoles: { type: 'boolean' },
     watchFiles: { type: 'boolean' },

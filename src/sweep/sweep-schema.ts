@@ -168,6 +168,7 @@ const cluster = object(
   {
     map,
     failoverMs: positive,
+    settleMs: whole,
     topology: object({ kind: text, source: text }),
     unreached: record(text),
     storesNothing: flag,

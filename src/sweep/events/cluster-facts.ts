@@ -15,6 +15,8 @@ export interface ClusterFacts {
   /** That of the first cluster, which the later ones must share. */
   readonly topology?: Pick<Topology, 'kind' | 'source'>;
   readonly failoverMs?: number | undefined;
+  /** Set if the first cluster's followers needed time to become voters. Later clusters get it too. */
+  readonly settleMs?: number | undefined;
   readonly startMs: number;
   /** Set if a power loss was only a kill. */
   readonly storesNothing?: boolean;

@@ -3,8 +3,9 @@
 import { type Scenario, scenarioNamed, suits } from '../../../nemeses/scenario/catalog.ts';
 import { hasTarget, shardTarget, splitName } from '../../../nemeses/scenario/targets.ts';
 import type { RunSpec } from '../../run/types.ts';
-import { type ClusterMap, DEFAULT_GROUP, type Group, votersOf } from '../../system/cluster-map.ts';
+import { type ClusterMap, type Group, plainMap, votersOf } from '../../system/cluster-map.ts';
 import { nodeNames } from '../../system/node-names.ts';
+import { canFailOver } from '../../system/quorum.ts';
 import { isScenarioLevel } from '../required-levels.ts';
 import type { SweepState } from '../state.ts';
 import type { ClusterFacts } from './cluster-facts.ts';
@@ -13,8 +14,8 @@ import type { ClusterFacts } from './cluster-facts.ts';
 const TURNS = 2;
 
 /** Without a map, all nodes are equal members. */
-export function mainGroup(map: ClusterMap | null | undefined, spec: RunSpec): Group {
-  return map?.groups[0] ?? { name: DEFAULT_GROUP, nodes: nodeNames(spec) };
+export function mainGroup(map: ClusterMap | undefined, spec: RunSpec): Group {
+  return (map ?? plainMap(nodeNames(spec))).groups[0] as Group;
 }
 
 /** The part after `@` in the names of the group's scenarios. */
@@ -37,22 +38,14 @@ export function hasLeaderIn(cluster: ClusterFacts | undefined, scenario: string)
   return group === undefined ? cluster?.hasLeader === true : group.leader !== undefined;
 }
 
-function hasOutsideVoters({ electedBy, isShard }: Group): boolean {
-  return (electedBy ?? isShard) !== undefined;
-}
-
-/** Whether a quorum remains without the leader. */
-export function canFailOver(group: Group): boolean {
-  return votersOf(group).length >= (hasOutsideVoters(group) ? 2 : 3);
-}
-
 export function fitsGroup(
   { votersMin = 2, suitsPair, isRehearsal }: Scenario,
   group: Group,
+  map: ClusterMap,
 ): boolean {
   // A shard without a replica must still keep its data when it is disturbed.
   if (isRehearsal && group.isShard) return true;
-  return suitsPair ? canFailOver(group) : votersOf(group).length >= votersMin;
+  return suitsPair ? canFailOver(group, map) : votersOf(group).length >= votersMin;
 }
 
 /** How often a scenario must pass. If any voter could be the leader, each takes a turn. */

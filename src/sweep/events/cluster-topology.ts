@@ -27,7 +27,7 @@ export function adoptTopology(
   const cluster: ClusterFacts = {
     ...(state.cluster as ClusterFacts),
     ...(topology && { topology: { kind: topology.kind, source: topology.source } }),
-    ...(map !== undefined && map.groups.length > 0 && { map }),
+    ...(map && { map }),
   };
   state.cluster = cluster;
   if (topology !== undefined) state.notes.add(`topology: ${describeTopology(topology)}`);
@@ -36,7 +36,9 @@ export function adoptTopology(
   if (!cluster.hasLeader && !isLeaderless(cluster)) state.notes.add(TURNS);
   const group = mainGroup(map, state.sweep.planned.spec);
   const suited = scenarios.filter((scenario) => !cluster.hasLeader || suits(scenario, 'known'));
-  const omitted = suited.filter((scenario) => map !== undefined && !fitsGroup(scenario, group));
+  const omitted = suited.filter(
+    (scenario) => map !== undefined && !fitsGroup(scenario, group, map),
+  );
   const text = `the scenarios apply to a ${group.isShard ? 'shard' : 'group'} of ${count(votersOf(group).length, 'voter')}, which is too small for ${sentenceList(omitted.map(({ name }) => name))}`;
   if (omitted.length > 0) state.notes.add(text);
   return suited.flatMap((scenario) => (omitted.includes(scenario) ? [] : scenario.name));
@@ -67,7 +69,11 @@ export function adoptOtherParts(state: SweepState, events: PlannedEvents): reado
   const ofGroup = (group: Group): readonly Scenario[] =>
     votersOf(group).length === 1
       ? besideMain.filter(({ restarts }) => restarts === 'group')
-      : scenariosOfGroup(group, catalog, includesCore(sweep.selection));
+      : scenariosOfGroup(
+          group,
+          catalog.filter((each) => fitsGroup(each, group, map)),
+          includesCore(sweep.selection),
+        );
   const ofGateway = besideMain.filter(({ restarts }) => restarts === 'gateway');
   const main = mainGroup(map, sweep.planned.spec);
   return [
@@ -76,7 +82,7 @@ export function adoptOtherParts(state: SweepState, events: PlannedEvents): reado
       .flatMap((group) => aim(ofGroup(group), targetOf(group, map))),
     ...map.gateways.flatMap((gateway) => aim(ofGateway, gateway)),
     ...besideMain
-      .filter((each) => !each.restarts && map.gateways.length > 0 && fitsGroup(each, main))
+      .filter((each) => !each.restarts && map.gateways.length > 0 && fitsGroup(each, main, map))
       .map(({ name }) => name),
   ];
 }
@@ -92,10 +98,9 @@ function surplusShards(map: ClusterMap): readonly Group[] {
 
 function scenariosOfGroup(
   group: Group,
-  catalog: readonly Scenario[],
+  fitting: readonly Scenario[],
   isCore: boolean,
 ): readonly Scenario[] {
-  const fitting = catalog.filter((scenario) => fitsGroup(scenario, group));
   // Both are isolations if the sweep may partition.
   const basic = [
     fitting.find(({ isRehearsal }) => isRehearsal),

@@ -34,10 +34,11 @@ export async function discoverCluster(state: SweepState, events: PlannedEvents):
   if (record === undefined) return;
   state.decisions.apply(keepGaps(rehearsal, EVENT_POLICY), rehearsal);
   if (state.obstacles.length > 0) return;
-  const { hasLeader, failoverMs } = record;
+  const { hasLeader, failoverMs, settleMs } = record;
   state.cluster = {
     hasLeader,
     failoverMs,
+    settleMs,
     startMs: Math.ceil(durationsMs.start ?? 0),
     turns: {},
     sightings: isScenarioLevel(state.sweep.selection) ? undefined : {},

@@ -18,7 +18,6 @@ import type { SweepState } from '../state.ts';
 import type { FinishedRun, RunOptions } from '../sweep-runs.ts';
 import type { SweepRun } from '../types.ts';
 import { RUN_LENGTH, totalLength } from './batches.ts';
-import { hasLeaderIn } from './cluster-groups.ts';
 import { type PlannedEvents, plannedScenario, withPossiblePromotions } from './plan-events.ts';
 import { scenarioPoint } from './scenario-points.ts';
 
@@ -114,7 +113,7 @@ export function needsFileSystem(task: EventTask, state: SweepState): boolean {
 
 function paramsOf(task: EventTask, { sweep, cluster, ledger }: SweepState): ScenarioParams {
   const events = sweep.events as PlannedEvents;
-  const failoverMs = cluster?.failoverMs;
+  const { failoverMs, settleMs } = cluster ?? {};
   const { scenario: name, race } = task.point;
   const trigger = triggerFor(task, events);
   const { steps = [], group, gateway } = plannedScenario(events, name) ?? scenarioNamed(name) ?? {};
@@ -133,8 +132,9 @@ function paramsOf(task: EventTask, { sweep, cluster, ledger }: SweepState): Scen
     ...(gateway !== undefined && { gateway }),
     turn: task.turn,
     // The turns must cover all nodes, even if a later cluster shows a leader.
-    ...(cluster && !hasLeaderIn(cluster, name) && { ignoreRoles: true }),
+    ...(cluster?.hasLeader === false && group === undefined && { ignoreRoles: true }),
     ...(failoverMs !== undefined && { failoverMs }),
+    ...(settleMs !== undefined && { settleMs }),
     ...(events.watchesFiles && needsFiles && { watchFiles: true }),
     steps,
     ...(trigger && { trigger }),

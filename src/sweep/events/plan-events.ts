@@ -1,4 +1,5 @@
 // Decides which scenarios and faults apply to a system, before its first cluster has started.
+
 import { OBSERVE_PROGRESS } from '../../../checkers/rules/rule.ts';
 import { besideMain, type Scenario, scenarios, suits } from '../../../nemeses/scenario/catalog.ts';
 import {
@@ -21,6 +22,7 @@ import type { Chosen } from '../../spec/choose-parts.ts';
 import { suppliedLoad } from '../../spec/load-settings.ts';
 import { systemOptionsFrom, systemOptionsText } from '../../spec/system-options.ts';
 import { APPLICATION_NEMESES, hasCustomNemeses } from '../../system/application-nemeses.ts';
+import { plainMap } from '../../system/cluster-map.ts';
 import { nodeNames } from '../../system/node-names.ts';
 import { declaredMap } from '../../system/replication.ts';
 import { type PlannedRaces, planRaces, transitionsWith } from '../races/plan-races.ts';
@@ -76,7 +78,9 @@ export function planEvents(
     return false;
   });
   const { system } = chosen;
-  const main = mainGroup(declaredMap(system, nodeNames(spec), spec.options), spec);
+  const nodes = nodeNames(spec);
+  const map = declaredMap(system, nodes, spec.options) ?? plainMap(nodes);
+  const main = mainGroup(map, spec);
   // The first cluster may then show a leader, which needs fewer scenarios.
   const kind = (main.topology ?? system.recovery?.topology) === 'leaderless' ? 'none' : 'hidden';
   // Only servers are known to keep a longer log in memory than on disk.
@@ -89,7 +93,7 @@ export function planEvents(
       .map((scenario) => ({ ...scenario, steps: withPossiblePromotions(scenario.steps, faults) }))
       .filter((scenario) => faultsIn(scenario).every((name) => faults.includes(name)));
   const suitsMain = (scenario: Scenario): boolean =>
-    suits(scenario, kind) && fitsGroup(scenario, main);
+    suits(scenario, kind) && fitsGroup(scenario, main, map);
   const catalog = adapt(scenarios);
   const possible = catalog.filter(suitsMain);
   const races = levels.includes('races')

@@ -4,9 +4,10 @@ import { scenarioNamed } from '../../../nemeses/scenario/catalog.ts';
 import type { EventPoint } from '../../faults/vocabulary/point.ts';
 import { coreOf } from '../../run/parts.ts';
 import type { Group } from '../../system/cluster-map.ts';
+import { canFailOver } from '../../system/quorum.ts';
 import { includesCore, isScenarioLevel } from '../required-levels.ts';
 import type { SweepState } from '../state.ts';
-import { canFailOver, otherGroupOf } from './cluster-groups.ts';
+import { otherGroupOf } from './cluster-groups.ts';
 import { needsOwnCluster } from './scenario-points.ts';
 
 /** Reasons for `unknown`. Empty if the user selected only a part of the scenarios. */
@@ -31,7 +32,7 @@ export function untestedFailovers({ cluster, ledger, sweep }: SweepState): reado
   );
   if (cluster?.failoverMs !== undefined) tested.push(main);
   return map.groups
-    .filter((group) => isPromised(group) && canFailOver(group) && !tested.includes(group))
+    .filter((group) => isPromised(group) && canFailOver(group, map) && !tested.includes(group))
     .map(
       ({ name }) =>
         `the config promises a failover${map.isDeclared ? ` of ${name}` : ''}, but no scenario reached one; check \`groups\` and \`status\`, or set automaticFailover: false`,

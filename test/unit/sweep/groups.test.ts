@@ -106,6 +106,11 @@ it('selects a scenario of another group, and simplifies its trigger within that 
   ]);
 });
 
+it('gives later clusters the time that the first one needed to get its voters', async () => {
+  const { performed } = await gate(MAP, { record: () => ({ settleMs: 25_000 }) });
+  expect(performed.at(-1).settleMs).toBe(25_000);
+});
+
 describe('a promised failover', () => {
   it.each([
     [['leader-isolated'], 'valid'],
