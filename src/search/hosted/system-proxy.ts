@@ -52,7 +52,7 @@ export class SystemProxy {
     const { membership, maintenance = [], faults = [] } = system;
     const status = hasStatus ? (['status'] as const) : [];
     return {
-      ...this.#withHooks(system, [], ['setup', 'metrics', 'wallClock', ...status]),
+      ...this.#withHooks(system, [], ['setup', 'metrics', 'wallClock', 'memberStatus', ...status]),
       openClient: (context) => this.#openClient(context),
       ...(system.explainStart && { explainStart: (failure) => this.#explainStart(failure) }),
       ...(membership && {
