@@ -18,11 +18,13 @@ export type Fault = {
               | 'majority-ring'
               | 'bridge'
               | 'one-way'
-              | 'zone';
+              | 'zone'
+              | 'isolate';
+            readonly nodes?: readonly string[];
           }
-        | { readonly shape: 'isolate'; readonly nodes: readonly string[] }
         | {
             readonly shape: 'links';
+            readonly nodes?: readonly string[];
             readonly cut: readonly { readonly from: string; readonly to: string }[];
           };
     }
