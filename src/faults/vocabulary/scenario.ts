@@ -124,7 +124,7 @@ export interface ScenarioParams {
   readonly settleMs?: number;
   /** Rotates the followers or, without a leader, all nodes. */
   readonly turn?: number;
-  /** The nodes take turns even if one of them leads. One scenario sets it for its whole plan. */
+  /** The nodes take turns even if one of them leads. One scenario sets it for all of its group. */
   readonly ignoreRoles?: boolean;
   /** Whether the file operations of servers are observed. A `file` trigger or `holdAt` implies it. */
   readonly watchFiles?: boolean;

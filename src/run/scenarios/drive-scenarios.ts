@@ -76,13 +76,14 @@ export async function driveScenarios(
   }
   // The steps would target the wrong nodes. The run reports why.
   if (topology.contradictions.length > 0) return;
-  const ignoresRoles = run.plan.some((fault) => scenarioOf(fault)?.ignoreRoles);
+  const ignoresRoles = ({ group }: ScenarioParams): boolean =>
+    run.plan.map(scenarioOf).some((each) => each?.ignoreRoles && each.group === group);
   const learns = run.plan.some((fault) => scenarioOf(fault)?.race?.learn);
   const common = learns ? await learnCommonFunctions(live, topology.group) : new Set<string>();
   const contexts = new Map<string, Context>();
-  const contextOfTarget = (): Context => {
+  const contextOfTarget = (params: ScenarioParams): Context => {
     const { name } = topology.target;
-    const scope = new Scope(live, ignoresRoles);
+    const scope = new Scope(live, ignoresRoles(params));
     const timing = new FailoverTiming(run, live, scope);
     const context = contexts.get(name) ?? {
       run,
@@ -113,7 +114,9 @@ export async function driveScenarios(
     const end = new AbortController();
     const signal = AbortSignal.any([signals.work, end.signal]);
     void until(fault.until, signal).then(() => end.abort(OVER));
-    const record = await perform(fault, contextOfTarget(), signal).finally(() => end.abort(OVER));
+    const record = await perform(fault, contextOfTarget(params), signal).finally(() =>
+      end.abort(OVER),
+    );
     aimAt(live, {});
     records.push(record);
     if (record.outcome === 'unfinished') return;

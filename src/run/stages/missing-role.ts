@@ -2,9 +2,10 @@
 // leaderless system, without a failover.
 
 import { InputError } from '../../base/errors.ts';
+import { nodeNames } from '../../system/node-names.ts';
 import { claimsToLead, MISSING_ROLE, MISSING_SHARD } from '../../system/roles.ts';
 import type { LiveRun } from '../live-run.ts';
-import type { Statuses } from '../monitor.ts';
+import { type Statuses, statusesOf } from '../monitor.ts';
 import type { PreparedRun } from './prepare.ts';
 import { defaultLimitMs } from './recover.ts';
 
@@ -26,31 +27,38 @@ const FIELDS: readonly StatusField[] = [
   {
     name: 'shard',
     detail: MISSING_SHARD,
-    isReported: (statuses) => [...statuses.values()].some((status) => status?.shard !== undefined),
+    isReported: (statuses) =>
+      [...statuses.values()].some((status) => (status?.shard ?? status?.shards) !== undefined),
     hint: 'correct the path, or remove it if the cluster has no shards',
   },
 ];
 
 /** A response may lack a field until the first election, or on all nodes except the leader. */
 export async function requireRole(run: PreparedRun, live: LiveRun): Promise<void> {
-  for (const field of FIELDS) await requireField(run, live, field);
+  // The roles of one group must not hide a wrong path in the status of another.
+  for (const group of run.dependencies.system.groups?.(nodeNames(run.spec)) ?? [null]) {
+    const select = (all: Statuses): Statuses => (group ? statusesOf(group.nodes, all) : all);
+    for (const field of FIELDS) await requireField(run, live, field, select);
+  }
 }
 
 async function requireField(
   run: PreparedRun,
   live: LiveRun,
   { name, detail, isReported, hint }: StatusField,
+  select: (statuses: Statuses) => Statuses,
 ): Promise<void> {
   const { system, observer } = run.dependencies;
   const { monitor, signals, exits } = live;
-  const message = [...monitor.last.values()]
+  const hasField = (statuses: Statuses): boolean => isReported(select(statuses));
+  const message = [...select(monitor.last).values()]
     .map((status) => status?.details[detail])
     .find((text) => typeof text === 'string');
-  if (message === undefined || run.points !== null || isReported(monitor.last)) return;
+  if (message === undefined || run.points !== null || hasField(monitor.last)) return;
   const limitMs = system.recovery?.failoverWithinMs ?? defaultLimitMs(live);
   observer.warning?.(`waiting up to ${limitMs / 1_000} s for a ${name}: ${message}`);
   const signal = AbortSignal.any([signals.run, exits.signal]);
-  if ((await monitor.until(isReported, limitMs, signal)) || signal.aborted) return;
+  if ((await monitor.until(hasField, limitMs, signal)) || signal.aborted) return;
   throw new InputError({
     message: `no node of ${system.name} reported a ${name}: ${message}`,
     hint,
