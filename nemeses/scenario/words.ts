@@ -93,3 +93,9 @@ export function eventFaultText(point: EventPoint, effect: PointEffect, isPromote
   if (trigger.on === 'there') return `${subject} ${fault}${ending}`;
   return `the leader ${fault} on ${subject}${isPromoted ? ', which then becomes leader' : ''} ${context}`;
 }
+
+/** The gateway or the group that a point targets, unless that is the main group. */
+export function partText(point: EventPoint): string | undefined {
+  const scenario = scenarioNamed(point.scenario);
+  return scenario && (scenario.gateway ?? groupText(scenario));
+}

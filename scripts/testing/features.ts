@@ -69,6 +69,18 @@ export const FEATURES: readonly Feature[] = [
     commands: ['run'],
   },
   {
+    name: 'groups, hooks and guarantees',
+    sources: ['src/config/groups', 'src/run/{topology,lifecycle}'],
+    always: {
+      'docker/groups': ALL,
+      'cli/simulated-groups': ['the second group and the gateway', 'the lossy group a'],
+      'cli/simulated-guarantee': ALL,
+      'cli/simulated-lifecycle': ALL,
+      'sensitivity/waiting': ['each node rejoins', 'once its peers vote'],
+    },
+    variants: [],
+  },
+  {
     name: 'sweeps of events',
     sources: ['src/sweep/events', 'src/run/{scenarios,topology}'],
     always: {

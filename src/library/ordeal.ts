@@ -121,6 +121,7 @@ export type {
   VersionDefinition,
   WorkloadName,
 } from '../config/definition.ts';
+export type { GuaranteeDefinition } from '../config/guarantee.ts';
 export { type MaelstromSettings, maelstrom } from '../config/maelstrom/maelstrom.ts';
 export { httpClient } from '../config/mapping/http-client.ts';
 export { httpClientSchema } from '../config/mapping/http-schema.ts';

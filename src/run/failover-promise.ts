@@ -1,6 +1,7 @@
 // Decides whether a missing failover makes a run `unknown`, or is only a limit of its verdict.
 
 import type { NodeId } from '../node/types.ts';
+import { promisesFailover } from '../system/replication.ts';
 import { isCandidateRole, isLeaderRole } from '../system/roles.ts';
 import type { LiveRun } from './live-run.ts';
 import { coreOf } from './parts.ts';
@@ -18,12 +19,11 @@ export function soleVoterRemedy(leader: NodeId): string {
 /** Whether the config, or its bundled client, says that a lost leader is replaced. */
 export function declaresFailover({ dependencies }: PreparedRun): boolean {
   const { system, nemeses } = dependencies;
-  const { automaticFailover, failoverWithinMs } = system.recovery ?? {};
   // `deposesLeader` is a promise about one fault, so it applies only to the runs that select it.
   const isDeposed = (system.faults ?? []).some(
     ({ name, deposesLeader }) => deposesLeader && nemeses.some((each) => each.name === name),
   );
-  return automaticFailover ?? (failoverWithinMs !== undefined || isDeposed);
+  return system.recovery?.automaticFailover ?? (promisesFailover(system) || isDeposed);
 }
 
 /** Whether the config promises a failover, or the nodes have shown that they hold elections. */

@@ -214,6 +214,7 @@ export class LiveRun {
   /** Any write counts for a leader that has no client, such as an application's database. */
   #isWriteOn(op: Op, leader: NodeId): boolean {
     if (op.f === 'txn' && !changesState(op, this.#dependencies.workload.operations)) return false;
+    if (this.topology.mayServeOnlyOthers) return false;
     return this.nodes === null || op.node === leader || this.clients.threadsOn(leader).length === 0;
   }
 

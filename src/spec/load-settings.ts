@@ -4,6 +4,7 @@ import { OBSERVE_PROGRESS } from '../../checkers/rules/rule.ts';
 import { areDefaultNemeses, runDefaults } from '../run/defaults.ts';
 import type { DerivedSetting, RunSpec } from '../run/types.ts';
 import type { Capabilities } from '../runtime/types.ts';
+import { declaresReplication } from '../system/replication.ts';
 import type { Chosen } from './choose-parts.ts';
 import type { SpecSettings } from './request.ts';
 
@@ -63,6 +64,7 @@ export function lengthOf(
     (nemeses === null || areDefaultNemeses(nemeses, capabilities, chosen));
   if (coversFaults) return { timeLimitMs: longerMs, baseTimeLimitMs: longerMs, coversFaults };
   const isStore = system.recovery !== undefined && !isApplication;
-  const isCluster = (isStore || system.reportsRoles === true) && nodes > 1;
-  return { timeLimitMs, ...(isCluster && { baseTimeLimitMs: timeLimitMs }) };
+  const mayHaveOpening =
+    (isStore || system.reportsRoles === true || declaresReplication(system)) && nodes > 1;
+  return { timeLimitMs, ...(mayHaveOpening && { baseTimeLimitMs: timeLimitMs }) };
 }

@@ -10,7 +10,7 @@ import type { RunSpec } from '../run/types.ts';
 import type { Capabilities } from '../runtime/types.ts';
 import type { Chosen } from '../spec/choose-parts.ts';
 import { nodeNames } from '../system/node-names.ts';
-import { isReplicated } from '../system/replication.ts';
+import { isReplicated, servesFromReplicas } from '../system/replication.ts';
 import { hasActions, type PlannedEvents, planEvents } from './events/plan-events.ts';
 import { namesOnlyScenarios } from './events/scenario-points.ts';
 import { includesCore } from './required-levels.ts';
@@ -167,6 +167,8 @@ export function wantsEvents(
   { points, levels }: Pick<PointSelection, 'points' | 'levels'>,
 ): boolean {
   if (!areAllKinds(points)) return points?.includes('events') === true;
+  // Hosted nodes and Maelstrom programs have no other points.
+  if (!hasServers(chosen.system)) return true;
   if (!isReplicated(chosen.system, nodeNames(spec), spec.options)) return false;
   return !includesCore({ levels }) || !hasCallsAsCore(chosen, spec);
 }
@@ -174,10 +176,9 @@ export function wantsEvents(
 /** An application keeps its sweep of calls, whatever its config says about its database. */
 function hasCallsAsCore(chosen: Chosen, spec: RunSpec): boolean {
   const { system } = chosen;
-  if (system.groups !== undefined) return hasActions(chosen) && hasServers(system);
+  if (system.groups !== undefined) return hasActions(chosen);
   if (!system.recovery || !(system.recovery.isApplication || hasActions(chosen))) return false;
-  const { topology, automaticFailover, ...recovery } = system.recovery;
-  return !isReplicated({ ...system, recovery }, nodeNames(spec), spec.options);
+  return !servesFromReplicas(system, nodeNames(spec), spec.options);
 }
 
 /** This means those that apply. */

@@ -2,7 +2,7 @@
 
 import type { JsonObject } from '../base/json.ts';
 import type { NodeId } from '../node/types.ts';
-import { type ClusterMap, dataGroupsFirst, mapOf } from './cluster-map.ts';
+import { type ClusterMap, dataGroupsFirst, type Group, mapOf } from './cluster-map.ts';
 import type { System } from './system.ts';
 
 /** Null unless the config has `groups`. */
@@ -17,19 +17,35 @@ export function declaredMap(
   return mapOf(dataGroupsFirst(groups), nodes, clientNodes, true);
 }
 
-/** Whether the config has `groups`, states a topology, or promises a failover. */
-export function declaresReplication({ groups, recovery }: System): boolean {
-  return (groups ?? recovery?.topology) !== undefined || recovery?.automaticFailover === true;
+/** Whether a user's config, or its bundled client, promises a failover. A group inherits that. */
+export function promisesFailover({ recovery, progressCore }: System, group?: Group): boolean {
+  if (recovery === undefined) return false;
+  const isImplied = recovery.failoverWithinMs !== undefined || progressCore === 'majority';
+  return group?.automaticFailover ?? recovery.automaticFailover ?? isImplied;
 }
 
-/** Whether scenarios apply to the system. Hosted nodes and Maelstrom programs have no other sweep. */
+/** Whether the config has `groups`, states a topology, or promises a failover. */
+export function declaresReplication(system: System): boolean {
+  return (system.groups ?? system.recovery?.topology) !== undefined || promisesFailover(system);
+}
+
+/** Whether clients reach several nodes that hold data, unlike the instances of an application. */
+export function servesFromReplicas(
+  system: System,
+  nodes: readonly NodeId[],
+  options: JsonObject,
+): boolean {
+  const { length } = system.clientNodes?.(nodes, options) ?? nodes;
+  return length > 1 && (system.roles.length > 0 || system.recovery?.isApplication !== true);
+}
+
+/** Whether scenarios apply to a system of servers. */
 export function isReplicated(
   system: System,
   nodes: readonly NodeId[],
   options: JsonObject,
 ): boolean {
-  if (system.implementation.kind !== 'server') return true;
-  if (declaresReplication(system)) return nodes.length > 1;
-  const isCluster = (system.clientNodes?.(nodes, options) ?? nodes).length > 1;
-  return isCluster && (system.roles.length > 0 || system.recovery?.isApplication !== true);
+  return declaresReplication(system)
+    ? nodes.length > 1
+    : servesFromReplicas(system, nodes, options);
 }

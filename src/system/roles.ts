@@ -84,3 +84,8 @@ export function isGatewayRole(role: string | undefined): boolean {
 export function isElectorRole(role: string | undefined): boolean {
   return /^sentinel$/i.test(role ?? '');
 }
+
+/** A member with such a role has no usable copy of the data yet. */
+export function isJoiningRole(role: string | undefined): boolean {
+  return /^(?:uninitiali[sz]ed|starting|startup2?|join(?:er|ing)|recovering)$/i.test(role ?? '');
+}

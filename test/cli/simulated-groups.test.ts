@@ -51,6 +51,13 @@ describe('the gate of two groups behind a gateway', SLOW, () => {
     expect(output).toContain('Scenarios 4 passed');
   });
 
+  it('does not take the writes of one group for a failover of the other', async () => {
+    const command = `run store ${SIM} --nemesis partition --liveness none --time-limit 21s`;
+    const output = await project('two-groups')(command, 2, { STICKY: 'a' });
+    expect(output).toContain('no new leader served a write');
+    expect(output).toContain('not tested: failover of b');
+  });
+
   nightlyTest('finds asynchronous replication in the second group', async () => {
     const output = await project('two-groups')(SECOND, 1, { LOSSY: 'b' });
     expect(output).toContain('if the leader is isolated in the group b');

@@ -45,3 +45,11 @@ it('is unknown if the leader is outside the declared group', async () => {
   expect(run.verdict).toBe('unknown');
   expect(run.description).toContain('none of its members led (n2: follower, n3: follower)');
 });
+
+it.each([
+  ['one-voter', 'has only one voter'],
+  ['promise-without-client', 'add a client'],
+])('%s is unknown, because its failover cannot be tested', async (system, text) => {
+  const run = await simulate(`${system} --rate 6 --nemesis partition --time-limit 8s`);
+  expect([run.verdict, run.description]).toEqual(['unknown', expect.stringContaining(text)]);
+});

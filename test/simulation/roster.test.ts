@@ -11,6 +11,7 @@ import { createThreads, interpret } from '../../src/run/interpreter.ts';
 import { watchStatuses } from '../../src/run/live/status-watch.ts';
 import { sufficient } from '../../src/run/liveness-phase.ts';
 import { Monitor } from '../../src/run/monitor.ts';
+import { TopologyWatch } from '../../src/run/topology/watch.ts';
 import { damageLimit } from '../../src/runtime/disk/damage-limit.ts';
 import { createSimRuntime } from '../../src/runtime/sim/sim-runtime.ts';
 import { lock } from '../../workloads/lock.ts';
@@ -56,6 +57,7 @@ it('a liveness core needs a quorum of every configuration', async () => {
   const cores = ['ab', 'cd', 'bc', 'abd', 'abcd'].map((names) => [...names]);
   const custom = (some, statuses) => some.length * 2 > statuses.size;
   live.roster.active = [];
+  live.topology = new TopologyWatch(live.roster, {});
   for (const core of ['majority', custom]) {
     expect(cores.map(await sufficient(core, live))).toEqual([false, false, true, true, true]);
   }

@@ -1,8 +1,6 @@
 // The steps of a scenario as instructions that a person can follow.
-import { scenarioNamed } from '../../../nemeses/scenario/catalog.ts';
 import { raceText } from '../../../nemeses/scenario/race-words.ts';
-import { groupText } from '../../../nemeses/scenario/targets.ts';
-import { eventText, INJECTIONS, subjectText } from '../../../nemeses/scenario/words.ts';
+import { eventText, INJECTIONS, partText, subjectText } from '../../../nemeses/scenario/words.ts';
 import type { EventPoint } from '../../faults/vocabulary/point.ts';
 import type { RaceParams } from '../../faults/vocabulary/race.ts';
 import type {
@@ -53,8 +51,7 @@ export function stepLists(
     ),
     LAST_STEP,
   ];
-  const scenario = scenarioNamed(point.scenario);
-  const part = scenario && (scenario.gateway ?? groupText(scenario));
+  const part = partText(point);
   if (part !== undefined)
     return [{ lead: `These steps target only ${part}:`, steps: texts(steps) }];
   if (trigger === undefined || point.phase === 'scenario') return [{ steps: texts(steps) }];

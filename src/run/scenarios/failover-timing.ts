@@ -72,19 +72,15 @@ export class FailoverTiming {
     return mustFailOver(this.#run, this.#live) || !(this.#hasWaitedInVain || this.#isExploring);
   }
 
+  get isPromised(): boolean {
+    return this.#scope.group.automaticFailover ?? declaresFailover(this.#run);
+  }
+
   #promises({ hasHealed, mayPreventFailover }: PastSteps): boolean {
-    const {
-      spec,
-      dependencies: { system },
-    } = this.#run;
-    const { group, isMajorityEnough, knowsFollowers } = this.#scope;
-    const isMajority = coreOf(system, spec) === 'majority';
-    if (isMajority && isMajorityEnough) return true;
-    if (
-      mayPreventFailover ||
-      !(isMajority || (group.automaticFailover ?? declaresFailover(this.#run)))
-    )
-      return false;
+    const { system } = this.#run.dependencies;
+    const { isMajorityEnough, knowsFollowers } = this.#scope;
+    if (coreOf(system, this.#run.spec) === 'majority' && isMajorityEnough) return true;
+    if (mayPreventFailover || !this.isPromised) return false;
     // A node that has just returned may not count yet.
     return hasHealed ? isMajorityEnough && system.progressCore !== 'all' : knowsFollowers;
   }

@@ -36,6 +36,8 @@ function reasonFor(premise: Premise, { timing, snapshots }: StepParts): string {
     case 'shard':
       return 'the replicas of the busiest shard are unknown; report each role and shard with `status`';
     case 'failover':
+      if (timing.failsOver && timing.isPromised)
+        return 'no new leader served a write, which the config does not promise after these faults (see "Failovers" in docs/clusters.md)';
       return timing.failsOver
         ? 'no new leader served a write; if a failover needs more time, set `failoverWithin` and `progress: majority`'
         : 'no new leader served a write; that needs automatic failover, and at least three nodes';

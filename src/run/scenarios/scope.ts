@@ -54,9 +54,10 @@ export class Scope {
     return !isShard && electedBy === undefined;
   }
 
-  /** Whether the nodes all take the same writes, so that any majority of them could serve. */
+  /** Whether the nodes are known to replicate the same data, and show no leader. */
   get hasPeers(): boolean {
-    return this.group.topology === 'leaderless';
+    const { topology = this.#topology.map.isDeclared && 'leaderless' } = this.group;
+    return topology === 'leaderless';
   }
 
   /** Writes show the primary of a shard, but not its replicas. */
@@ -69,6 +70,6 @@ export class Scope {
   }
 
   includes(write: Op): boolean {
-    return !this.hasLeader || this.#topology.concerns(write);
+    return this.hasLeader ? this.#topology.concerns(write) : !this.#topology.mayServeOnlyOthers;
   }
 }

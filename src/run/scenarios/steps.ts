@@ -270,7 +270,8 @@ export class Steps {
     const usualMs = isExpected ? timing.patienceMs : timing.of(failovers ?? USUAL_FAILOVERS);
     const limitMs = isAwaited ? timing.withinMs : faults.remaining.length === 0 ? 0 : usualMs;
     if ((await this.#awaitLeader(limitMs, signal)) || signal.aborted) return;
-    const soleVoter = isAwaited && !this.#hasHealed ? timing.soleVoter(faults.disabledAt) : null;
+    const isIsolated = !this.#hasHealed && faults.active.every(({ name }) => name === 'isolate');
+    const soleVoter = isAwaited && isIsolated ? timing.soleVoter(faults.disabledAt) : null;
     if (soleVoter !== null && this.settleMs === undefined) {
       this.settleMs = PROMOTION_MS;
       if (await this.#repeatFaults(PROMOTION_MS, signal))

@@ -14,7 +14,7 @@ import { marginMsOf, type RehearsalSettings, rehearsalFor } from '../../faults/p
 import type { NodeId } from '../../node/types.ts';
 import { votersOf } from '../../system/cluster-map.ts';
 import { canFailOver, VOTERS_MIN } from '../../system/quorum.ts';
-import { awaitsLeader, leadersIn } from '../../system/roles.ts';
+import { awaitsLeader, isJoiningRole, leadersIn } from '../../system/roles.ts';
 import { runDefaults } from '../defaults.ts';
 import { declaresLeader, mustFailOver } from '../failover-promise.ts';
 import type { LiveRun } from '../live-run.ts';
@@ -30,12 +30,13 @@ import { defaultLimitMs } from './recover.ts';
 /** A recovery may need an election, a second one after a split vote, and time to catch up. */
 const FAILOVERS_PER_RECOVERY = 3;
 
-/** Servers open their ports before their first election is over. */
+/** Servers open their ports before their first election is over, and before they have joined. */
 export async function awaitLeader(run: PreparedRun, live: LiveRun): Promise<void> {
   const { monitor, signals, exits, topology } = live;
   const isExpected = expectsLeader(run, live);
   const hasLeader = (statuses: Statuses): boolean => {
     const main = topology.view(statuses);
+    if ([...main.values()].some((status) => isJoiningRole(status?.role))) return false;
     const isLed =
       leadersIn(main).length > 0 ||
       shardsIn(main).some((shard) => leadersOf(shard, main).length > 0);

@@ -8,14 +8,14 @@ import { leadersOf, shardsIn, statusesIn } from './group-statuses.ts';
 
 /** One sentence for each group that the statuses contradict. */
 export function contradictionsOf(map: ClusterMap | null, statuses: Statuses): readonly string[] {
-  return (map?.groups ?? []).flatMap((group) => {
-    const seen = contradictionOf(group, statusesIn(group, statuses));
+  return (map?.groups ?? []).flatMap((group, index) => {
+    const seen = contradictionOf(group, statusesIn(group, statuses), index === 0);
     if (seen === null) return [];
     return `the config declares the group ${group.name}, but ${seen}; correct its nodes, topology or status`;
   });
 }
 
-function contradictionOf(group: Group, statuses: Statuses): string | null {
+function contradictionOf(group: Group, statuses: Statuses, isMain: boolean): string | null {
   const { nodes, topology, witnesses = [] } = group;
   const reported = [...statuses].flatMap(([node, status]) => (status ? { ...status, node } : []));
   const gateway = reported.find(({ role }) => isGatewayRole(role));
@@ -36,8 +36,9 @@ function contradictionOf(group: Group, statuses: Statuses): string | null {
     return leaders.length === 1 && reported.length > 1 ? `${leader} led it (${roles})` : null;
   if (leaders.length > 1) return `${sentenceList(leaders)} each led at the start`;
   if (leader === undefined) {
+    // Without roles, the writes may still show the leader of the main group.
     const needsLeader = reported.some(
-      ({ role }) => awaitsLeader(role) || (topology === 'leader' && role !== 'node'),
+      ({ role }) => awaitsLeader(role) || (topology === 'leader' && (role !== 'node' || !isMain)),
     );
     return needsLeader ? `none of its members led (${roles})` : null;
   }

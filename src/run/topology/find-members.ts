@@ -3,7 +3,7 @@
 import { sleep } from '../../base/clock.ts';
 import type { NodeId } from '../../node/types.ts';
 import { VOTERS_MIN } from '../../system/quorum.ts';
-import { declaresReplication } from '../../system/replication.ts';
+import { declaresReplication, promisesFailover } from '../../system/replication.ts';
 import { hasMemberRole, leadersIn, MISSING_ROLE } from '../../system/roles.ts';
 import type { NodeStatus } from '../../system/system.ts';
 import type { LiveRun } from '../live-run.ts';
@@ -67,7 +67,7 @@ async function askForRoles(
     await Promise.all(nodes.map(ask));
     const expectsLeader =
       [...found].some(([node, status]) => hasMemberRole(status, node)) ||
-      (system.recovery?.automaticFailover === true && system.recovery.topology !== 'leaderless');
+      (promisesFailover(system) && system.recovery?.topology !== 'leaderless');
     if (needsLeader && expectsLeader && leadersIn(found).length === 0)
       endMs = Math.min(lastMs, nowMs() + ANSWER_MS);
     else if (found.size === nodes.length) break;

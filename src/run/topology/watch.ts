@@ -23,6 +23,7 @@ import { servedBy, topologyOfStatuses, topologyOfWrites, unknownTopology } from 
 import { contradictionsOf } from './contradictions.ts';
 import { statusesIn } from './group-statuses.ts';
 import { observeMap } from './observe-map.ts';
+import { ServedKeys } from './served-keys.ts';
 import { UsualRoles } from './usual-roles.ts';
 import { WriteLeaders } from './write-leaders.ts';
 import { type WriteResult, WriteResults } from './write-results.ts';
@@ -62,6 +63,7 @@ export class TopologyWatch {
   #target = 0;
   #current: { from: readonly unknown[]; map: ClusterMap } | null = null;
   readonly #results: WriteResults;
+  readonly #keys: ServedKeys;
   #parts: TopologyParts | null = null;
   #sample: WriteResult[] = [];
   /** The results during the start, or else the latest sample that was inconclusive. */
@@ -76,6 +78,7 @@ export class TopologyWatch {
     this.declared = declared;
     this.#roster = roster;
     this.#results = new WriteResults(operations);
+    this.#keys = new ServedKeys(operations);
   }
 
   get isLearning(): boolean {
@@ -134,8 +137,16 @@ export class TopologyWatch {
     return group !== undefined;
   }
 
-  /** Whether a successful write counts for the group under test. Only the main one surely has keys. */
+  /** Whether the successful writes may all belong to other shards than the one under test. */
+  get mayServeOnlyOthers(): boolean {
+    // Only the main group is certain to have keys, so the writes on another one are not awaited.
+    const isHidden = this.map.gateways.length > 0 || this.#target > 0;
+    return isHidden && this.hasShards && !this.#keys.areAllServed;
+  }
+
+  /** Whether a successful write counts for the group under test. */
   concerns({ node }: Op): boolean {
+    if (this.mayServeOnlyOthers) return false;
     if (this.#target > 0 || node === undefined) return true;
     if (this.found?.kind === 'sharded' && this.#writers !== null) return this.#writers.has(node);
     const { group } = this;
@@ -209,6 +220,7 @@ export class TopologyWatch {
   op(op: Op): void {
     if (op.process === 'nemesis') this.conclude();
     const parts = this.#parts;
+    if (parts !== null && (this.found === null || this.hasShards)) this.#keys.op(op);
     if (parts === null || (this.found !== null && this.#writers === null)) return;
     for (const result of this.#results.of(op)) {
       if (this.found === null) this.#learn(result, parts);

@@ -39,6 +39,10 @@ export class WriteResults {
     return result.node === home ? [result] : [result, { node: home, key, outcome: 'declined' }];
   }
 
+  isOpen(key: string): boolean {
+    return [...this.#open.values()].some((op) => keyOf(op) === key);
+  }
+
   #outcomeOf(op: Op): WriteResult['outcome'] {
     if (op.type === 'ok') return 'served';
     const mayBeRefused = this.#operations[op.f]?.refused !== undefined;

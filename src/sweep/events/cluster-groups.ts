@@ -1,17 +1,12 @@
 // Finds the group that a scenario targets, and decides which scenarios suit a group.
 
-import { type Scenario, scenarioNamed, suits } from '../../../nemeses/scenario/catalog.ts';
-import { hasTarget, shardTarget, splitName } from '../../../nemeses/scenario/targets.ts';
+import { type Scenario, scenarioNamed } from '../../../nemeses/scenario/catalog.ts';
+import { shardTarget, splitName } from '../../../nemeses/scenario/targets.ts';
 import type { RunSpec } from '../../run/types.ts';
 import { type ClusterMap, type Group, plainMap, votersOf } from '../../system/cluster-map.ts';
 import { nodeNames } from '../../system/node-names.ts';
 import { canFailOver } from '../../system/quorum.ts';
-import { isScenarioLevel } from '../required-levels.ts';
-import type { SweepState } from '../state.ts';
 import type { ClusterFacts } from './cluster-facts.ts';
-
-/** In `core`, a scenario runs on this many clusters, because an event must recur to be learned. */
-const TURNS = 2;
 
 /** Without a map, all nodes are equal members. */
 export function mainGroup(map: ClusterMap | undefined, spec: RunSpec): Group {
@@ -46,16 +41,6 @@ export function fitsGroup(
   // A shard without a replica must still keep its data when it is disturbed.
   if (isRehearsal && group.isShard) return true;
   return suitsPair ? canFailOver(group, map) : votersOf(group).length >= votersMin;
-}
-
-/** How often a scenario must pass. If any voter could be the leader, each takes a turn. */
-export function turnsOf({ cluster, sweep }: SweepState, name: string): number {
-  const scenario = scenarioNamed(name);
-  const group = otherGroupOf(cluster?.map, name) ?? mainGroup(cluster?.map, sweep.planned.spec);
-  const turns = hasLeaderIn(cluster, name) ? 1 : votersOf(group).length;
-  if (hasTarget(name)) return scenario?.isRehearsal ? turns : 1;
-  if (!isScenarioLevel(sweep.selection)) return Math.max(TURNS, turns);
-  return scenario && suits(scenario, 'known') && !isLeaderless(cluster) ? turns : 1;
 }
 
 /** Only the config can rule out a hidden leader of the main group. */

@@ -22,12 +22,13 @@ import type { SweepState } from '../state.ts';
 import type { FinishedRun } from '../sweep-runs.ts';
 import { faultsOf } from '../violations.ts';
 import { unreachedAfter, whyUnreached } from './cluster-facts.ts';
-import { hasLeaderIn, turnsOf } from './cluster-groups.ts';
+import { hasLeaderIn } from './cluster-groups.ts';
 import type { EventFault, EventTask } from './event-runs.ts';
 import { hasSeveralElections, Repetitions } from './repetitions.ts';
 import { faultsOfScenario, needsOwnCluster } from './scenario-points.ts';
 import { mainFindingsOf, symptomOf } from './symptoms.ts';
 import { TriggerSearch } from './trigger-search.ts';
+import { turnsOf } from './turns.ts';
 
 /** Greater than any number of turns or misses. */
 const RACE_RANK = 1_000;

@@ -2,28 +2,32 @@
 
 import { scenarioNamed } from '../../../nemeses/scenario/catalog.ts';
 import type { EventPoint } from '../../faults/vocabulary/point.ts';
-import { coreOf } from '../../run/parts.ts';
 import type { Group } from '../../system/cluster-map.ts';
 import { canFailOver } from '../../system/quorum.ts';
+import { promisesFailover } from '../../system/replication.ts';
+import type { Ledger } from '../ledger.ts';
+import type { PlannedSweep } from '../plan-sweep.ts';
 import { includesCore, isScenarioLevel } from '../required-levels.ts';
-import type { SweepState } from '../state.ts';
+import type { ClusterFacts } from './cluster-facts.ts';
 import { otherGroupOf } from './cluster-groups.ts';
 import { needsOwnCluster } from './scenario-points.ts';
 
+interface FinishedSweep {
+  readonly cluster: ClusterFacts | undefined;
+  readonly ledger: Ledger;
+  readonly sweep: PlannedSweep;
+}
+
 /** Reasons for `unknown`. Empty if the user selected only a part of the scenarios. */
-export function untestedFailovers({ cluster, ledger, sweep }: SweepState): readonly string[] {
-  const { selection, chosen, planned } = sweep;
+export function untestedFailovers({ cluster, ledger, sweep }: FinishedSweep): readonly string[] {
+  const { selection, chosen } = sweep;
   const map = cluster?.map;
   if (map === undefined || !(includesCore(selection) || isScenarioLevel(selection))) return [];
   if (selection.only?.length || selection.shard || chosen.request.nemesis) return [];
   const [main] = map.groups;
-  const { automaticFailover, failoverWithinMs } = chosen.system.recovery ?? {};
+  // The shards beyond the first few are a limit.
   const isPromised = (group: Group): boolean =>
-    group === main
-      ? (group.automaticFailover ??
-        automaticFailover ??
-        (failoverWithinMs !== undefined || coreOf(chosen.system, planned.spec) === 'majority'))
-      : group.automaticFailover === true && !group.isShard;
+    promisesFailover(chosen.system, group) && (group === main || !group.isShard);
   // An inconclusive scenario has its own reason.
   const tested = ledger.trials.flatMap(({ seen: { point }, status }) =>
     point.phase === 'scenario' && !['not-reached', 'skipped'].includes(status) && hasFailover(point)

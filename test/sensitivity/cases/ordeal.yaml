@@ -124,3 +124,13 @@ systems:
     <<: *lease
     failoverWithin: 2s
     groups: { data: { nodes: [n2, n3] } }
+
+  one-voter:
+    <<: *late-voters
+    failoverWithin: 1s
+    groups: { data: { nodes: [n1, n2, n3], voters: [n1] } }
+
+  promise-without-client:
+    node: *lease-node
+    status: { http: /status, role: $.role }
+    failoverWithin: 1s

@@ -379,6 +379,7 @@ export const layers: readonly Layer[] = [
       'checkers/panic.ts',
       'checkers/recovery.ts',
       'checkers/restart.ts',
+      'checkers/rules/rule.ts',
       'nemeses/index.ts',
       'nemeses/parts/',
       // The catalog of scenarios is its list of points.

@@ -16,17 +16,17 @@ it('scales the recovery limit of a stored plan to its slowest turn', async () =>
 it.each([
   ['quorum', 'leaderless', 1, ['n2', 'n3']],
   ['new leader', 'leader', 2, ['n3']],
-])('gives a limit if no client can reach the %s', async (_, topology, concurrency, healthy) => {
+])('is unknown if no client can reach the %s', async (_, topology, concurrency, healthy) => {
   const store = new FakeStore();
   // Only n1 serves the clients, except while the first fault keeps it down.
   const isDown = () =>
     store.history.some(({ process }) => process === 'nemesis') &&
     store.calls.every((call) => call !== 'restart n1');
   store.errorOf = (node) => !(isDown() ? healthy : ['n1']).includes(node) && fail('not-leader');
-  const { verdict, warnings } = await store.test(
+  const { verdict, doubts } = await store.test(
     { topology, failoverWithin: '2s' },
     { concurrency, nemesis: ['kill'], plan: null, baseTimeLimitMs: 8_000 },
   );
-  expect(verdict).toBe('valid');
-  expect(warnings[0].text).toMatch(/served (no|a) write in .*raise --concurrency/);
+  expect(verdict).toBe('unknown');
+  expect(doubts[0].text).toMatch(/served (no|a) write in .*raise --concurrency/);
 });
