@@ -1,6 +1,6 @@
 // The default number of clusters that run at once.
 
-import { freemem } from 'node:os';
+import { availableParallelism, freemem } from 'node:os';
 
 /**
  * Runs mostly wait, so memory limits their number before the processors do. The size of a copy is
@@ -8,8 +8,20 @@ import { freemem } from 'node:os';
  * restarts, and take little of Ordeal's own processor time, so more of them run at once.
  */
 const JOBS = { maximum: 4, withScenarios: 8, bytesEach: 2 ** 31 };
+/** Two cores carry eight clusters of three nodes. With eight of seven nodes, correct ones did not recover. */
+const NODES_PER_CORE = 12;
 
-export function affordableJobs(hasScenarios: boolean): number {
-  const maximum = hasScenarios ? JOBS.withScenarios : JOBS.maximum;
-  return Math.max(1, Math.min(maximum, Math.floor(freemem() / JOBS.bytesEach)));
+interface Host {
+  readonly cores: number;
+  readonly freeBytes: number;
+}
+
+export function affordableJobs(
+  hasScenarios: boolean,
+  nodes: number,
+  { cores, freeBytes }: Host = { cores: availableParallelism(), freeBytes: freemem() },
+): number {
+  const carried = Math.floor((NODES_PER_CORE * cores) / nodes);
+  const maximum = hasScenarios ? Math.min(JOBS.withScenarios, carried) : JOBS.maximum;
+  return Math.max(1, Math.min(maximum, Math.floor(freeBytes / JOBS.bytesEach)));
 }

@@ -98,7 +98,10 @@ export async function planSweep(
     },
     notes: [...planned.notes, ...notes, ...opened.notes],
     timeLimitMs: settings.timeLimitMs ?? TIME_LIMIT_MS,
-    jobs: runtime.name === 'sim' ? 1 : (settings.jobs ?? affordableJobs(Boolean(events))),
+    jobs:
+      runtime.name === 'sim'
+        ? 1
+        : (settings.jobs ?? affordableJobs(Boolean(events), planned.spec.nodes)),
     bail: settings.bail === true,
   };
 }

@@ -34,9 +34,15 @@ export interface TrialRunnerOptions {
 }
 
 /** An attached system has only one cluster, and a simulation occupies its thread. */
-export function trialJobs({ runtime, plan }: RunSpec, requested?: number | null): number {
+export function trialJobs({ runtime, plan, nodes }: RunSpec, requested?: number | null): number {
   if (runtime === 'attach' || runtime === 'sim') return 1;
-  return requested ?? affordableJobs((plan ?? []).some(({ kind }) => nemesisOf(kind).asScenario));
+  return (
+    requested ??
+    affordableJobs(
+      (plan ?? []).some(({ kind }) => nemesisOf(kind).asScenario),
+      nodes,
+    )
+  );
 }
 
 export class TrialRunner {
