@@ -48,6 +48,7 @@ it('is unknown if the leader is outside the declared group', async () => {
 
 it.each([
   ['one-voter', 'has only one voter'],
+  ['forgotten-member', 'connect to n3 as to a member'],
   ['promise-without-client', 'add a client'],
 ])('%s is unknown, because its failover cannot be tested', async (system, text) => {
   const run = await simulate(`${system} --rate 6 --nemesis partition --time-limit 8s`);

@@ -16,6 +16,8 @@ export interface QuorumSettings {
   readonly members: Nodes;
   /** The voters; at least three. */
   readonly group: Nodes;
+  /** Nodes that may be the real voters, if those are only gateways. Each takes a turn alone, first. */
+  readonly hidden?: Nodes;
   /** Set if the nodes do not talk to each other, as in Redlock, so that a partition removes none. */
   readonly areUnconnected?: boolean;
   /** The faults that have been healed so far. */
@@ -33,7 +35,7 @@ interface TurnTimes {
 /** Null if none of the nemeses can cut off chosen nodes. */
 export function quorumTurns(
   nemeses: readonly Nemesis[],
-  { members, group, areUnconnected, records }: QuorumSettings,
+  { members, group, hidden = [], areUnconnected, records }: QuorumSettings,
   { limitMs, marginMs, lastMs }: TurnTimes,
 ): Pick<Opening, 'fault' | 'following'> | null {
   const { isolate, kill, pause } = stepFaultRecords;
@@ -42,14 +44,16 @@ export function quorumTurns(
   );
   if (step === undefined) return null;
   const size = minorityOf(group.length);
-  const turns = turnCount(group.length);
+  const turns = hidden.length + turnCount(group.length);
   const without = (nodes: Nodes): Nodes => members.filter((node) => !nodes.includes(node));
   const cutOff = (index: number, nodes: Nodes, at: number, lengthMs: number): PlannedFault => ({
     ...{ id: openingId(index), at, until: at + lengthMs, kind: step.nemesis.name },
     ...(step === isolate ? { params: { shape: 'isolate', nodes } } : step.fields(nodes, [])),
   });
   const turn = (index: number, at: number): PlannedFault => {
-    const nodes = [...group, ...group].slice(index * size, (index + 1) * size);
+    const from = (index - hidden.length) * size;
+    const nodes =
+      from < 0 ? hidden.slice(index, index + 1) : [...group, ...group].slice(from, from + size);
     const endsWhen = { condition: 'serving', marginMs, nodes: without(nodes) } as const;
     return { ...cutOff(index, nodes, at, limitMs), endsWhen };
   };
@@ -69,8 +73,12 @@ function turnCount(nodes: number): number {
 }
 
 /** Whether the faults include the last turn of a group of this size. */
-export function hasAllTurns(faults: readonly FaultRecord[], nodes: number): boolean {
-  return faults.some(({ id }) => id === openingId(turnCount(nodes)));
+export function hasAllTurns(
+  faults: readonly FaultRecord[],
+  nodes: number,
+  hidden: number,
+): boolean {
+  return faults.some(({ id }) => id === openingId(hidden + turnCount(nodes)));
 }
 
 /** In a generated plan, only the turns wait for this condition. */

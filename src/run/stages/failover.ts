@@ -16,7 +16,7 @@ import { votersOf } from '../../system/cluster-map.ts';
 import { canFailOver, VOTERS_MIN } from '../../system/quorum.ts';
 import { awaitsLeader, isJoiningRole, leadersIn } from '../../system/roles.ts';
 import { runDefaults } from '../defaults.ts';
-import { declaresLeader, mustFailOver } from '../failover-promise.ts';
+import { declaresFailover, declaresLeader, mustFailOver } from '../failover-promise.ts';
 import type { LiveRun } from '../live-run.ts';
 import type { Statuses } from '../monitor.ts';
 import { contradictionsOf } from '../topology/contradictions.ts';
@@ -108,6 +108,7 @@ export function planOpening(
   const quorum = {
     members: live.roster.members,
     group: peersOf(live),
+    hidden: hiddenVoters(run, live),
     areUnconnected,
     records: () => faults.records,
   };
@@ -117,6 +118,12 @@ export function planOpening(
 /** The voters that are known to take the same writes. */
 export function peersOf({ topology: { target, found } }: LiveRun): readonly NodeId[] {
   return votersOf(target).filter((node) => found?.group?.includes(node) ?? true);
+}
+
+/** The nodes without clients, if they are enough to be the cluster whose failover is promised. */
+export function hiddenVoters(run: PreparedRun, live: LiveRun): readonly NodeId[] {
+  const hidden = votersOf(live.topology.target).filter((node) => !peersOf(live).includes(node));
+  return declaresFailover(run) && hidden.length >= VOTERS_MIN ? hidden : [];
 }
 
 export function hasSpareVoter({ topology }: LiveRun): boolean {

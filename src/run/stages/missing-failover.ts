@@ -4,9 +4,7 @@ import { formatDuration } from '../../base/duration.ts';
 import { sentenceList } from '../../base/text.ts';
 import { lastOpening, OPENING_ID } from '../../faults/plan/opening.ts';
 import { hasAllTurns, unservedTurn } from '../../faults/plan/quorum-turns.ts';
-import { votersOf } from '../../system/cluster-map.ts';
-import { canFailOver, VOTERS_MIN } from '../../system/quorum.ts';
-import { promisesFailover } from '../../system/replication.ts';
+import { VOTERS_MIN } from '../../system/quorum.ts';
 import {
   declaresFailover,
   declaresLeader,
@@ -24,6 +22,7 @@ import {
   expectsLeader,
   failoverLimitMs,
   hasSpareVoter,
+  hiddenVoters,
   peersOf,
   rehearsalOf,
   reportedRoles,
@@ -31,54 +30,19 @@ import {
   testsFailover,
 } from './failover.ts';
 import type { PreparedRun } from './prepare.ts';
+import { reportUntestedPromises } from './untested-promises.ts';
 
 const TOO_FEW = `one of two nodes is not a majority, so use at least ${VOTERS_MIN} nodes to require a failover`;
 
 /** Call it after healing. */
 export function reportMissingFailover(run: PreparedRun, live: LiveRun): void {
   reportContradictions(run, live);
-  reportUntestable(run, live);
-  if (disruptsLeader(run, live)) reportOtherGroups(run, live);
+  reportUntestedPromises(run, live);
   const { found, group } = live.topology;
   if (run.scenarios !== null || disruptsLeader(run, live)) reportTopology(run, live);
   if (found?.kind === 'leaderless') reportQuorums(run, live);
   // `reportTopology` names a shard that has no replica.
   else if (found?.kind !== 'sharded' || group.length > 1) reportLeader(run, live);
-}
-
-/** Promises that no fault could test. */
-function reportUntestable(run: PreparedRun, { topology: { map, target } }: LiveRun): void {
-  const {
-    spec,
-    scenarios,
-    dependencies: { system, workload },
-  } = run;
-  const isFull =
-    scenarios !== null ||
-    (spec.plan === null && spec.profile === null && rehearsalOf(run) !== null);
-  if (!isFull || !promisesFailover(system, target) || run.points !== null) return;
-  const report = (why: string): void => {
-    const text = `no failover was tested: ${why}, or set automaticFailover: false`;
-    run.doubts.push({ code: 'no-failover', text });
-  };
-  if (map.isDeclared && !target.isShard && votersOf(target).length === 1)
-    report(`the group ${target.name} has only one voter; correct its nodes or voters`);
-  else if (workload.needsNoClient && system.workloads.length === 1 && canFailOver(target, map))
-    report('only a write shows that a new leader serves; add a client');
-}
-
-/** A run forces a failover of its main group only. */
-function reportOtherGroups(run: PreparedRun, { topology: { map } }: LiveRun): void {
-  for (const group of map.isDeclared ? map.groups.slice(1) : []) {
-    if (
-      group.isShard ||
-      !canFailOver(group, map) ||
-      !promisesFailover(run.dependencies.system, group)
-    )
-      continue;
-    const text = `a run forces no failover of ${group.name}; ordeal sweep --level scenarios does`;
-    run.warnings.push({ code: 'no-failover', text, subject: group.name });
-  }
 }
 
 function reportQuorums(run: PreparedRun, live: LiveRun): void {
@@ -92,14 +56,14 @@ function reportQuorums(run: PreparedRun, live: LiveRun): void {
     return;
   }
   const { length } = peersOf(live);
-  if (length >= VOTERS_MIN && hasAllTurns(live.faults, length)) return;
+  const hidden = hiddenVoters(run, live).length;
+  if (length >= VOTERS_MIN && hasAllTurns(live.faults, length, hidden)) return;
   const need =
     length < VOTERS_MIN
       ? `at least ${VOTERS_MIN} nodes${hasSpareVoter(live) ? ' that take clients, or `groups`' : ''}`
       : 'partition, kill or pause, and a run without --time-limit or --nemesis-interval';
   const text = `the run did not test each quorum, which needs ${need}`;
-  const isHidden = length < VOTERS_MIN && live.topology.group.length - length >= VOTERS_MIN;
-  if (isHidden && declaresFailover(run) && !isShortRun(run, live))
+  if (length < VOTERS_MIN && hidden > 0 && !isShortRun(run, live))
     run.doubts.push({ code: 'no-failover', text });
   else run.warnings.push({ code: declaresFailover(run) ? 'no-failover' : 'quorum-untested', text });
 }

@@ -28,9 +28,13 @@ export function untestedFailovers({ cluster, ledger, sweep }: FinishedSweep): re
   // The shards beyond the first few are a limit.
   const isPromised = (group: Group): boolean =>
     promisesFailover(chosen.system, group) && (group === main || !group.isShard);
+  // If the voters are uncertain, only a turn of each node is sure to include the leader.
+  const needsTurns = !map.isDeclared && main?.topology === undefined;
+  const isProof = (point: EventPoint): boolean =>
+    needsTurns ? scenarioNamed(point.scenario)?.isRehearsal === true : hasFailover(point);
   // An inconclusive scenario has its own reason.
   const tested = ledger.trials.flatMap(({ seen: { point }, status }) =>
-    point.phase === 'scenario' && !['not-reached', 'skipped'].includes(status) && hasFailover(point)
+    point.phase === 'scenario' && !['not-reached', 'skipped'].includes(status) && isProof(point)
       ? [otherGroupOf(map, point.scenario) ?? main]
       : [],
   );

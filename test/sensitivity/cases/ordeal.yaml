@@ -134,3 +134,9 @@ systems:
     node: *lease-node
     status: { http: /status, role: $.role }
     failoverWithin: 1s
+
+  forgotten-member:
+    <<: *fixed
+    failoverWithin: 1s
+    node: { <<: *fixed-node, environment: { <<: *fixed-environment, FLAW: none } }
+    groups: { data: { nodes: [n1, n2] } }

@@ -127,11 +127,11 @@ describe('with roles', () => {
 });
 
 describe('the turns of a cluster without a leader', () => {
-  const targetsOf = (names, records = []) => {
+  const targetsOf = (names, records = [], hidden = []) => {
     const group = [...names];
     const { fault, following } = quorumTurns(
       [kill],
-      { members: group, group, records: () => records },
+      { members: group, group, hidden, records: () => records },
       { limitMs: 9_000, marginMs: 3_000, lastMs: 60_000 },
     );
     return [[fault], ...[1, 2, 3, 4, 5].map((turn) => following(turn, 0))]
@@ -153,6 +153,10 @@ describe('the turns of a cluster without a leader', () => {
   ])('use a fault that removes a node, with areUnconnected %s', (areUnconnected, kind) => {
     const settings = { members: nodes, group: nodes, areUnconnected };
     expect(quorumTurns([kill, partition], settings, { limitMs: 9_000 }).fault.kind).toBe(kind);
+  });
+
+  it('begin with each node that may be a hidden voter', () => {
+    expect(targetsOf('abc', [], ['x', 'y'])).toEqual(['x', 'y', 'a', 'b', 'c', 'ab']);
   });
 
   it('end when a quorum does not serve', () => {
