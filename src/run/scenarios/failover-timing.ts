@@ -108,6 +108,19 @@ export class FailoverTiming {
     return Math.max(this.of(USUAL_FAILOVERS), isLikely ? RESTART_MS : 0);
   }
 
+  /**
+   * The wait that is left before the next fault. No operation shows that a member without clients has
+   * rejoined, or that an outside elector counts it, so it gets as long as a failover takes.
+   */
+  get settlingMs(): number {
+    const { recovery, cluster, topology } = this.#live;
+    const { groups, gateways, bystanders } = topology.map;
+    const isVisible =
+      gateways.length + bystanders.length === 0 && groups.every(({ electedBy }) => !electedBy);
+    if (isVisible || !recovery?.recoveredAt || !this.hasFailedOver) return 0;
+    return Math.ceil(this.of(1) - (cluster.clock.now() - recovery.recoveredAt) / 1e6);
+  }
+
   /** How long a node gets to start and rejoin. */
   get restartMs(): number {
     return Math.max(this.of(USUAL_FAILOVERS), RESTART_MS);

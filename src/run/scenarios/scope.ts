@@ -51,7 +51,9 @@ export class Scope {
     const { isShard, electedBy, witnesses = [] } = this.group;
     if (this.voters.length < VOTERS_MIN || witnesses.length > 0 || !this.knowsFollowers)
       return false;
-    return !isShard && electedBy === undefined;
+    const { isDeclared, bystanders } = this.#topology.map;
+    // Unless the config has `groups`, a bystander may be such a voter.
+    return !isShard && electedBy === undefined && (isDeclared || bystanders.length === 0);
   }
 
   /** Whether the nodes are known to replicate the same data, and show no leader. */

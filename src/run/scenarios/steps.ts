@@ -95,6 +95,8 @@ export class Steps {
   /** Ends with a recovery. After the signal, it only completes the injections and healings in progress. */
   async perform(steps: readonly ScenarioStep[], signal: AbortSignal): Promise<void> {
     for (const group of grouped([...steps, { heal: 'all' }, { await: 'recovery' }])) {
+      if (this.#settlingMs > 0 && group.some((step) => 'inject' in step))
+        await sleep(this.#parts.live.cluster.clock, this.#settlingMs, signal);
       if (signal.aborted || this.obstacle !== null) return;
       await allEnded(group.map((step) => this.#perform(step, signal)));
       if (this.#change === 'left' && group.some((step) => 'await' in step)) this.#change = 'none';
@@ -107,6 +109,11 @@ export class Steps {
     if ('race' in step) return this.#race(cast.nodesOf(step.race));
     if ('promote' in step) return this.#promote(cast.nodesOf(step.promote)[0], signal);
     return 'heal' in step ? this.#heal(step) : this.#inject(step);
+  }
+
+  get #settlingMs(): number {
+    const { faults, timing } = this.#parts;
+    return faults.active.length > 0 || this.obstacle !== null ? 0 : timing.settlingMs;
   }
 
   async #race(nodes: readonly NodeId[]): Promise<void> {
@@ -309,6 +316,7 @@ export class Steps {
     const mayGoOn = (): boolean => !signal.aborted && this.obstacle === null && !waits.isFutile();
     for (let attempt = 0; attempt < this.#promotionAttempts && faults.leader !== node; attempt++) {
       if (attempt > 0) await this.perform([], signal);
+      if (this.#settlingMs > 0) await sleep(live.cluster.clock, this.#settlingMs, signal);
       // A returning node may start an election only now.
       await waits.writes(1, timing.of(PROMOTION.electionFailovers), signal, true);
       const { leader, remainingVoters } = faults;

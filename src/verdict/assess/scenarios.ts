@@ -70,7 +70,16 @@ function ofInconclusiveRun(
   const suspects = requireRetest(run, injected, policy);
   if (scenarios.length > 1) {
     const begun = planned.slice(0, scenarios.length);
-    return [...suspects, ...begun.map(({ fault }): Decision => ({ kind: 'try-alone', fault }))];
+    // A missing failover ends its run, and says nothing about the scenarios before it.
+    const concernsLast =
+      run.isFirstWithoutFailover &&
+      doubts.every(({ code }) => code === 'no-failover') &&
+      scenarios.at(-1)?.outcome === 'unfinished';
+    const decide = ({ fault }: PlannedScenario, index: number): Decision =>
+      concernsLast && index < begun.length - 1
+        ? ofScenario(run, index, earlier, policy)
+        : { kind: 'try-alone', fault };
+    return [...suspects, ...begun.map(decide)];
   }
   if (
     isOnlyUntested &&
