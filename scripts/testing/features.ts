@@ -73,12 +73,12 @@ export const FEATURES: readonly Feature[] = [
     sources: ['src/config/groups', 'src/run/{topology,lifecycle}'],
     always: {
       'docker/groups': ALL,
-      'cli/simulated-groups': ['the second group and the gateway', 'the lossy group a'],
+      'cli/simulated-groups': ['the second group and the gateway', 'the lossy group none'],
       'cli/simulated-guarantee': ALL,
-      'cli/simulated-lifecycle': ALL,
+      'cli/simulated-lifecycle': ['unseals each incarnation', 'bootstraps the most advanced'],
       'sensitivity/waiting': ['each node rejoins', 'once its peers vote'],
     },
-    variants: [],
+    variants: ['cli/simulated-groups-derived'],
   },
   {
     name: 'sweeps of events',

@@ -1,46 +1,8 @@
 // Runs and gates of simulated Compose systems with several groups, a gateway, or an application.
 
-import { cpSync } from 'node:fs';
-import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { temporaryFolder } from '../support/temporary-folder.ts';
 import { nightlyTest } from '../support/tiers.ts';
-import { startOrdeal } from './support/ordeal.ts';
-
-const SIM = '--runtime sim --seed 1 --rate 10';
-const GATE = `--level scenarios ${SIM}`;
-const SLOW = { timeout: 300_000 };
-
-/** Returns a function that runs a command, checks its exit code, and resolves to its output. */
-function project(name) {
-  const folder = temporaryFolder('groups');
-  cpSync(join(import.meta.dirname, 'fixtures/groups', name), folder, { recursive: true });
-  return async (command, code, env = {}) => {
-    const { exitCode, stdout, stderr } = await startOrdeal(command.split(' '), env, folder);
-    expect(exitCode, stderr + stdout).toBe(code);
-    return (stderr + stdout).replace(/\s+/g, ' ');
-  };
-}
-
-describe('without groups in the config', SLOW, () => {
-  it.each([`run ${SIM}`, `sweep ${GATE} --bail`])(
-    '%s finds lost writes behind a router',
-    async (command) => {
-      const output = await project('roles-behind-router')(command, 1);
-      expect(output).toContain('db1 (leader), db2, db3; clients reach router');
-      expect(output).toContain('lost-write');
-    },
-  );
-
-  it.each([`run ${SIM}`, `sweep ${GATE} --only leader-killed`])(
-    '%s fails over a lock service',
-    async (command) => {
-      const output = await project('election-taken-for-application')(command, 0);
-      expect(output).toMatch(/lock\d \(leader\), lock\d, lock\d; /);
-      expect(output).not.toContain('not tested: failover');
-    },
-  );
-});
+import { GATE, project, SIM, SLOW } from './support/groups.ts';
 
 describe('the gate of two groups behind a gateway', SLOW, () => {
   const SECOND = `sweep store ${GATE} --only leader-isolated@b`;
