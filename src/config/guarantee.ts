@@ -11,6 +11,7 @@ import { hintFor } from '../base/suggest.ts';
 import type { Guarantee, System } from '../system/system.ts';
 import type { LocatedValue } from '../yaml/located-value.ts';
 
+/** The guarantee that a config states. Runs and sweeps check it, unless a flag overrides it. */
 export interface GuaranteeDefinition
   extends Omit<Guarantee, 'consistency' | 'maxStaleness' | 'availability'> {
   /** The consistency models that must all hold, such as `snapshot-isolation`. */

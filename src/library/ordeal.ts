@@ -208,6 +208,7 @@ export type {
   Duty,
   Experiment,
   Finding,
+  Guarantee,
   Invariant,
   LookAtFiles,
   LookAtStatuses,

@@ -19,9 +19,10 @@ export function declaredMap(
 
 /** Whether a user's config, or its bundled client, promises a failover. A group inherits that. */
 export function promisesFailover({ recovery, progressCore }: System, group?: Group): boolean {
+  if (group?.automaticFailover !== undefined) return group.automaticFailover;
   if (recovery === undefined) return false;
   const isImplied = recovery.failoverWithinMs !== undefined || progressCore === 'majority';
-  return group?.automaticFailover ?? recovery.automaticFailover ?? isImplied;
+  return recovery.automaticFailover ?? isImplied;
 }
 
 /** Whether the config has `groups`, states a topology, or promises a failover. */

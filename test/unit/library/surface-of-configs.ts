@@ -85,6 +85,8 @@ export const ordealNames: Names = {
     'GeneratorContext',
     'Grant',
     'GroupDefinition',
+    'Guarantee',
+    'GuaranteeDefinition',
     'History',
     'HookLinks',
     'HooksOrData',

@@ -235,7 +235,7 @@ describe('a cluster in which every node takes writes', () => {
   });
 
   it('is unknown if a quorum must serve, and does not', async () => {
-    const { doubts } = await runWith({ failoverWithin: '2s' }, (time) => time > 0.9 && time < 13);
+    const { doubts } = await runWith({ failoverWithin: '2s' }, (time) => time > 8 && time < 20);
     expect(doubts).toMatchObject([
       { code: 'no-failover', text: expect.stringMatching(/majority/) },
     ]);
