@@ -78,8 +78,9 @@ export class FailoverTiming {
 
   #promises({ hasHealed, mayPreventFailover }: PastSteps): boolean {
     const { system } = this.#run.dependencies;
-    const { isMajorityEnough, knowsFollowers } = this.#scope;
-    if (coreOf(system, this.#run.spec) === 'majority' && isMajorityEnough) return true;
+    const { group, isMajorityEnough, knowsFollowers } = this.#scope;
+    if (coreOf(system, this.#run.spec) === 'majority' && knowsFollowers && !group.isShard)
+      return true;
     if (mayPreventFailover || !this.isPromised) return false;
     // A node that has just returned may not count yet.
     return hasHealed ? isMajorityEnough && system.progressCore !== 'all' : knowsFollowers;

@@ -107,6 +107,7 @@ describe('a declared group', () => {
     [{}, { progressCore: 'all' }, {}, true],
     [{}, { afterOutage: {} }, { hasHealed: true, hasLostQuorum: true }, false],
     [{ witnesses: ['c'] }, {}, { hasHealed: true }, false],
+    [{ witnesses: ['c'] }, { progressCore: 'majority' }, { hasHealed: true }, true],
     [{ automaticFailover: false }, {}, {}, false],
   ])(
     'with %j and %j requires a later failover after %j: %s',

@@ -113,6 +113,7 @@ describe('an application', () => {
         ...system,
         groups,
         usualNemeses: undefined,
+        progressCore: undefined,
         clientNodes: () => ['n1'],
         recovery: { isApplication: true, ...recovery },
       },
