@@ -173,15 +173,20 @@ export function testsFailover(run: PreparedRun, live: LiveRun): boolean {
   return (needsSpare ? hasSpareVoter(live) : run.spec.nodes > 1) && disruptsLeader(run, live);
 }
 
-export function disruptsLeader({ spec, dependencies }: PreparedRun, live: LiveRun): boolean {
-  const { system, nemeses, workload } = dependencies;
+export function disruptsLeader(run: PreparedRun, live: LiveRun): boolean {
+  const { recovery } = run.dependencies.system;
+  return recovery?.automaticFailover !== false && generatesLeaderFaults(run, live);
+}
+
+/** Like `disruptsLeader`, but also if the main group has no automatic failover. */
+export function generatesLeaderFaults({ spec, dependencies }: PreparedRun, live: LiveRun): boolean {
+  const { nemeses, workload } = dependencies;
   // The faults of a fixed interval are in `spec.plan`. A run with the user's own plan has no nemeses.
   const isGenerated = spec.script === null && spec.finding === undefined && spec.profile === null;
   return (
     isGenerated &&
     live.recovery !== null &&
     !workload.needsNoClient &&
-    system.recovery?.automaticFailover !== false &&
     nemeses.some(({ failover, stopsLeader }) => failover ?? stopsLeader)
   );
 }

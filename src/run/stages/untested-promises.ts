@@ -3,15 +3,15 @@
 import type { NodeId } from '../../node/types.ts';
 import { votersOf } from '../../system/cluster-map.ts';
 import { canFailOver } from '../../system/quorum.ts';
-import { promisesFailover } from '../../system/replication.ts';
+import { promisesFailover, whyFailoverIsUnprovable } from '../../system/replication.ts';
 import type { LiveRun } from '../live-run.ts';
-import { disruptsLeader, rehearsalOf } from './failover.ts';
+import { disruptsLeader, generatesLeaderFaults, rehearsalOf } from './failover.ts';
 import type { PreparedRun } from './prepare.ts';
 
 export function reportUntestedPromises(run: PreparedRun, live: LiveRun): void {
   reportUntestable(run, live);
-  if (disruptsLeader(run, live)) reportOtherGroups(run, live);
-  else if (!live.reactions.failovers) reportConfiguredNemeses(run);
+  if (generatesLeaderFaults(run, live)) reportOtherGroups(run, live);
+  if (!disruptsLeader(run, live) && !live.reactions.failovers) reportConfiguredNemeses(run);
 }
 
 /** Promises that no fault could test. */
@@ -62,13 +62,12 @@ function reportConfiguredNemeses({ spec, dependencies, warnings }: PreparedRun):
 /** A run forces a failover of its main group only. */
 function reportOtherGroups(run: PreparedRun, { topology: { map } }: LiveRun): void {
   for (const group of map.isDeclared ? map.groups.slice(1) : []) {
-    if (
-      group.isShard ||
-      !canFailOver(group, map) ||
-      !promisesFailover(run.dependencies.system, group)
-    )
-      continue;
-    const text = `a run forces no failover of ${group.name}; ordeal sweep --level scenarios does`;
+    const { system } = run.dependencies;
+    const isPromised = !group.isShard && canFailOver(group, map) && promisesFailover(system, group);
+    const why = whyFailoverIsUnprovable(system, group, map);
+    if (why === null && !isPromised) continue;
+    const text =
+      why ?? `a run forces no failover of ${group.name}; ordeal sweep --level scenarios does`;
     run.warnings.push({ code: 'no-failover', text, subject: group.name });
   }
 }

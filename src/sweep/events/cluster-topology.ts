@@ -5,6 +5,7 @@ import { joinName } from '../../../nemeses/scenario/targets.ts';
 import { count, sentenceList } from '../../base/text.ts';
 import type { RunResults } from '../../run/types.ts';
 import { type ClusterMap, type Group, votersOf } from '../../system/cluster-map.ts';
+import { whyFailoverIsUnprovable } from '../../system/replication.ts';
 import { describeTopology } from '../../system/topology.ts';
 import { includesCore } from '../required-levels.ts';
 import type { SweepState } from '../state.ts';
@@ -65,6 +66,10 @@ export function adoptOtherParts(state: SweepState, events: PlannedEvents): reado
     `a sweep tests the busiest shard and ${OTHER_SHARDS_MAX} others`,
     count(surplus.length, 'further shard'),
   );
+  for (const group of map.groups.slice(1)) {
+    const text = whyFailoverIsUnprovable(sweep.chosen.system, group, map);
+    if (text !== null) state.warnings.add({ code: 'no-failover', text, subject: group.name });
+  }
   const { catalog, besideMain } = events;
   const ofGroup = (group: Group): readonly Scenario[] =>
     votersOf(group).length === 1
