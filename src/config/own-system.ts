@@ -13,6 +13,7 @@ import { clientNodesOf, nodesWithClients, openClient } from '../clients/open-cli
 import { isSlip } from '../clients/own-client.ts';
 import type { ReadyClientMaker } from '../clients/ready/ready-client.ts';
 import { startWithinMsOf } from '../clients/tls/context.ts';
+import type { Group } from '../system/cluster-map.ts';
 import type { NodeAccess } from '../system/node-access.ts';
 import { usualNodes } from '../system/node-names.ts';
 import type { OwnFault } from '../system/own-fault.ts';
@@ -72,7 +73,11 @@ export function systemOf(own: OwnSystem): System {
     disks: toleranceOf(own.definition.disks ?? {}, own.implementation.kind === 'server'),
     ...(changes && { membership: changes }),
     ...(cluster && {
-      groups: (nodes) => groupsAmong(cluster, [...nodes, ...(changes?.spares(nodes) ?? [])]),
+      groups: (nodes) =>
+        withImpliedPromise(
+          own.definition,
+          groupsAmong(cluster, [...nodes, ...(changes?.spares(nodes) ?? [])]),
+        ),
     }),
     ...(versions && { versions: versionsOf(own, versions) }),
     maintenance: maintenanceOf(own),
@@ -105,6 +110,21 @@ function progressOf(definition: SystemDefinition): Pick<System, 'progress' | 'pr
     progress: keyword === undefined ? (progress ?? sentence) : sentence,
     ...(progressCore && { progressCore }),
   };
+}
+
+/** A group inherits the main group's `false`, unless the system's other fields promise a failover. */
+function withImpliedPromise(
+  definition: SystemDefinition,
+  groups: readonly Group[],
+): readonly Group[] {
+  const { failoverWithin, automaticFailover } = definition;
+  const isImplied =
+    failoverWithin !== undefined || progressOf(definition).progressCore === 'majority';
+  if (!isImplied || automaticFailover !== undefined || groups[0]?.automaticFailover !== false)
+    return groups;
+  return groups.map((group) =>
+    group.nodes.length > 1 ? { automaticFailover: true, ...group } : group,
+  );
 }
 
 function variablesOf({

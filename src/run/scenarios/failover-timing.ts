@@ -16,6 +16,7 @@ import { coreOf } from '../parts.ts';
 import { scaleRecovery } from '../stages/failover.ts';
 import type { PreparedRun } from '../stages/prepare.ts';
 import { leaderServingAlone } from '../topology/rejoin.ts';
+import { retirementMs } from '../topology/served-keys.ts';
 import type { Doubt } from '../types.ts';
 import type { Scope } from './scope.ts';
 
@@ -70,6 +71,12 @@ export class FailoverTiming {
     if (this.#promises(past)) return true;
     if (this.hasFailedOver || dependencies.system.recovery === undefined) return false;
     return mustFailOver(this.#run, this.#live) || !(this.#hasWaitedInVain || this.#isExploring);
+  }
+
+  /** The limit, and the time that the writes then need to show that every shard serves. */
+  get provenWithinMs(): number {
+    const { mayServeOnlyOthers } = this.#live.topology;
+    return this.withinMs + (mayServeOnlyOthers ? retirementMs(this.#run.spec.rate) : 0);
   }
 
   get isPromised(): boolean {

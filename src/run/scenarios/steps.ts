@@ -189,7 +189,7 @@ export class Steps {
     const limitMs = Math.max(
       timing.writesMs,
       faults.hasQuorum ? timing.patienceMs : 0,
-      isPromised ? timing.withinMs : 0,
+      isPromised ? timing.provenWithinMs : 0,
     );
     if (await waits[kind](1, limitMs, signal)) return true;
     // If a quorum is a majority of the last view, as in Galera, a node counts only once it has rejoined.
@@ -275,7 +275,7 @@ export class Steps {
     const past = { hasHealed: this.#hasHealed, hasLostQuorum, mayPreventFailover };
     const isAwaited = isExpected && timing.awaitsFailover(past);
     const usualMs = isExpected ? timing.patienceMs : timing.of(failovers ?? USUAL_FAILOVERS);
-    const limitMs = isAwaited ? timing.withinMs : faults.remaining.length === 0 ? 0 : usualMs;
+    const limitMs = isAwaited ? timing.provenWithinMs : faults.remaining.length === 0 ? 0 : usualMs;
     if ((await this.#awaitLeader(limitMs, signal)) || signal.aborted) return;
     const isIsolated = !this.#hasHealed && faults.active.every(({ name }) => name === 'isolate');
     const soleVoter = isAwaited && isIsolated ? timing.soleVoter(faults.disabledAt) : null;

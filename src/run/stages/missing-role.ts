@@ -36,9 +36,13 @@ const FIELDS: readonly StatusField[] = [
 /** A response may lack a field until the first election, or on all nodes except the leader. */
 export async function requireRole(run: PreparedRun, live: LiveRun): Promise<void> {
   // The roles of one group must not hide a wrong path in the status of another.
-  for (const group of run.dependencies.system.groups?.(nodeNames(run.spec)) ?? [null]) {
+  const groups = run.dependencies.system.groups?.(nodeNames(run.spec));
+  for (const group of groups ?? [null]) {
+    // An elector may share the status of a sharded group without having shards.
+    const isElector = groups?.some(({ electedBy }) => electedBy === group?.name);
+    const fields = FIELDS.filter(({ detail }) => !isElector || detail !== MISSING_SHARD);
     const select = (all: Statuses): Statuses => (group ? statusesOf(group.nodes, all) : all);
-    for (const field of FIELDS) await requireField(run, live, field, select);
+    for (const field of fields) await requireField(run, live, field, select);
   }
 }
 

@@ -11,6 +11,11 @@ import { WriteResults } from './write-results.ts';
  */
 const IN_USE = { ns: 2e9, writes: 40 };
 
+/** How long an unserved key stays in use at this rate of operations, if half of them are writes. */
+export function retirementMs(rate: number): number {
+  return Math.max(IN_USE.ns / 1e6, rate > 0 ? (2 * IN_USE.writes * 1_000) / rate : 0);
+}
+
 interface KeyState {
   isServed: boolean;
   /** The time and the number of its latest write. */

@@ -2,9 +2,15 @@
 
 import { expect, it } from 'vitest';
 import { partition } from '../../../nemeses/partition/partition.ts';
+import { registryOf } from '../../../src/config/load-config.ts';
+import { readYamlConfig } from '../../../src/config/yaml/read-config.ts';
 import { reportUntestedPromises } from '../../../src/run/stages/untested-promises.ts';
+import { retirementMs, ServedKeys } from '../../../src/run/topology/served-keys.ts';
 import { adoptOtherParts } from '../../../src/sweep/events/cluster-topology.ts';
 import { mapOf } from '../../../src/system/cluster-map.ts';
+import { usualNodes } from '../../../src/system/node-names.ts';
+import { promisesFailover } from '../../../src/system/replication.ts';
+import { projectWith } from '../../support/project-files.ts';
 
 function mapWith(fields) {
   const groups = [
@@ -54,3 +60,39 @@ it.each([
   adoptOtherParts(state, { catalog: [], besideMain: [] });
   expect(subjectsOf(state.warnings)).toEqual(subjects);
 });
+
+it.each([
+  [{ failoverWithin: '10s' }, true],
+  [{ progress: 'majority' }, true],
+  [{ failoverWithin: '10s', automaticFailover: false }, false],
+  [{}, false],
+])('beside a main group without failover, %j promises one: %s', (fields, expected) => {
+  const service = { image: 'store', expose: [80], deploy: { replicas: 3 } };
+  const groups = { main: { nodes: ['a'], automaticFailover: false }, other: { nodes: ['b'] } };
+  const store = { compose: { services: { a: service, b: service } }, groups, ...fields };
+  const file = {
+    path: `${projectWith({})}/ordeal.yaml`,
+    text: JSON.stringify({ systems: { store } }),
+  };
+  const system = registryOf(readYamlConfig(file), file).systems.get('store');
+  const promises = system
+    .groups(usualNodes(system.nodes))
+    .map((group) => promisesFailover(system, group));
+  expect(promises).toEqual([false, expected]);
+});
+
+it.each([5, 10, 500])(
+  'at %i operations a second, writes without a key prove service in time',
+  (rate) => {
+    const keys = new ServedKeys({ order: {} });
+    const write = (time, type) => {
+      for (const each of ['invoke', type])
+        keys.op({ process: 0, node: 'gateway', f: 'order', value: null, type: each, time });
+    };
+    write(0, 'info');
+    expect(keys.areAllServed).toBe(false);
+    for (let time = 2e9 / rate; time <= retirementMs(rate) * 1e6; time += 2e9 / rate)
+      write(time, 'ok');
+    expect(keys.areAllServed).toBe(true);
+  },
+);
