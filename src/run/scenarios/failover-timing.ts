@@ -76,7 +76,7 @@ export class FailoverTiming {
   /** The limit, and the time that the writes then need to show that every shard serves. */
   get provenWithinMs(): number {
     const { mayServeOnlyOthers } = this.#live.topology;
-    return this.withinMs + (mayServeOnlyOthers ? retirementMs(this.#run.spec.rate) : 0);
+    return this.withinMs + (mayServeOnlyOthers ? retirementMs(this.#run.spec.rate ?? 0) : 0);
   }
 
   get isPromised(): boolean {
