@@ -1,7 +1,7 @@
 // Builds `dist/` from the table in entries.json, and checks no types: that is `npm run typecheck`.
 //
 // - `command`, `threads`, `library` and `suites` are built together, so that what they share is in chunks of
-//   its own and a class is the same class for all of them.
+//   its own and a class is the same class for all of them. So is the `driver.ts` of each folder in `suites/`.
 // - `check` is built separately, so that `ordeal check FILE` loads a few chunks instead of about fifty. It takes
 //   `sharedWithCheck` from the first build: the error classes, and the code that may load a user's config.
 // - `alone` are one file each: the node host and the sandbox's agent, which run in containers.
@@ -14,6 +14,7 @@
 import { execFileSync } from 'node:child_process';
 import {
   chmodSync,
+  existsSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
@@ -121,7 +122,19 @@ const importing = (others, kinds) => ({
 
 function shared() {
   const { command, sharedWithCheck, threads, library, suites } = entries;
-  const entryPoints = { ...command, ...sharedWithCheck, ...threads, ...library, ...suites };
+  const drivers = Object.fromEntries(
+    readdirSync(join(root, 'suites'))
+      .map((name) => [`driver-${name}`, `suites/${name}/driver.ts`])
+      .filter(([, path]) => existsSync(join(root, path))),
+  );
+  const entryPoints = {
+    ...command,
+    ...sharedWithCheck,
+    ...threads,
+    ...library,
+    ...suites,
+    ...drivers,
+  };
   return inChunks(entryPoints, importing(entries.check, ['dynamic-import']), '[name]-[hash]');
 }
 

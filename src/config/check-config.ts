@@ -230,7 +230,7 @@ function checkServed(
   const served = listed ?? (client as ClientMaker | undefined)?.workloads;
   if (served === undefined && client === undefined) return;
   const { database } = Object(client) as Partial<ReadyClientMaker>;
-  if (listed === undefined && database !== undefined && !readyClients.has(database)) {
+  if (listed === undefined && database !== undefined && Object(served).length === 0) {
     const text = `the client of ${name}: unknown bundled client '${database}'`;
     throw problem(file, [name, database], text, hintFor(database, [...readyClients.keys()]));
   }

@@ -209,13 +209,7 @@ export interface GroupDefinition {
    * A function, a request, the name of a bundled client, or `none` for a port check. Default: the
    * system's `status`, or the bundled status of the group's server.
    */
-  readonly status?:
-    | StatusHook
-    | (StatusRequest & { readonly role: string })
-    | 'etcd'
-    | 'postgresql'
-    | 'redis'
-    | 'none';
+  readonly status?: StatusHook | (StatusRequest & { readonly role: string }) | string;
   /** Default: learned in each run. */
   readonly topology?: 'leader' | 'sharded' | 'leaderless';
   /** The role of the leader, unless it is `leader`, `primary` or `master` in any letter case. */

@@ -19,8 +19,11 @@ export type Problem = (word: string, text: string, hint: string) => InputError;
 /** The fields that `afterStart` and `afterOutage` share with a maintenance command. */
 type Command = Omit<MaintenanceDefinition, 'name' | 'run'> & { readonly run?: unknown };
 
-export function maintenanceOf(own: OwnSystem): readonly Maintenance[] {
-  return (own.definition.maintenance ?? []).map((command) => {
+export function maintenanceOf(
+  own: OwnSystem,
+  commands: readonly MaintenanceDefinition[] = own.definition.maintenance ?? [],
+): readonly Maintenance[] {
+  return commands.map((command) => {
     const { name, workloads } = command;
     const nodes = nodesOf(own, command);
     const hook = maintenanceHook(command);

@@ -13,6 +13,7 @@ import { withJoiningEnv } from './changes/membership.ts';
 import { withVersions } from './changes/versions.ts';
 import { composedNodes } from './compose/composed-nodes.ts';
 import type { NodeDefinition, NodePlace, SystemDefinition } from './definition.ts';
+import { withDriverParts } from './driver-parts.ts';
 import { CLUSTER, groupStatuses, isMember, type ReadDefinition } from './groups/declared.ts';
 import { withHttpAccess } from './http-access.ts';
 import { checkMaintenance } from './maintenance.ts';
@@ -53,7 +54,8 @@ export function systemIn(
   });
   checkMaintenance(file, own);
   const { node } = definition;
-  return 'attach' in node ? attachedSystem(systemOf(own), node, own.folder) : systemOf(own);
+  const system = withDriverParts(systemOf(own), own);
+  return 'attach' in node ? attachedSystem(system, node, own.folder) : system;
 }
 
 function withGroups({ [CLUSTER]: cluster }: ReadDefinition, own: OwnNodes): OwnNodes {

@@ -61,10 +61,23 @@ export {
   processClientSchema,
 } from '../clients/process/process-client.ts';
 export {
-  type ReadyClient,
   readyClient,
   readyClients,
 } from '../clients/ready/ready-client.ts';
+export {
+  maintenanceCommands,
+  type Server,
+  type ServerDriver,
+} from '../clients/ready/server-driver.ts';
+export type {
+  ClientFacts,
+  ClientSetting,
+  ReadyClient,
+  ServerDraft,
+  ServerFacts,
+} from '../clients/ready/server-facts.ts';
+export type * from '../clients/ready/service-facts.ts';
+export type { AccessProblem } from '../clients/tls/access-problem.ts';
 export { guardAccess } from '../clients/tls/guard-access.ts';
 export type { TlsFields, TlsOptions, TlsSetting } from '../clients/tls/settings.ts';
 export { withTls } from '../clients/tls/with-tls.ts';
@@ -184,6 +197,7 @@ export type {
   Stack,
   StackSettings,
 } from '../stack/types.ts';
+export type { Advice, LiveAdvice } from '../system/advice.ts';
 export type { Members } from '../system/changes.ts';
 export type { ClientRun } from '../system/client-run.ts';
 export type {

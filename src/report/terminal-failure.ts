@@ -7,6 +7,7 @@ import { formatMoment } from '../base/duration.ts';
 import { unreachable } from '../base/errors.ts';
 import { count } from '../base/text.ts';
 import type { History } from '../history/types.ts';
+import { adviceOfRun } from '../run/findings.ts';
 import { isInside } from '../run/signature.ts';
 import type { RunResults } from '../run/types.ts';
 import { INSIDE } from '../system/invariant.ts';
@@ -67,6 +68,7 @@ export function explain(
     ]),
     ...brief.flatMap(({ diagnosis }) => (diagnosis ? diagnosisLines(diagnosis) : [])),
     ...(hasDiagnosis ? unclassifiedLines(results, leading) : []),
+    ...adviceOfRun(results).map((text) => indent([span('strong', 'Advice'), `: ${text}`], 2)),
     ...bugs.map((bug) =>
       indent([`planted bug ${bug.name} is enabled and violates: ${bug.breaks}`], 2),
     ),

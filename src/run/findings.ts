@@ -3,17 +3,26 @@
 import type { Anomaly, CheckResult } from '../../checkers/checker.ts';
 import { hypothesesOf } from '../../checkers/diagnosis/hypotheses.ts';
 import { type Finding, idOf, signaturesOf } from '../verdict/outcome.ts';
+import { withAdvice } from './advice.ts';
 import { faultsOfAnomalies } from './finding-faults.ts';
 import { violationsOf } from './signature.ts';
 import type { RunResults } from './types.ts';
 
-type Checked = Pick<RunResults, 'checkers'> & Partial<Pick<RunResults, 'faults'>>;
+type Checked = Pick<RunResults, 'checkers'> & Partial<Pick<RunResults, 'faults' | 'advice'>>;
 
 /** In the order of the checkers. Several checkers can have a finding with the same id. */
-export function findingsOfRun({ checkers, faults = [] }: Checked): readonly Finding[] {
-  return Object.entries(checkers).flatMap(([name, result]) =>
-    result.verdict === 'invalid' ? findingsOfResult(name, result, faults) : [],
-  );
+export function findingsOfRun({ checkers, faults = [], advice = [] }: Checked): readonly Finding[] {
+  return Object.entries(checkers)
+    .flatMap(([name, result]) =>
+      result.verdict === 'invalid' ? findingsOfResult(name, result, faults) : [],
+    )
+    .map((finding) => withAdvice(finding, advice));
+}
+
+/** The advice for all findings of a run, each sentence once. */
+export function adviceOfRun(results: Checked): readonly string[] {
+  if (results.advice === undefined) return [];
+  return [...new Set(findingsOfRun(results).flatMap(({ advice = [] }) => advice))];
 }
 
 /** Each id once, the main finding first. */

@@ -16,6 +16,7 @@ import type { GivenProgram } from '../runtime/implementation.ts';
 import type { MessageFate } from '../runtime/observation/message-trace.ts';
 import type { SimProfile } from '../runtime/sim/profile.ts';
 import type { NodeExit, RuntimeName, RuntimeWarning } from '../runtime/types.ts';
+import type { LiveAdvice } from '../system/advice.ts';
 import type { ClusterMap } from '../system/cluster-map.ts';
 import type { CheckedGuarantee, NodeStatus } from '../system/system.ts';
 import type { Topology } from '../system/topology.ts';
@@ -392,6 +393,8 @@ export interface RunResults {
   readonly finalReads?: Readonly<Record<NodeId, NodeFinalReads>>;
   /** What the simulator refused to unmodified programs, one sentence each. Absent if nothing. */
   readonly refusals?: readonly string[];
+  /** The settings of the server and its client that permit findings, whether or not one occurred. */
+  readonly advice?: readonly LiveAdvice[];
   /** Absent if there were none, and for bundled systems. */
   readonly crashes?: readonly Crash[];
   /** The requested nemeses for which a generated plan had no time. Absent if there were none. */

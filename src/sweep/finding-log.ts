@@ -45,6 +45,7 @@ function unionOf(
   const id = findings.find((each) => each.id)?.id;
   const signatures = [...new Set(findings.flatMap(signaturesOf))];
   const alsoFits = [...new Set(findings.flatMap((each) => each.alsoFits ?? []))];
+  const advice = [...new Set(findings.flatMap((each) => each.advice ?? []))];
   // An entry that is limited to some faults must not accept an occurrence without any.
   const occurrences = findings.flatMap((each) =>
     each.faultKinds?.length ? each.faultKinds : [[]],
@@ -53,6 +54,7 @@ function unionOf(
   return {
     ...(id && { id }),
     ...(signatures.length > 1 && { signatures }),
+    ...(advice.length > 0 && { advice }),
     ...(alsoFits.length > 0 && { alsoFits }),
     ...(faultKinds.flat().length > 0 && { faultKinds }),
   };

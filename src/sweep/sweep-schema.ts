@@ -82,6 +82,7 @@ const occurrences = {
   signatures: list(text),
   alsoFits: list(text),
   faultKinds: list(list(text)),
+  advice: list(text),
 };
 
 const violation = object(

@@ -97,6 +97,8 @@ interface Occurrences {
   readonly alsoFits?: readonly string[];
   /** The kinds of fault around each occurrence. */
   readonly faultKinds?: readonly (readonly string[])[];
+  /** The settings that permit it, each with its remedy. */
+  readonly advice?: readonly string[];
 }
 
 /** One distinct violation. */

@@ -12,6 +12,7 @@ import type { MetricValues, NodeId } from '../node/types.ts';
 import type { FaultPlan, NodeEvent } from '../runtime/faults.ts';
 import type { Implementation } from '../runtime/implementation.ts';
 import type { Address, Connection, DiskTolerance, NodeExit } from '../runtime/types.ts';
+import type { LiveAdvice } from './advice.ts';
 import type { Membership, Versions } from './changes.ts';
 import type { ClientRun } from './client-run.ts';
 import type { Group } from './cluster-map.ts';
@@ -493,6 +494,8 @@ export interface System extends Lifecycle {
    * it does not answer in time.
    */
   wallClock?(access: NodeAccess): Promise<number>;
+  /** Reads the settings of the running cluster that permit findings. */
+  advice?(access: NodeAccess, signal: AbortSignal): Promise<readonly LiveAdvice[]>;
   /** Whether these statuses (null where a node gave none) are those of a cluster that serves. */
   isReady(statuses: ReadonlyMap<NodeId, NodeStatus | null>): boolean;
 }

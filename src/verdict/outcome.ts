@@ -22,6 +22,8 @@ export interface Finding {
   readonly alsoFits?: readonly string[];
   /** The kinds of fault around each occurrence. */
   readonly faultKinds?: readonly (readonly string[])[];
+  /** The settings that permit it, each with its remedy. */
+  readonly advice?: readonly string[];
   readonly text: string;
   readonly damage?: Damage;
   /** In a sweep without checks, the actions that have this damage. */
@@ -113,6 +115,7 @@ function joined(first: Finding, second: Finding): Finding {
   return {
     ...first,
     ...(signatures.length > 1 && { signatures }),
+    ...(second.advice && { advice: union(({ advice = [] }) => advice) }),
     ...(second.alsoFits && { alsoFits: union(({ alsoFits = [] }) => alsoFits) }),
     ...((first.faultKinds ?? second.faultKinds) && {
       faultKinds: union(({ faultKinds = [[]] }) => faultKinds),

@@ -3,8 +3,8 @@
 import { START_WITHIN_MS } from '../../base/start-limit.ts';
 import type { HookLinks } from '../../config/definition.ts';
 import type { NodeId } from '../../node/types.ts';
+import { serverNamed } from '../../registry/servers.ts';
 import { DOUBTFUL_MS, FirstUse } from '../first-use.ts';
-import { uncheckedByEnvironment } from '../ready/secure-links.ts';
 import { type RowSource, UnsentError } from '../steps/source.ts';
 import { fillKnown } from '../template.ts';
 import { accessProblemOf } from '../tls/access-problem.ts';
@@ -21,7 +21,7 @@ interface Instance {
 }
 
 export interface DatabaseAccess {
-  readonly database: { readonly package: string; readonly driver: Driver };
+  readonly database: { readonly name?: string; readonly package: string; readonly driver: Driver };
   readonly instances: readonly Instance[];
   /** The login that the Compose file or the URL implies. */
   readonly inferred: Login;
@@ -40,7 +40,7 @@ export function databaseSource(step: DatabaseQuery): RowSource {
     packages: [database.package],
     usesTls: Boolean(tls),
     async read(cluster, scope, signal) {
-      const cause = database.package === 'pg' && tls === undefined && uncheckedByEnvironment();
+      const cause = tls === undefined && serverNamed(database.name)?.client?.whyUnverified?.();
       if (cause) tlsContextOf(cluster).warnUnverified(cause);
       const filled = overrides.map(([name, text]) => [name, fillKnown(text, scope)]);
       const login: Login = { ...inferred, ...Object.fromEntries(filled) };

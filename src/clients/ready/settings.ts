@@ -1,41 +1,83 @@
-// The settings of each bundled client, available without loading its suite.
+// Checks the settings of a client against the facts of its server.
 
-import type { JsonObject } from '../../base/json.ts';
+import type { Json, JsonObject } from '../../base/json.ts';
+import { hintFor } from '../../base/suggest.ts';
+import { servers } from '../../registry/servers.ts';
+import type { ClientProblem } from '../client-maker.ts';
 import { tlsSchema } from '../tls/settings.ts';
-
-/** The choices of each suite option that affects only the client. Null for a setting without any. */
-export const clientSettings: Readonly<
-  Record<string, Readonly<Record<string, readonly string[] | null>>>
-> = {
-  etcd: {
-    reads: ['linearizable', 'serializable'],
-    locks: ['fenced', 'trusted'],
-    watches: ['direct', 'cached'],
-    compaction: ['on', 'off'],
-  },
-  postgresql: {
-    database: null,
-    isolation: ['serializable', 'repeatable-read', 'read-committed'],
-    reads: ['primary', 'standby'],
-  },
-  redis: {
-    database: null,
-    reads: ['primary', 'replica'],
-    wait: null,
-    sentinelUser: null,
-    sentinelPassword: null,
-  },
-};
-
-export const COMMON_SETTINGS: readonly string[] = ['user', 'password', 'tls', 'port'];
+import type { ServerFacts } from './server-facts.ts';
 
 const text = (description: string): JsonObject => ({ type: 'string', minLength: 1, description });
 
-function choice(name: string, summary: string): JsonObject {
-  const lists = Object.entries(clientSettings).flatMap(([client, { [name]: choices }]) =>
-    choices ? `${client}: ${choices.with(0, `${choices[0]} (default)`).join(', ')}` : [],
+const COMMON: Readonly<Record<string, JsonObject>> = {
+  user: text('the user; default: inferred from the Compose file'),
+  password: text("the user's password, which is hidden in logs and reports"),
+  port: {
+    type: 'integer',
+    minimum: 1,
+    maximum: 65_535,
+    description: "the port that clients use, such as that of a gateway; default: the server's port",
+  },
+  tls: tlsSchema,
+  maintenance: {
+    type: 'boolean',
+    description: "true adds the server's maintenance commands and internal invariants",
+  },
+};
+
+export function checkSettings(facts: ServerFacts, settings: JsonObject): ClientProblem | null {
+  for (const [field, value] of Object.entries(settings)) {
+    const problem = value === undefined ? null : checkSetting(facts, field, value);
+    if (problem !== null) return problem;
+  }
+  const problem = facts.client?.checkSettings?.(settings);
+  return problem ? { field: facts.name, ...problem } : null;
+}
+
+function checkSetting(
+  { name, client }: ServerFacts,
+  field: string,
+  value: Json,
+): ClientProblem | null {
+  const names = [...Object.keys(COMMON), ...Object.keys(client?.settings ?? {})];
+  if (!names.includes(field))
+    return {
+      field,
+      message: `the ${name} client does not support ${field}`,
+      hint: hintFor(field, names),
+    };
+  const { choices, isCount, summary } = client?.settings?.[field] ?? {};
+  const unlike = (expected: string, hint: string): ClientProblem => ({
+    field,
+    message: `${field}: expected ${expected}, got "${value}"`,
+    hint,
+  });
+  if (choices && !choices.includes(String(value)))
+    return unlike(choices.join(' or '), hintFor(String(value), choices));
+  if (isCount && !/^\d*$/.test(String(value))) return unlike('a number', `it is ${summary}`);
+  if (field === 'maintenance' && typeof value !== 'boolean')
+    return unlike('a boolean', 'write true or false');
+  return null;
+}
+
+/** Several servers can have a setting of the same name, so `checkSettings` checks the values. */
+function serverSettings(): JsonObject {
+  const names = new Set(servers.flatMap(({ client }) => Object.keys(client?.settings ?? {})));
+  const describe = (setting: string): string =>
+    servers
+      .flatMap(({ name, client }) => {
+        const { summary, choices } = client?.settings?.[setting] ?? {};
+        return summary === undefined
+          ? []
+          : `${name}: ${summary}${choices ? ` (${choices.join(', ')})` : ''}`;
+      })
+      .join('; ');
+  return Object.fromEntries(
+    [...names].map((name) => [
+      name,
+      { type: ['string', 'integer', 'boolean'], description: describe(name) },
+    ]),
   );
-  return text([summary, ...lists].join('; '));
 }
 
 export const readyClientSchema: JsonObject = {
@@ -43,33 +85,10 @@ export const readyClientSchema: JsonObject = {
   additionalProperties: false,
   required: ['name'],
   properties: {
-    name: text('a bundled client: etcd, postgresql or redis'),
-    user: text('the user; default for PostgreSQL and Redis: inferred from the Compose file'),
-    password: text("the user's password, which is hidden in logs and reports"),
-    database: {
-      type: ['string', 'integer'],
-      description: 'the name of a PostgreSQL database, or the number of a Redis database',
-    },
-    port: {
-      type: 'integer',
-      minimum: 1,
-      maximum: 65_535,
-      description: 'the port that clients use, such as that of a gateway; default: the first port',
-    },
-    tls: tlsSchema,
-    sentinelUser: text('the user of Redis sentinels that refuse the login of the servers'),
-    sentinelPassword: text('the password of these sentinels'),
-    reads: choice('reads', 'how reads are served'),
-    isolation: choice('isolation', 'the isolation level of transactions'),
-    locks: choice('locks', 'whether writes under a lock are fenced'),
-    compaction: text(
-      'etcd: whether the revisions workload compacts the history of all keys; off (default), on',
+    name: text(
+      `a bundled client: ${servers.flatMap(({ name, client }) => (client ? name : [])).join(', ')}`,
     ),
-    watches: choice('watches', 'whether clients watch through a cache'),
-    wait: {
-      type: 'integer',
-      minimum: 0,
-      description: 'the Redis replicas that must confirm a write; default: 0',
-    },
+    ...COMMON,
+    ...serverSettings(),
   },
 };

@@ -2,6 +2,7 @@
 
 import { messageOf } from '../../base/errors.ts';
 
+/** The reason why a server refuses a client. A missing right has the kind `login`. */
 export interface AccessProblem {
   /** A server that is still starting may refuse a `login` that it accepts later. */
   readonly kind: 'tls' | 'login';

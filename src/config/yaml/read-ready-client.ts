@@ -9,9 +9,10 @@ import {
   readyClients,
   readyClientWith,
 } from '../../clients/ready/ready-client.ts';
-import { COMMON_SETTINGS, clientSettings } from '../../clients/ready/settings.ts';
+import { checkSettings } from '../../clients/ready/settings.ts';
 import { fillKnown } from '../../clients/template.ts';
 import type { TlsSetting } from '../../clients/tls/settings.ts';
+import { serverNamed } from '../../registry/servers.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
 import { instancesOf } from '../compose/composed-nodes.ts';
 import { type Credentials, credentialsOf, patroniCredentials } from '../compose/credentials.ts';
@@ -40,18 +41,22 @@ export function readReadyClient(
   folder: string,
 ): ClientMaker {
   const name = readyClientName(at.value) ?? '';
-  if (!readyClients.has(name)) {
+  const facts = serverNamed(name);
+  if (facts?.client === undefined) {
     throw at.problem(`unknown bundled client '${name}'`, hintFor(name, [...readyClients.keys()]));
   }
   if (services.length > 0) checkPort(at, services);
   const variables = new ConfigVariables(folder);
   const fields = typeof at.value === 'string' ? [] : at.fields().filter(([key]) => key !== 'name');
   const settings = Object.fromEntries(
-    fields.map(([key, field]) => [key, readSetting(name, field, variables)]),
+    fields.map(([key, field]) => [key, readSetting(field, variables)]),
   );
   const { user } = settings;
-  if (name === 'etcd' && (user === undefined) !== (settings['password'] === undefined))
-    throw at.problem('the etcd client needs both user and password', 'set both, or neither');
+  const problem = checkSettings(facts, settings);
+  if (problem !== null) {
+    const [, place = at] = fields.find(([key]) => key === problem.field) ?? [];
+    throw place.problem(problem.message, problem.hint);
+  }
   const { password, ...inferred } = inferLogin(name, services);
   const isSameUser = user === undefined || user === (inferred.user ?? 'default');
   const defaults = { ...inferred, ...(isSameUser && password !== undefined && { password }) };
@@ -60,27 +65,14 @@ export function readReadyClient(
   });
 }
 
-function readSetting(client: string, at: LocatedValue, variables: ConfigVariables): Json {
-  const names = [...COMMON_SETTINGS, ...Object.keys(clientSettings[client] ?? {})];
-  if (!names.includes(at.key))
-    throw at.problem(`the ${client} client does not support ${at.key}`, hintFor(at.key, names));
-  if (at.key === 'port') return at.value as Json;
+function readSetting(at: LocatedValue, variables: ConfigVariables): Json {
+  if (at.key === 'port' || at.key === 'maintenance') return at.value as Json;
   if (at.key === 'tls')
     return (
       readTls(at.value as TlsSetting, variables, (field) => (at.field(field) ?? at).place) ?? false
     );
-  const choices = clientSettings[client]?.[at.key];
-  if (choices && !choices.includes(at.text())) {
-    const message = `${at.key}: expected ${choices.join(' or ')}, got "${at.text()}"`;
-    throw at.problem(message, hintFor(at.text(), choices));
-  }
   variables.use(at.text(), at.place);
-  const value = fillKnown(at.text(), variables.scope);
-  if (client === 'redis' && at.key === 'database' && !/^\d*$/.test(value)) {
-    const hint = 'Redis numbers its databases from 0';
-    throw at.problem(`database: expected a number, got "${at.text()}"`, hint);
-  }
-  return value;
+  return fillKnown(at.text(), variables.scope);
 }
 
 export function inferLogin(client: string, services: readonly ComposeService[]): Credentials {

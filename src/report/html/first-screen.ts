@@ -4,6 +4,7 @@
 import { formatMoment } from '../../base/duration.ts';
 import { unreachable } from '../../base/errors.ts';
 import { count, formatNumber } from '../../base/text.ts';
+import { adviceOfRun } from '../../run/findings.ts';
 import { describeMap } from '../../system/cluster-map.ts';
 import { INSIDE } from '../../system/invariant.ts';
 import {
@@ -117,7 +118,7 @@ function brokenStory(
   const first = results === null ? [] : clientSuspicions(results);
   return markup`
 ${first.map((text) => markup`<p class="lead">${text}</p>`)}
-${(results && diagnosisLead(results)) ?? markup`<p class="lead">${account.sentences[0] ?? ''}</p>`}
+${(results && diagnosisLead(results)) ?? markup`<p class="lead">${account.sentences[0] ?? ''}</p>`}${results && adviceOfRun(results).map((text) => markup`<p><b>Advice:</b> ${text}</p>`)}
 <dl class="account">
 <dt>Anomaly</dt><dd>${hasKey && markup`key <b>${anomaly.key}</b>: `}${kind}${
     others === 0

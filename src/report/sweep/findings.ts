@@ -128,13 +128,14 @@ export function diagnosisTexts({
 }
 
 export function findingFields(
-  finding: Pick<Finding, 'signature' | 'id' | 'alsoFits' | 'damage'>,
+  finding: Pick<Finding, 'signature' | 'id' | 'alsoFits' | 'advice' | 'damage'>,
   gate?: AppliedGate,
 ): readonly Field[] {
-  const { alsoFits, damage } = finding;
+  const { alsoFits, advice, damage } = finding;
   const gated = gate?.findings.find((each) => idOf(each) === idOf(finding));
   const acceptance = gated && acceptanceText(gated);
   const fields: Field[] = [['Id', [idOf(finding)]]];
+  if (advice) fields.unshift(['Advice', advice]);
   if (alsoFits) fields.push(['Also fits', [alsoFits.join(', ')]]);
   if (acceptance) fields.push(['Known', [acceptance]]);
   if (damage === undefined) return fields;

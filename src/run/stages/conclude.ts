@@ -201,6 +201,7 @@ function measurementsOf(run: PreparedRun, live: LiveRun | null): Measurements {
     ...(refusals.length === 0 ? {} : { refusals }),
     ...(run.crashes.length === 0 ? {} : { crashes: run.crashes }),
     ...(run.omittedNemeses.length === 0 ? {} : { omittedNemeses: run.omittedNemeses }),
+    ...(run.advice?.length ? { advice: run.advice } : {}),
     ...(explored && { explored }),
     ...(run.scenarios && { scenarios: run.scenarios.records }),
     nodes: run.statuses,

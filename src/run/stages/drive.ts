@@ -29,6 +29,7 @@ import { reportMissingFailover } from './missing-failover.ts';
 import { requireRole } from './missing-role.ts';
 import { readFromEachNode } from './node-reads.ts';
 import type { PreparedRun } from './prepare.ts';
+import { readSettings } from './read-settings.ts';
 import { awaitRecovery, awaitStart } from './readiness.ts';
 import { awaitLastRecovery, exemptionOf, watchRecovery } from './recover.ts';
 import { rehearse, reportGaps } from './rehearse.ts';
@@ -49,6 +50,7 @@ export async function drive(run: PreparedRun, live: LiveRun): Promise<void> {
     await requireRole(run, live);
     await awaitLeader(run, live);
   }
+  if (run.dependencies.system.advice !== undefined) await readSettings(run, live);
   live.monitor.hasStarted = true;
   live.clients.homes.excludeWitnesses(live.monitor.last);
   if (attempts !== null) await attempts.sample();

@@ -16,6 +16,7 @@ import type { NodeId } from '../../node/types.ts';
 import { nodeKindOf } from '../../registry/node-kind.ts';
 import type { FaultPlan } from '../../runtime/faults.ts';
 import type { Capabilities } from '../../runtime/types.ts';
+import type { LiveAdvice } from '../../system/advice.ts';
 import { nodeNames } from '../../system/node-names.ts';
 import { AssertionWatch } from '../assertions/watch.ts';
 import { createWork } from '../create-work.ts';
@@ -87,6 +88,7 @@ export interface PreparedRun {
   nodeReads?: CheckResult | null;
   finalReads?: Record<NodeId, NodeFinalReads>;
   nodeReadsNs?: number;
+  advice?: readonly LiveAdvice[];
   /** The last status of each node; set after the final phase. */
   statuses: RunResults['nodes'];
 }

@@ -58,7 +58,11 @@ export class SystemProxy {
     const { membership, afterStart, afterOutage, maintenance = [], faults = [] } = system;
     const status = hasStatus ? (['status'] as const) : [];
     return {
-      ...this.#withHooks(system, [], ['setup', 'metrics', 'wallClock', 'memberStatus', ...status]),
+      ...this.#withHooks(
+        system,
+        [],
+        ['setup', 'metrics', 'wallClock', 'memberStatus', 'advice', ...status],
+      ),
       openClient: (context) => this.#openClient(context),
       ...(system.explainStart && { explainStart: (failure) => this.#explainStart(failure) }),
       ...(membership && {

@@ -5,10 +5,10 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { readyClient } from '../../../src/clients/ready/ready-client.ts';
-import { clientSettings } from '../../../src/clients/ready/settings.ts';
 import { surveyNodes } from '../../../src/clients/ready/survey.ts';
 import { registryOf } from '../../../src/config/load-config.ts';
 import { readYamlConfig } from '../../../src/config/yaml/read-config.ts';
+import { serverNamed } from '../../../src/registry/servers.ts';
 import { loadSuite } from '../../../src/registry/suites.ts';
 import { projectWith } from '../../support/project-files.ts';
 
@@ -169,16 +169,12 @@ it.each([
   expect(() => definitionOf(client)).toThrow(text);
 });
 
-it.each(Object.entries(clientSettings))(
-  '%s has the choices of its suite',
-  async (name, settings) => {
-    const { options } = (await loadSuite(name)).config.systems[0];
-    for (const [name, choices] of Object.entries(settings).filter(([, choices]) => choices))
-      expect(options).toContainEqual(
-        expect.objectContaining({ name, choices, default: choices[0] }),
-      );
-  },
-);
+it.each(['etcd', 'postgresql', 'redis'])('%s has the choices of its suite', async (name) => {
+  const { settings } = serverNamed(name).client;
+  const { options } = (await loadSuite(name)).config.systems[0];
+  for (const [name, { choices }] of Object.entries(settings).filter(([, { choices }]) => choices))
+    expect(options).toContainEqual(expect.objectContaining({ name, choices, default: choices[0] }));
+});
 
 it('validates tls in TypeScript without showing a key', () => {
   const { message } = readyClient('redis', { tls: { key: Buffer.from('secret') } }).check();

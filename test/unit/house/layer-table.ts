@@ -82,6 +82,7 @@ export const layers: readonly Layer[] = [
       'node:http2',
       'node:https',
       'node:net',
+      'node:tls',
       'node:stream/consumers',
       'node:timers/promises',
     ],
@@ -433,6 +434,7 @@ export const layers: readonly Layer[] = [
       'src/faults/plan/schema.ts',
       'src/registry/named.ts',
       'src/registry/registry.ts',
+      'src/registry/servers.ts',
       'src/registry/suites.ts',
       'src/runtime/sim/nodejs/recognize/dockerfile.ts',
       'src/clients/',
@@ -475,6 +477,7 @@ export const layers: readonly Layer[] = [
       'src/history/',
       'src/node/errors.ts',
       'src/node/line-splitter.ts',
+      'src/registry/servers.ts',
       'src/registry/suites.ts',
       'src/runtime/calls/protocols/names.ts',
       'workloads/',
@@ -491,6 +494,13 @@ export const layers: readonly Layer[] = [
       'tough-cookie',
     ],
     builtins: 'all',
+  },
+  {
+    files: 'src/registry/servers.ts',
+    values: [...base, 'suites/'],
+    types: ['src/clients/ready/'],
+    packages: [],
+    builtins: [],
   },
   {
     files: 'src/node/',
@@ -842,6 +852,7 @@ export const layers: readonly Layer[] = [
   {
     files: 'src/report/html/',
     values: [
+      'src/run/findings.ts',
       ...base,
       'src/report/*',
       'src/faults/punctuality.ts',

@@ -1,0 +1,66 @@
+// The optional parts of a driver, as hooks that a system can have before the driver is loaded.
+
+import { HookError } from '../../base/errors.ts';
+import type { JsonObject } from '../../base/json.ts';
+import type { HookLinks, MaintenanceDefinition, OutageHook } from '../../config/definition.ts';
+import type { LiveAdvice } from '../../system/advice.ts';
+import type { Invariant } from '../../system/system.ts';
+import type { DriverAccess } from './driver-access.ts';
+import type { ServerDriver } from './server-driver.ts';
+
+type Hook<L, T> = (links: L, signal: AbortSignal) => Promise<T>;
+
+export interface DriverHooks {
+  readonly clock?: Hook<HookLinks, number>;
+  readonly maintenance?: readonly MaintenanceDefinition[];
+  readonly invariants?: readonly Invariant[];
+  readonly afterOutage?: OutageHook;
+  readonly advice?: Hook<HookLinks, readonly LiveAdvice[]>;
+}
+
+export function driverHooks(access: DriverAccess, settings: JsonObject): DriverHooks {
+  const {
+    tellsTime,
+    maintenance = {},
+    invariants,
+    needsOperator,
+    advice,
+  } = access.facts.client ?? {};
+  const hook =
+    <L extends HookLinks, T>(
+      name: string,
+      select: (
+        driver: ServerDriver,
+      ) => ((links: L, signal: AbortSignal) => Promise<T> | T) | undefined,
+    ): Hook<L, T> =>
+    async (links, signal) => {
+      const selected = select(await access.load());
+      if (selected !== undefined) return selected(access.adapt(links), signal);
+      const message = `the driver of ${access.facts.name} lacks ${name}`;
+      throw new HookError({ message, hint: 'add that function, or remove it from the facts' });
+    };
+  return {
+    ...(tellsTime && { clock: hook('clock', (driver) => driver.clock) }),
+    ...(needsOperator?.(settings) && {
+      afterOutage: hook('afterOutage', (driver) => driver.afterOutage),
+    }),
+    ...(settings['maintenance'] === true && {
+      ...(invariants && { invariants }),
+      maintenance: Object.entries(maintenance).map(([name, { workloads }]) => ({
+        name,
+        ...(workloads && { workloads }),
+        run: hook(`maintenance.${name}`, (driver) => driver.maintenance?.[name]),
+      })),
+    }),
+    ...(advice && {
+      async advice(cluster, signal) {
+        const values = await hook('advice', (driver) => driver.advice)(cluster, signal);
+        return Object.entries(advice).flatMap(([id, each]) =>
+          values[id]
+            ? { ...each, id, text: each.text.replaceAll('{value}', () => String(values[id])) }
+            : [],
+        );
+      },
+    }),
+  };
+}

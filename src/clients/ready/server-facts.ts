@@ -1,0 +1,105 @@
+// What Ordeal knows about a server without connecting to it: data and pure functions.
+
+import type { JsonObject } from '../../base/json.ts';
+import type { Links } from '../../config/definition.ts';
+import type { Advice } from '../../system/advice.ts';
+import type { Invariant } from '../../system/system.ts';
+import type { ServiceFacts, ServiceView } from './service-facts.ts';
+
+/** The facts of one server. The module that exports them must not load a driver. */
+export interface ServerFacts {
+  /** The name in `client:`, in lower case. */
+  readonly name: string;
+  /** The name in prose, such as `PostgreSQL`. */
+  readonly title: string;
+  /** The ports that clients use, by name, with the main one first. */
+  readonly ports: Readonly<Record<string, number>>;
+  /** The ports on which its nodes reach each other. */
+  readonly peers?: readonly number[];
+  /** How to recognise it in a Compose file. */
+  readonly services?: ServiceFacts;
+  readonly logs?: {
+    /** Matches a line that proves that a node installed a peer's state. Digits are replaced by `*`. */
+    readonly snapshotInstalled?: RegExp;
+    /** Matches a line that reports the death of a child process, and captures the signal's number. */
+    readonly childKilled?: RegExp;
+  };
+  /** Absent for a server without a driver. */
+  readonly client?: ClientFacts;
+}
+
+/** Metadata of a bundled database client, available without loading the client. */
+export interface ReadyClient {
+  /** The first is the default. */
+  readonly workloads: readonly string[];
+  readonly packages: readonly string[];
+  /** Option overrides for a deployment mode in which the client must behave differently. */
+  readonly options?: JsonObject;
+  /** The roles that nodes can report. */
+  readonly roles?: readonly string[];
+  /** Whether every deployment of this database replaces a lost leader. */
+  readonly failsOver?: true;
+  /** Whether the client can query a node's clock. */
+  readonly tellsTime?: boolean;
+}
+
+/** Describes a server's driver. */
+export interface ClientFacts extends ReadyClient {
+  /** Its settings, besides `user`, `password`, `port`, `tls` and `maintenance`. */
+  readonly settings?: Readonly<Record<string, ClientSetting>>;
+  /** The defaults of further options. With them, `readyClient` does not check a config's options. */
+  readonly otherOptions?: JsonObject;
+  /** Returns the problem of a combination of settings, or null. */
+  readonly checkSettings?: (settings: JsonObject) => { message: string; hint: string } | null;
+  /** The driver's maintenance commands, by name. They need the setting `maintenance: true`. */
+  readonly maintenance?: Readonly<
+    Record<string, { readonly summary: string; readonly workloads?: readonly string[] }>
+  >;
+  /** Checked against the driver's statuses. They also need `maintenance: true`. */
+  readonly invariants?: readonly Invariant[];
+  /** Whether the driver's `afterOutage` applies with these settings. */
+  readonly needsOperator?: (settings: JsonObject) => boolean;
+  /** The advice that the driver can select, by id. */
+  readonly advice?: Readonly<Record<string, Advice>>;
+  /** What `ordeal init` adds for these members of the main group. `all` are the project's services. */
+  readonly draft?: (members: readonly ServiceView[], all: readonly ServiceView[]) => ServerDraft;
+  /** The default of the system's `statusTimeoutMs`. */
+  readonly statusTimeoutMs?: number;
+  /** The name of the port, if a TLS connection to it starts with the handshake. */
+  readonly tlsPort?: string;
+  /** Chooses among a node's ports if none has the driver's name. Default: a usual one, or the first. */
+  readonly choosePort?: (names: readonly string[]) => string | undefined;
+  /** The accounts to try in turn if the config names no user. */
+  readonly logins?: {
+    readonly candidates: readonly JsonObject[];
+    readonly isRefusal: (error: unknown) => boolean;
+  };
+  /** Whether a node may refuse the login, because it serves no operations. */
+  readonly isLoginOptional?: (node: Links) => boolean;
+  /** Without a `tls` setting: the reason why the driver does not verify certificates, or null. */
+  readonly whyUnverified?: () => string | null;
+  /** Set if several primaries at the start are unrelated servers, of which clients use the first. */
+  readonly unrelatedPrimaries?: 'prefer-first' | 'only-first';
+}
+
+/** A setting of a client. Its value reaches the driver in `options`; from YAML, as a string. */
+export interface ClientSetting {
+  /** One line, in lower case. */
+  readonly summary: string;
+  readonly default?: string | number;
+  readonly choices?: readonly string[];
+  /** Whether it must be a whole number. */
+  readonly isCount?: boolean;
+  /** Whether its value is hidden in logs and reports. */
+  readonly isSecret?: boolean;
+}
+
+/** The parts of a config that depend on the server. */
+export interface ServerDraft {
+  /** Settings of the client. They must not contain a secret. */
+  readonly client?: JsonObject;
+  /** Fields of the system, such as its guarantee and its timeouts, each set with a comment. */
+  readonly fields?: readonly { readonly comment: string; readonly values: JsonObject }[];
+  /** Sentences to print, such as the settings that snapshot scenarios need. */
+  readonly notes?: readonly string[];
+}

@@ -1,0 +1,65 @@
+// Adds the maintenance, invariants, outage step and advice of a server's driver to a user's system.
+
+import { nodesWithClients } from '../clients/open-client.ts';
+import type { ReadyClientMaker } from '../clients/ready/ready-client.ts';
+import type { NodeId } from '../node/types.ts';
+import { usualNodes } from '../system/node-names.ts';
+import type { System } from '../system/system.ts';
+import { callHook } from './call-hook.ts';
+import { CLUSTER, isMember } from './groups/declared.ts';
+import { lifecycleOf } from './lifecycle.ts';
+import { maintenanceOf } from './maintenance.ts';
+import type { OwnSystem } from './own.ts';
+
+/** A command, an invariant or a step of the config replaces the driver's of the same name. */
+export function withDriverParts(system: System, own: OwnSystem): System {
+  const { definition } = own;
+  const { maintenance, invariants, afterOutage, advice } = clientOf(own);
+  const needsStep = afterOutage && !system.afterOutage && !('attach' in definition.node);
+  const commands = (): NonNullable<System['maintenance']> => {
+    const all = [...usualNodes(own.nodes), ...(own.spares ?? [])];
+    const nodes = dataServers(own, all);
+    return maintenanceOf(own, maintenance).map((each) =>
+      nodes.length < all.length ? { ...each, nodes } : each,
+    );
+  };
+  return {
+    ...system,
+    ...(maintenance && { maintenance: byName(commands(), system.maintenance) }),
+    ...(invariants && { invariants: byName(invariants, system.invariants) }),
+    ...(needsStep && lifecycleOf({ ...own, definition: { ...definition, afterOutage } })),
+    ...(advice && {
+      advice: async (access, signal) =>
+        callHook(own, { path: ['client'], access, signal }, (links) => {
+          const nodes = [
+            ...new Set([...nodesWithClients(own, links.nodes), ...dataServers(own, links.nodes)]),
+          ];
+          return advice({ ...links, nodes, home: nodes[0] ?? links.home }, signal);
+        }),
+    }),
+  };
+}
+
+function clientOf({ definition }: OwnSystem): Partial<ReadyClientMaker> {
+  return (definition.client ?? {}) as Partial<ReadyClientMaker>;
+}
+
+/** The nodes that run the client's server and hold its data. */
+function dataServers(own: OwnSystem, nodes: readonly NodeId[]): readonly NodeId[] {
+  const cluster = own.definition[CLUSTER];
+  if (cluster === undefined) return nodesWithClients(own, nodes);
+  const electors = cluster.groups.map(({ electedBy }) => electedBy);
+  const groups = cluster.groups.filter(
+    ({ name, database }) => database === clientOf(own).database && !electors.includes(name),
+  );
+  return nodes.filter((node) =>
+    groups.some((group) => isMember(cluster, group, node) && !group.witnesses?.includes(node)),
+  );
+}
+
+function byName<T extends { readonly name: string }>(
+  defaults: readonly T[],
+  own: readonly T[] = [],
+): readonly T[] {
+  return [...own, ...defaults.filter(({ name }) => own.every((each) => each.name !== name))];
+}

@@ -1,0 +1,41 @@
+// The servers that Ordeal knows. Their facts are always loaded, and a driver only when a run uses it.
+
+import { facts as etcd } from '../../suites/etcd/facts.ts';
+import { facts as mariadb } from '../../suites/mariadb/facts.ts';
+import { facts as mongodb } from '../../suites/mongodb/facts.ts';
+import { facts as nats } from '../../suites/nats/facts.ts';
+import { facts as postgresql } from '../../suites/postgresql/facts.ts';
+import { facts as rabbitmq } from '../../suites/rabbitmq/facts.ts';
+import { facts as redis } from '../../suites/redis/facts.ts';
+import { facts as zookeeper } from '../../suites/zookeeper/facts.ts';
+import { runsFromSources } from '../base/worker-thread.ts';
+import type { ServerDriver } from '../clients/ready/server-driver.ts';
+import type { ServerFacts } from '../clients/ready/server-facts.ts';
+
+/** By the name of their folder in `suites/`. */
+const byFolder: Readonly<Record<string, ServerFacts>> = {
+  etcd,
+  postgresql,
+  redis,
+  mongodb,
+  mariadb,
+  nats,
+  rabbitmq,
+  zookeeper,
+};
+
+export const servers: readonly ServerFacts[] = Object.values(byFolder);
+
+export function serverNamed(name: string | null | undefined): ServerFacts | undefined {
+  return servers.find((each) => each.name === name);
+}
+
+export function folderOfServer(facts: ServerFacts): string | undefined {
+  return Object.keys(byFolder).find((folder) => byFolder[folder] === facts);
+}
+
+export async function loadDriver(facts: ServerFacts): Promise<ServerDriver> {
+  const folder = folderOfServer(facts);
+  const path = runsFromSources ? `../../suites/${folder}/driver.ts` : `./driver-${folder}.mjs`;
+  return (await import(new URL(path, import.meta.url).href)).driver;
+}

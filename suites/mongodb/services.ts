@@ -1,0 +1,5 @@
+// Recognises MongoDB in a Compose file.
+
+import type { ServiceFacts } from 'ordeal';
+
+export const services: ServiceFacts = { images: /^(mongo|mongodb)$/ };

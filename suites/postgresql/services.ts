@@ -1,0 +1,5 @@
+// Recognises PostgreSQL in a Compose file.
+
+import type { ServiceFacts } from 'ordeal';
+
+export const services: ServiceFacts = { images: /^(postgres|postgresql)$/ };
