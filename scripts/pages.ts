@@ -13,6 +13,7 @@ import {
   trackRecordTables,
 } from './page-tables.ts';
 import { reasonTables } from './reason-tables.ts';
+import { clientTable, serverPages } from './server-tables.ts';
 import { workloadTables } from './workload-tables.ts';
 
 /**
@@ -21,6 +22,8 @@ import { workloadTables } from './workload-tables.ts';
  */
 export const generatedPages: ReadonlyMap<string, () => Texts> = new Map([
   ['docs/bundled.md', bundledTables],
+  ['docs/clients.md', clientTable],
+  ...serverPages,
   ['docs/commands.md', commandTables],
   ['docs/compose.md', composeTables],
   ['docs/configuration.md', configurationTables],

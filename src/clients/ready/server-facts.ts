@@ -19,7 +19,7 @@ export interface ServerFacts {
   /** How to recognise it in a Compose file. */
   readonly services?: ServiceFacts;
   readonly logs?: {
-    /** Matches a line that proves that a node installed a peer's state. Digits are replaced by `*`. */
+    /** Proves that a node installed a peer's state. It gets a message's first ten words, with `*` for values. */
     readonly snapshotInstalled?: RegExp;
     /** Matches a line that reports the death of a child process, and captures the signal's number. */
     readonly childKilled?: RegExp;

@@ -2,6 +2,7 @@
 
 import { INSTALL_MOMENT, splitEvent } from '../../faults/vocabulary/scenario.ts';
 import type { NodeId } from '../../node/types.ts';
+import { servers } from '../../registry/servers.ts';
 
 /** A sign of any snapshot. It only decides how long a scenario waits. */
 const SNAPSHOT = /snap|compact|checkpoint|full resync|^file rename /i;
@@ -75,7 +76,9 @@ export class SnapshotWatch {
   #proves(node: NodeId, event: string): boolean {
     if (this.isDeclared) return event === `moment ${INSTALL_MOMENT}`;
     if (splitEvent(event)[0] !== 'logs' || NO_INSTALL.test(event)) return false;
-    if (FROM_PEER.test(event)) return true;
+    const [, message] = splitEvent(event);
+    if (FROM_PEER.test(event) || servers.some(({ logs }) => logs?.snapshotInstalled?.test(message)))
+      return true;
     return INSTALL.test(event) && !this.#routine.has(event) && !this.#restarted.has(node);
   }
 }

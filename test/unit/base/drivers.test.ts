@@ -3,6 +3,7 @@
 import { expect, it } from 'vitest';
 import { DRIVERS, installerIn, requireDrivers } from '../../../src/base/drivers.ts';
 import { registryOf } from '../../../src/config/load-config.ts';
+import { servers } from '../../../src/registry/servers.ts';
 import { readSource } from '../../support/imports.ts';
 import { projectWith } from '../../support/project-files.ts';
 
@@ -16,7 +17,14 @@ function checkWith(manifest, drivers = ['ioredis']) {
 
 it('declares each driver as an optional peer of any version, and documents its limit', () => {
   const { peerDependencies, peerDependenciesMeta } = JSON.parse(readSource('package.json'));
-  expect(Object.keys(peerDependencies)).toEqual(Object.keys(DRIVERS));
+  expect(Object.keys(peerDependencies)).toEqual(
+    [
+      ...new Set([
+        ...Object.keys(DRIVERS),
+        ...servers.flatMap(({ client }) => client?.packages ?? []),
+      ]),
+    ].sort(),
+  );
   for (const [name, limits] of Object.entries(DRIVERS)) {
     expect([peerDependencies[name], peerDependenciesMeta[name]]).toEqual(['*', { optional: true }]);
     const row = new RegExp(`^\\| \`${name}\` .* ${limits?.oldest ?? 'any'} \\|$`, 'm');

@@ -22,6 +22,7 @@ const base = ['src/base/', 'src/system/', 'src/schema/', 'src/yaml/', 'src/verdi
 /** What there is, by name. Systems and workloads may be the user's own, so they are handed on. */
 const registries = [
   'src/registry/registry.ts',
+  'src/registry/servers.ts',
   'src/registry/open.ts',
   'src/registry/given-program.ts',
   'src/registry/node-kind.ts',
@@ -75,7 +76,7 @@ export const layers: readonly Layer[] = [
     types: [],
     packages: [
       ...['ordeal', 'amqplib', 'bullmq', 'ioredis', 'mongodb', 'mysql2', 'nats', 'pg', 'pg-boss'],
-      ...['ordeal/checkers', 'ordeal/generator', 'redis-semaphore'],
+      ...['ordeal/checkers', 'ordeal/generator', 'redis-semaphore', '@aws-sdk/client-s3'],
     ],
     builtins: [
       'node:http',
@@ -783,6 +784,7 @@ export const layers: readonly Layer[] = [
     files: 'src/report/',
     // The records of kinds of faults hold the words and colours of each.
     values: [
+      'src/run/findings.ts',
       'src/faults/vocabulary/scenario.ts',
       ...base,
       'checkers/index.ts',

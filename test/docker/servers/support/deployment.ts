@@ -46,11 +46,14 @@ export async function loadDeployment(name: string): Promise<Deployment> {
 }
 
 /** Copies a deployment into `folder`, and runs `init` there. Resolves to the system in its config. */
-export async function createProject(
-  name: string,
-  folder: string,
-  { env = {}, client, system }: Variant = {},
-) {
+export async function createProject(name: string, folder: string, variant: Variant = {}) {
+  copyDeployment(name, folder, variant);
+  const { exitCode, stderr } = await startOrdeal(['init'], {}, folder);
+  if (exitCode !== 0) throw new Error(stderr);
+  return editConfig(folder, variant);
+}
+
+export function copyDeployment(name: string, folder: string, { env = {} }: Variant): void {
   cpSync(join(DEPLOYMENTS, name), folder, { recursive: true });
   writeFileSync(
     join(folder, '.env'),
@@ -59,8 +62,9 @@ export async function createProject(
       .join(''),
   );
   writeCertificates(folder);
-  const { exitCode, stderr } = await startOrdeal(['init'], {}, folder);
-  if (exitCode !== 0) throw new Error(stderr);
+}
+
+export function editConfig(folder: string, { client, system }: Variant) {
   const path = join(folder, 'ordeal.yaml');
   const config = parse(readFileSync(path, 'utf8'));
   const written = Object(Object.values(config.systems)[0]);
