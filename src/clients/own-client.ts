@@ -63,8 +63,16 @@ export class OwnClient implements Client {
     // They may be the methods of an object.
     const bound: Perform = perform.bind(functions);
     route.node = null;
+    const { onHome, isFinal } = invocation;
     const result = await this.#withDeadline(shape, (call) =>
-      this.#perform(bound, shape, invocation, invocation.onHome ? { ...call, onHome: true } : call),
+      this.#perform(
+        bound,
+        shape,
+        invocation,
+        (onHome ?? isFinal)
+          ? { ...call, ...(onHome && { onHome }), ...(isFinal && { isFinal }) }
+          : call,
+      ),
     );
     const completion = route.node === null ? result : { ...result, node: route.node };
     // What has no effect cannot take effect later either.

@@ -51,6 +51,8 @@ export interface InterpreterOptions {
   readonly nodeOf?: ((process: number) => string) | undefined;
   /** Sets `Invocation.onHome`. */
   readonly onHome?: boolean | undefined;
+  /** Sets `Invocation.isFinal`. */
+  readonly isFinal?: boolean;
   /** Replaces clients between operations after a membership change. */
   readonly renewal?: Pick<ClientRenewal, 'isNeeded' | 'isDue'>;
   /** Longest time from invoke to completion. */
@@ -206,9 +208,11 @@ class Interpreter {
       if (this.#busy.get(thread) !== op) return client.close();
       clients[thread] = client;
     }
-    const invocation: Invocation = this.#options.onHome
-      ? { ...invocationOf(op), onHome: true }
-      : invocationOf(op);
+    const { onHome, isFinal } = this.#options;
+    const invocation: Invocation =
+      onHome || isFinal
+        ? { ...invocationOf(op), ...(onHome && { onHome }), ...(isFinal && { isFinal }) }
+        : invocationOf(op);
     try {
       this.#finish(thread, op, await client.invoke(invocation));
     } catch (error) {

@@ -17,6 +17,8 @@ export interface Call {
    * read the copy on `home`, even if it lags.
    */
   readonly onHome?: true;
+  /** Set from the final reads on. A client can then afford a costlier read, such as of every object. */
+  readonly isFinal?: true;
 }
 
 /** Tells outcomes from values that look like them; the same in every copy of this module. */

@@ -33,6 +33,8 @@ export interface Invocation {
   readonly value?: Json;
   /** See `Call.onHome`. */
   readonly onHome?: true;
+  /** See `Call.isFinal`. */
+  readonly isFinal?: true;
 }
 
 /**

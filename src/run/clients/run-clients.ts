@@ -63,6 +63,8 @@ export class RunClients {
   readonly renewal: ClientRenewal;
   /** The timeout of an operation. The rehearsal changes it, also for clients that are open. */
   timeoutMs: number;
+  /** Whether the final reads have begun. */
+  isFinal = false;
   readonly #parts: RunClientsParts;
   readonly #threads: Threads;
   readonly #conduct: ClientConduct;
@@ -173,6 +175,7 @@ export class RunClients {
       },
       signal: end === undefined ? signal : AbortSignal.any([signal, end]),
       mayAbandon,
+      isFinal: this.isFinal,
       ...overrides,
     });
   }

@@ -38,6 +38,7 @@ export async function finalPhase(
     spec.script === null
       ? (work.probes?.observeFinally(lateEffects) ?? work.final())
       : script(spec.script.final);
+  clients.isFinal = true;
   phases.enter('final', 'final reads', clock);
   const start = recording.recorder.history.length;
   const { finalTimeoutMs = FINAL_TIMEOUT_MS } = work;

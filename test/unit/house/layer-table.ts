@@ -83,6 +83,7 @@ export const layers: readonly Layer[] = [
       'node:http2',
       'node:https',
       'node:net',
+      'node:crypto',
       'node:tls',
       'node:stream/consumers',
       'node:timers/promises',
