@@ -1,42 +1,53 @@
 // The driver of etcd, for the suite and for users' clusters.
 
-import { attempt, fail, ok, type ServerDriver } from 'ordeal';
-import { base64, post, put, valueIn } from './gateway.ts';
+import { type Answer, attempt, type Call, fail, ok, type ServerDriver } from 'ordeal';
+import { accessProblem, logIn, whyNotReady } from './access.ts';
+import { base64, type Pair, post, prefixed, put, rangeOf, valueIn } from './gateway.ts';
 import { appendTo } from './lists.ts';
+import { applicableAdvice } from './live-settings.ts';
 import { Locks } from './locks.ts';
+import { maintenance } from './maintenance.ts';
+import { membership } from './membership.ts';
 import { revisionsClient } from './revisions/client.ts';
 import { status } from './status.ts';
 import { watch } from './watches.ts';
 
 export const driver = {
   status,
-  // A status needs no login, so a read tests it.
-  async logIn(node, signal) {
-    await post(node, 'kv/range', { key: base64('ordeal-login'), serializable: true }, signal);
-    return null;
-  },
+  logIn,
+  whyNotReady,
+  accessProblem,
+  maintenance,
+  membership,
+  advice: applicableAdvice,
   client(links) {
     const serializable = links.options['reads'] === 'serializable';
     const isTrusting = links.options['locks'] === 'trusted';
     const leased = new Locks(links, { isRenewed: false });
     const locks = isTrusting ? new Locks(links, { isRenewed: true }) : leased;
+    const own = (key: string): string => prefixed(links, key);
+    // Only a failed connection proves that nothing was written.
+    const write = (key: string, value: unknown, { signal }: Call): Answer<void> =>
+      attempt(async () => {
+        await post(links, 'kv/put', put(own(key), value), signal);
+      });
+    const pairsIn = async (directory: string, { signal }: Call): Promise<Pair[]> => {
+      const request = { ...rangeOf(links, directory), serializable };
+      return [...((await post(links, 'kv/range', request, signal)).kvs ?? [])];
+    };
     return {
       register: {
         async read(key, { signal }) {
-          const request = { key: base64(key), serializable };
+          const request = { key: base64(own(key)), serializable };
           const { kvs } = await post(links, 'kv/range', request, signal);
           return kvs === undefined ? null : valueIn<number>(kvs[0]);
         },
-        // Where no connection came to be, nothing was written; after any other error nobody knows.
-        write: (key, value, { signal }) =>
-          attempt(async () => {
-            await post(links, 'kv/put', put(key, value), signal);
-          }),
+        write,
         cas: (key, [from, to], { signal }) =>
           attempt(async () => {
             const held = from === null ? { target: 'CREATE' } : { value: put(key, from).value };
-            const compare = [{ key: base64(key), target: 'VALUE', ...held }];
-            const success = [{ request_put: put(key, to) }];
+            const compare = [{ key: base64(own(key)), target: 'VALUE', ...held }];
+            const success = [{ request_put: put(own(key), to) }];
             const { succeeded } = await post(links, 'kv/txn', { compare, success }, signal);
             return succeeded ? ok() : fail('precondition');
           }),
@@ -52,33 +63,28 @@ export const driver = {
         write: (key, { token, value }, { signal }) =>
           attempt(async () => {
             const compare = isTrusting ? [] : [leased.stillHeld(token)];
-            const success = [{ request_put: put(`stores/${key}`, { token, value }) }];
+            const success = [{ request_put: put(own(`stores/${key}`), { token, value }) }];
             const { succeeded } = await post(links, 'kv/txn', { compare, success }, signal);
             return succeeded ? ok() : fail('not-held');
           }),
         async read(key, { signal }) {
-          const request = { key: base64(`stores/${key}`) };
+          const request = { key: base64(own(`stores/${key}`)) };
           const { kvs } = await post(links, 'kv/range', request, signal);
           return kvs === undefined ? null : valueIn<{ token: number; value: string }>(kvs[0]);
         },
       },
-      watch: {
-        write: (key, value, { signal }) =>
-          attempt(async () => {
-            await post(links, 'kv/put', put(key, value), signal);
-          }),
-        watch: (key, place, { signal }) => watch(links, key, place, signal),
-      },
+      watch: { write, watch: (key, place, { signal }) => watch(links, own(key), place, signal) },
       set: {
-        add: (set, element, { signal }) =>
-          attempt(async () => {
-            await post(links, 'kv/put', put(`sets/${set}/${element}`, element), signal);
-          }),
-        async read(set, { signal }) {
-          // '0' is the character after '/'.
-          const range = { key: base64(`sets/${set}/`), range_end: base64(`sets/${set}0`) };
-          const { kvs = [] } = await post(links, 'kv/range', { ...range, serializable }, signal);
-          return kvs.map((pair) => valueIn<number>(pair));
+        add: (set, element, call) => write(`sets/${set}/${element}`, element, call),
+        read: async (set, call) => (await pairsIn(`sets/${set}`, call)).map(valueIn<number>),
+      },
+      // Each element has its own key, so appends never conflict. Their revisions order them.
+      append: {
+        append: (key, element, call) => write(`${key}/${element}`, element, call),
+        async read(key, call) {
+          const pairs = await pairsIn(key, call);
+          pairs.sort((one, other) => Number(one.mod_revision) - Number(other.mod_revision));
+          return pairs.length === 0 ? null : pairs.map(valueIn<number>);
         },
       },
       revisions: revisionsClient(links),
@@ -86,5 +92,13 @@ export const driver = {
     };
   },
 } satisfies ServerDriver<
-  'register' | 'list-append' | 'lock' | 'lease' | 'fenced-register' | 'watch' | 'set' | 'revisions'
+  | 'register'
+  | 'list-append'
+  | 'lock'
+  | 'lease'
+  | 'fenced-register'
+  | 'watch'
+  | 'set'
+  | 'append'
+  | 'revisions'
 >;

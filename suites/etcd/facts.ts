@@ -1,6 +1,9 @@
 // The facts of etcd. This module loads no driver.
 
 import type { ServerFacts } from 'ordeal';
+import { advice } from './advice.ts';
+import { draft } from './draft.ts';
+import { equalHashes } from './equal-hashes.ts';
 import { services } from './services.ts';
 
 export const facts: ServerFacts = {
@@ -9,16 +12,36 @@ export const facts: ServerFacts = {
   ports: { client: 2379 },
   peers: [2380],
   services,
+  logs: { snapshotInstalled: /\b(applying|applied) incoming (Raft )?snapshot/ },
   client: {
+    // The driver also serves `append` and `revisions`, if the config lists them.
     workloads: ['register', 'list-append', 'lock', 'lease', 'fenced-register', 'watch', 'set'],
     packages: [],
-    // A compaction affects all of a user's keys.
-    options: { hashes: 'off', compaction: 'off' },
+    // Only the client's settings change these, and not a system's options of the same name.
+    options: { hashes: 'off', compaction: 'off', maintenance: false, prefix: '', members: 0 },
     otherOptions: { 'txn-reads': 'retained' },
     roles: ['leader', 'follower'],
     failsOver: true,
     tlsPort: 'client',
+    advice,
+    draft,
+    changesMembers: true,
+    invariants: [equalHashes],
+    maintenance: {
+      compact: {
+        summary: 'discards the history of all keys',
+        // Not `watch`, whose clients read the whole history of a key, or `revisions`, whose checker
+        // has to know every compaction.
+        workloads: ['register', 'list-append', 'lock', 'lease', 'fenced-register', 'set', 'append'],
+      },
+      defragment: { summary: "rewrites a member's database file" },
+    },
     settings: {
+      prefix: { summary: 'the start of every key that the client writes' },
+      members: {
+        summary: 'the number of members that must have joined at the start',
+        isCount: true,
+      },
       reads: {
         summary: 'how reads are served',
         default: 'linearizable',

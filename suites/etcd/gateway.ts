@@ -7,6 +7,16 @@ import { type GatewayRequest, type MemberLinks, send, textOf } from './transport
 
 export const base64 = (value: string | number) => Buffer.from(String(value)).toString('base64');
 
+/** Applies the setting `prefix`. */
+export const prefixed = ({ options }: MemberLinks, key: string): string =>
+  `${options?.['prefix'] ?? ''}${key}`;
+
+/** The keys below `directory`, which has no prefix yet. '0' is the character after '/'. */
+export function rangeOf(links: MemberLinks, directory: string): object {
+  const path = prefixed(links, directory);
+  return { key: base64(`${path}/`), range_end: base64(`${path}0`) };
+}
+
 /** A key as it is stored. */
 export interface Pair {
   readonly key: string;
@@ -24,7 +34,11 @@ export const put = (key: string, value: unknown) => ({
 
 /** What is used of etcd's answers: each has some of it. */
 export interface Reply {
-  readonly header: { readonly member_id: string; readonly revision: string };
+  readonly header: {
+    readonly cluster_id?: string;
+    readonly member_id: string;
+    readonly revision: string;
+  };
   readonly leader?: string;
   readonly version?: string;
   readonly kvs?: readonly [Pair, ...Pair[]];
@@ -43,6 +57,8 @@ export interface Reply {
 
 export interface Member {
   readonly ID: string;
+  readonly name?: string;
+  readonly clientURLs?: readonly string[];
   readonly peerURLs: readonly string[];
   readonly isLearner?: boolean;
 }

@@ -1,8 +1,8 @@
-// Compares the members' key-value stores by their hashes at one revision, as etcd's robustness tests
-// do. This finds a member that has diverged even if no client reads the keys that differ.
+// Reads the hash of a member's key-value store at one revision.
 
-import { connect } from 'node:http2';
-import type { Invariant, LookAtStatuses } from 'ordeal';
+import { connect, type IncomingHttpHeaders } from 'node:http2';
+import { isTokenRefusal, type Token, tokenFor } from './tokens.ts';
+import type { MemberLinks } from './transport.ts';
 
 /** Busy members are rarely at the same revision, so each hashes its latest multiple of this. */
 const REVISION_STEP = 50;
@@ -20,49 +20,33 @@ export type StoreHash = { readonly hashRevision: string; readonly hash: string }
  * also depends on the compaction and on etcd's version.
  */
 export async function storeHash(
-  url: string,
+  links: MemberLinks,
   current: number,
   signal: AbortSignal,
 ): Promise<StoreHash | null> {
   const revision = current - (current % REVISION_STEP);
   if (!(revision > 0)) return null;
-  const fields = await hashKv(url, revision, signal).catch(() => null);
+  const fields = await hashKv(links, revision, signal).catch(() => null);
   const hash = fields?.get(Tag.hash);
   const compacted = BigInt.asIntN(64, fields?.get(Tag.compactRevision) ?? 0n);
   if (hash === undefined || compacted > 0n) return null;
   return { hashRevision: String(revision), hash: String(hash) };
 }
 
-export const equalHashes: Invariant = {
-  name: 'equal-hashes',
-  promise: 'Members have the same key-value history up to any revision that they share.',
-  source: "etcd's robustness tests, client/kvhash.go",
-  ofStatuses: (): LookAtStatuses => (statuses) => {
-    const first = new Map<string, { readonly node: string; readonly hash: string }>();
-    for (const [node, status] of statuses) {
-      const { hashRevision, hash } = status?.details ?? {};
-      if (typeof hashRevision !== 'string' || typeof hash !== 'string') continue;
-      const other = first.get(hashRevision) ?? { node, hash };
-      first.set(hashRevision, other);
-      if (other.hash === hash) continue;
-      return {
-        summary: `${other.node} and ${node} have different key-value hashes at revision ${hashRevision}`,
-        nodes: [other.node, node],
-        values: { revision: hashRevision, [other.node]: other.hash, [node]: hash },
-      };
-    }
-    return null;
-  },
-};
-
 /** Uses gRPC, because the HTTP gateway of etcd 3.4 has the same path for Hash and HashKV. */
-async function hashKv(
-  url: string,
+export async function hashKv(
+  links: MemberLinks,
   revision: number,
   signal: AbortSignal,
 ): Promise<ReadonlyMap<number, bigint>> {
+  signal.throwIfAborted();
+  // A login needs a quorum, and must not delay the status of a member without one.
+  const token = await new Promise<Token>((resolve, reject) => {
+    signal.addEventListener('abort', () => reject(signal.reason), { once: true });
+    tokenFor(links).then(resolve, reject);
+  });
   // The request reports the errors of its session.
-  const session = connect(url).on('error', () => undefined);
+  const session = connect(links.url('client'), { ...links.tls?.() }).on('error', () => undefined);
   try {
     const request = session.request(
       {
@@ -70,12 +54,22 @@ async function hashKv(
         ':path': '/etcdserverpb.Maintenance/HashKV',
         'content-type': 'application/grpc',
         te: 'trailers',
+        ...(token.value && { token: token.value }),
       },
       { signal },
     );
+    const headers: IncomingHttpHeaders = {};
+    for (const event of ['response', 'trailers'])
+      request.on(event, (more) => Object.assign(headers, more));
     const message = [Tag.revision, ...varint(revision)];
     request.end(Buffer.from([0, 0, 0, 0, message.length, ...message]));
     const response = Buffer.concat(await request.toArray());
+    const grpc = Number(headers['grpc-status']);
+    if (grpc > 0) {
+      const error = Object.assign(new Error(String(headers['grpc-message'])), { grpc });
+      if (isTokenRefusal(error)) token.discard();
+      throw error;
+    }
     const isWhole = response.readUInt32BE(1) === response.length - PREFIX_BYTES;
     return isWhole ? integerFields(response.subarray(PREFIX_BYTES)) : new Map();
   } finally {

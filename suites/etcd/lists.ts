@@ -2,7 +2,7 @@
 // reads all, and a second appends on condition that nothing has changed since.
 
 import { type Append, fail, ok, type Read } from 'ordeal';
-import { base64, post, put, valueIn } from './gateway.ts';
+import { base64, post, prefixed, put, valueIn } from './gateway.ts';
 import type { MemberLinks } from './transport.ts';
 
 export async function appendTo(
@@ -11,7 +11,7 @@ export async function appendTo(
   signal: AbortSignal,
 ) {
   const keys = [...new Set(operations.map(([, key]) => key))];
-  const reads = keys.map((key) => ({ request_range: { key: base64(key) } }));
+  const reads = keys.map((key) => ({ request_range: { key: base64(prefixed(links, key)) } }));
   const { responses = [] } = await post(links, 'kv/txn', { success: reads }, signal);
   const found = responses.map(({ response_range }) => response_range?.kvs?.[0]);
   const lists = new Map(
@@ -22,9 +22,11 @@ export async function appendTo(
   if (appended.size === 0) return ok(done);
   const compare = keys.map((key, place) => {
     const mod_revision = found[place]?.mod_revision ?? 0;
-    return { key: base64(key), target: 'MOD', mod_revision };
+    return { key: base64(prefixed(links, key)), target: 'MOD', mod_revision };
   });
-  const success = [...appended].map((key) => ({ request_put: put(key, lists.get(key)) }));
+  const success = [...appended].map((key) => ({
+    request_put: put(prefixed(links, key), lists.get(key)),
+  }));
   const { succeeded } = await post(links, 'kv/txn', { compare, success }, signal);
   return succeeded ? ok(done) : fail('conflict');
 }

@@ -2,7 +2,7 @@
 // lease of that key lasts.
 
 import { attempt, type Call, fail, info, type LockOwner, type LockRequest, ok } from 'ordeal';
-import { base64, NOT_FOUND, post } from './gateway.ts';
+import { base64, NOT_FOUND, post, prefixed, rangeOf } from './gateway.ts';
 import type { MemberLinks } from './transport.ts';
 
 /** The shortest that etcd grants with its usual timeouts. */
@@ -36,13 +36,13 @@ export class Locks {
   acquire(name: string, { owner, wait }: LockRequest, { signal }: Call) {
     return attempt(async () => {
       if (!wait) {
-        const range = { key: base64(`${name}/`), range_end: base64(`${name}0`), limit: 1 };
+        const range = { ...rangeOf(this.#links, name), limit: 1 };
         const { kvs } = await post(this.#links, 'kv/range', range, signal);
         if (kvs !== undefined) return fail('held');
       }
       const { ID: lease = '' } = await post(this.#links, 'lease/grant', { TTL: LEASE_S }, signal);
       if (this.#isRenewed) this.#renew(lease);
-      const request = { name: base64(name), lease };
+      const request = { name: base64(prefixed(this.#links, name)), lease };
       const { key = '', header } = await post(this.#links, 'lock/lock', request, signal);
       // Who has it later has it at a later revision.
       this.#held = { owner, lease, key, token: Number(header.revision) };

@@ -3,9 +3,7 @@
 // have been connected for 5 s, which generated faults rarely allow.
 
 import type { HookLinks, MembershipDefinition, NodeId } from 'ordeal';
-import { base64, type Member, post } from './gateway.ts';
-
-export const peerUrl = (host: string): string => `http://${host}:2380`;
+import { base64, type Member, post, prefixed } from './gateway.ts';
 
 export const membership: MembershipDefinition = {
   async members(links, signal) {
@@ -16,7 +14,10 @@ export const membership: MembershipDefinition = {
     };
   },
   async add(links, node, signal) {
-    const learner = { peerURLs: [peerUrl(links.host(node))], isLearner: true };
+    // The new member gets the scheme, the port and the kind of address that this one has.
+    const url = new URL((await listMembers(links, signal)).get(links.home)?.peerURLs[0] ?? '');
+    url.hostname = url.hostname === links.home ? node : links.host(node);
+    const learner = { peerURLs: [url.origin], isLearner: true };
     await post(links, 'cluster/member/add', learner, signal);
   },
   promote: (links, node, signal) => change('promote', links, node, signal),
@@ -39,14 +40,17 @@ async function listMembers(
   signal: AbortSignal,
 ): Promise<ReadonlyMap<NodeId, Member>> {
   // etcd 3.4 lists members from local state. After a linearizable read, that state is current.
-  await post(links, 'kv/range', { key: base64('members') }, signal);
+  await post(links, 'kv/range', { key: base64(prefixed(links, 'ordeal-members')) }, signal);
   const { members = [] } = await post(links, 'cluster/member/list', {}, signal);
   return new Map(members.map((member) => [nodeOf(member, links), member]));
 }
 
 /** A member has no name until it has started, so its address identifies it. */
-function nodeOf({ peerURLs }: Member, { allNodes, host }: HookLinks): NodeId {
-  const node = allNodes.find((each) => peerURLs.includes(peerUrl(host(each))));
+function nodeOf({ name, peerURLs }: Member, { allNodes, host }: HookLinks): NodeId {
+  const hosts = peerURLs.map((url) => new URL(url).hostname);
+  const node =
+    allNodes.find((each) => hosts.includes(each) || hosts.includes(host(each))) ??
+    allNodes.find((each) => each === name);
   if (node === undefined) throw new Error(`no node has the address ${peerURLs.join(', ')}`);
   return node;
 }

@@ -1,14 +1,16 @@
 // etcd, which clients reach over its HTTP gateway, without a client library.
 
-import { command, debian, defineConfig, defineSystem } from 'ordeal';
+import { command, debian, defineConfig, defineSystem, maintenanceCommands } from 'ordeal';
 import { driver } from './driver.ts';
 import { electionFlags, electionOptions } from './elections.ts';
+import { equalHashes } from './equal-hashes.ts';
+import { facts } from './facts.ts';
 import { findings } from './findings.ts';
-import { equalHashes } from './hashes.ts';
-import { maintenance } from './maintenance.ts';
-import { membership, peerUrl } from './membership.ts';
+import { membership } from './membership.ts';
 import { revisions } from './revisions/workload.ts';
 import { status } from './status.ts';
+
+const peerUrl = (host: string): string => `http://${host}:2380`;
 
 const etcd = defineSystem({
   name: 'etcd',
@@ -115,7 +117,10 @@ const etcd = defineSystem({
   panics: { allow: ['nil pointer dereference \\(tx\\.go:'] },
   invariants: [equalHashes],
   membership,
-  maintenance,
+  maintenance: maintenanceCommands({ facts, driver }).map(({ workloads, ...command }) => ({
+    ...command,
+    ...(workloads && { workloads: workloads.filter((name) => name !== 'append') }),
+  })),
   // With fsync=off, a member would otherwise lose its identity, and could not serve at all.
   disks: { syncFirstStart: true },
   findings,

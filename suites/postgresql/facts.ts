@@ -1,6 +1,8 @@
 // The facts of PostgreSQL. This module loads no driver.
 
 import type { ServerFacts } from 'ordeal';
+import { advice } from './advice.ts';
+import { draft } from './draft.ts';
 import { services } from './services.ts';
 
 /** Without a `tls` setting, the `pg` driver takes its own from the environment. */
@@ -18,15 +20,37 @@ export const facts: ServerFacts = {
   title: 'PostgreSQL',
   ports: { postgresql: 5432 },
   services,
+  logs: {
+    // Patroni's and repmgr's reports of a base backup.
+    snapshotInstalled: /replica has been created using|standby clone .*complete/,
+    // In a statement that PostgreSQL logs, this text follows another label or a tab. The lookahead
+    // rejects other lines quickly.
+    childKilled:
+      /^(?=.* was terminated by signal )(?:[\d[<](?:(?!: {2})[^"'])*[\]>:\dA-Z] ?)?LOG: {2}(?:00000: )?[\w "-]+ \(PID \d+\) was terminated by signal (\d+): [\w /]+$/,
+  },
   client: {
     workloads: ['list-append', 'rw-register', 'set', 'register', 'append'],
     packages: ['pg'],
     roles: ['leader', 'follower'],
     tellsTime: true,
+    // Only the client's settings change these, and not a system's options of the same name.
+    options: { schema: '', standbys: 0 },
     otherOptions: {},
     unrelatedPrimaries: 'prefer-first',
+    advice,
+    draft,
+    maintenance: {
+      checkpoint: { summary: 'forces a checkpoint, or a restart point on a standby' },
+      vacuum: { summary: "vacuums Ordeal's tables" },
+      'switch-wal': { summary: 'starts a new segment of the write-ahead log' },
+    },
     settings: {
       database: { summary: 'the name of the database' },
+      schema: { summary: "the schema for Ordeal's tables, which is created if it is missing" },
+      standbys: {
+        summary: 'the number of standbys that must be streaming at the start',
+        isCount: true,
+      },
       isolation: {
         summary: 'the isolation level of transactions',
         default: 'serializable',

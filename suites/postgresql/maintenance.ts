@@ -1,36 +1,28 @@
 // The maintenance commands of PostgreSQL.
 
-import type { MaintenanceDefinition, MaintenanceHook } from 'ordeal';
-import type { Client } from 'pg';
-import { connect, roleOf } from './session.ts';
+import type { Links, MaintenanceHook } from 'ordeal';
+import { roleOf, withClient } from './session.ts';
+import { tablesOf } from './tables.ts';
 
-const TABLES = ['lists', 'registers', 'sets'];
-
-export const maintenance: readonly MaintenanceDefinition[] = [
-  {
-    name: 'checkpoint',
-    // PostgreSQL also tries again after a failed checkpoint, but only minutes later.
-    run: withClient((client) => client.query('CHECKPOINT').catch(() => client.query('CHECKPOINT'))),
-  },
-  { name: 'vacuum', run: onPrimary(TABLES.map((table) => `VACUUM ${table}`)) },
-  { name: 'switch-wal', run: onPrimary(['SELECT pg_switch_wal()']) },
-];
+export const maintenance: Readonly<Record<string, MaintenanceHook>> = {
+  // PostgreSQL also tries again after a failed checkpoint, but only minutes later.
+  checkpoint: (node, signal) =>
+    withClient(node, signal, async (client) => {
+      await client.query('CHECKPOINT').catch(() => client.query('CHECKPOINT'));
+    }),
+  vacuum: (node, signal) =>
+    ifPrimary(
+      node,
+      signal,
+      Object.values(tablesOf(node)).map((table) => `VACUUM ${table}`),
+    ),
+  'switch-wal': (node, signal) => ifPrimary(node, signal, ['SELECT pg_switch_wal()']),
+};
 
 /** A standby refuses these statements. */
-function onPrimary(statements: readonly string[]): MaintenanceHook {
-  return withClient(async (client) => {
+function ifPrimary(node: Links, signal: AbortSignal, statements: readonly string[]): Promise<void> {
+  return withClient(node, signal, async (client) => {
     if ((await roleOf(client)) !== 'primary') return;
     for (const statement of statements) await client.query(statement);
   });
-}
-
-function withClient(work: (client: Client) => Promise<unknown>): MaintenanceHook {
-  return async (node) => {
-    const client = await connect(node);
-    try {
-      await work(client);
-    } finally {
-      await client.end();
-    }
-  };
 }

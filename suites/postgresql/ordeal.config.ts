@@ -1,17 +1,17 @@
 // PostgreSQL: a primary, whose transactions are as isolated as they ask to be, and as many standbys
 // as there are further nodes.
 
-import { defineConfig, defineNemesis, defineSystem } from 'ordeal';
+import { defineConfig, defineNemesis, defineSystem, maintenanceCommands } from 'ordeal';
 import { driver } from './driver.ts';
+import { facts } from './facts.ts';
 import { findings } from './findings.ts';
-import { maintenance } from './maintenance.ts';
 import { server, simulatedServer } from './server.ts';
 import { connect } from './session.ts';
 import { createTables } from './tables.ts';
 
 const LEVELS = ['serializable', 'repeatable-read', 'read-committed'] as const;
 
-/** Vanilla PostgreSQL leaves it to others to say when. */
+/** PostgreSQL itself never promotes a standby. */
 const promote = defineNemesis({
   name: 'promote',
   summary: 'promotes a standby',
@@ -45,8 +45,8 @@ const postgresql = defineSystem({
       ports: { sql: 5432, peers: 5432 },
     };
   },
-  async status(node) {
-    const status = await driver.status(node);
+  async status(node, signal) {
+    const status = await driver.status(node, signal);
     return { ...status, role: status.role === 'leader' ? 'primary' : 'standby' };
   },
   clock: driver.clock,
@@ -73,7 +73,7 @@ const postgresql = defineSystem({
     },
   ],
   nemeses: [promote],
-  maintenance,
+  maintenance: maintenanceCommands({ facts, driver }),
   findings,
   workloads: ['list-append', 'rw-register', 'set', 'register', 'append'],
   client: driver.client,

@@ -35,10 +35,44 @@ export async function connect(
     await client.connect();
   } catch (error) {
     // Without a password, the driver gives up but leaves the server waiting for one.
-    if (String(error).includes('SASL:')) void client.end().catch(() => undefined);
+    if (String(error).includes('SASL:')) disconnect(client);
     throw error;
   }
   return client;
+}
+
+/** Runs `work` on a new connection, which `signal` closes. */
+export async function withClient<T>(
+  links: Links,
+  signal: AbortSignal,
+  work: (client: Client) => Promise<T>,
+  node?: NodeId,
+): Promise<T> {
+  const client = await connect(links, node);
+  return closing(
+    () => disconnect(client),
+    signal,
+    () => work(client),
+  );
+}
+
+async function closing<T>(
+  close: () => void,
+  signal: AbortSignal,
+  work: () => Promise<T>,
+): Promise<T> {
+  signal.addEventListener('abort', close);
+  try {
+    return await work();
+  } finally {
+    signal.removeEventListener('abort', close);
+    close();
+  }
+}
+
+/** Does not wait, because a paused server never closes its side. */
+function disconnect(client: Client | null): void {
+  void client?.end().catch(() => undefined);
 }
 
 export async function roleOf(client: Client): Promise<Role> {
@@ -63,6 +97,9 @@ function isRefusal(error: unknown): boolean {
   return REFUSALS.test(code) && !AMBIGUOUS.includes(code) && !EXPIRED.test(message);
 }
 
+/** The errors of failed connections, after which no statement was sent. */
+const unsent = new WeakSet<object>();
+
 /** Connects to a node with a role, or to the home node in any role, and reconnects after an error. */
 export class Session {
   readonly #links: Links;
@@ -77,16 +114,30 @@ export class Session {
     this.#role = role;
   }
 
-  /** One statement, over whose rows there is a `value`. */
+  /** Runs `work` in a new session, which `signal` closes. */
+  static onPrimary<T>(
+    links: Links,
+    signal: AbortSignal,
+    work: (primary: Session) => Promise<T>,
+  ): Promise<T> {
+    const primary = new Session(links, 'primary');
+    return closing(
+      () => primary.close(),
+      signal,
+      () => work(primary),
+    );
+  }
+
+  /** Runs a statement that returns the column `value`. */
   async query<Value>(text: string, values: readonly unknown[]) {
     return (await this.#ask(text, values)).rows as readonly { readonly value: Value }[];
   }
 
-  /** One statement that changes a row; `fail` where there is none to be changed. */
+  /** Runs a statement that changes a row. The result is `fail` if no row matches. */
   change(text: string, values: readonly unknown[]) {
     return attempt(
       async () => ((await this.#ask(text, values)).rowCount === 0 ? fail('precondition') : ok()),
-      { definite: isRefusal },
+      { definite: (error) => unsent.has(Object(error)) || isRefusal(error) },
     );
   }
 
@@ -117,9 +168,9 @@ export class Session {
       await this.#ask('COMMIT');
       return ok(done);
     } catch (error) {
-      // Until it is asked to commit, a transaction that breaks off has certainly done nothing.
+      // A transaction that ends before its COMMIT has had no effect.
       if (isCommitting && !isRefusal(error)) throw error;
-      if (isRefusal(error)) await this.#ask('ROLLBACK');
+      if (isRefusal(error)) await this.#ask('ROLLBACK').catch(() => this.#drop());
       const { code = 'disconnected', message } = error as Error & { readonly code?: string };
       return fail(code, message);
     }
@@ -131,13 +182,16 @@ export class Session {
   }
 
   #drop(): void {
-    void this.#connected?.end().catch(() => undefined);
+    disconnect(this.#connected);
     this.#connected = null;
   }
 
   async #ask(text: string, values: readonly unknown[] = []): Promise<QueryResult> {
     try {
-      this.#connected ??= await this.#find();
+      this.#connected ??= await this.#find().catch((error: unknown) => {
+        unsent.add(Object(error));
+        throw error;
+      });
       if (this.#isClosed) throw new Error('the time was up before there was a connection');
       this.#links.routedTo?.(this.#node);
       return await this.#connected.query(text, [...values]);
@@ -153,14 +207,15 @@ export class Session {
     const { home, nodes } = this.#links;
     let reason: unknown = Object.assign(new Error(`no ${this.#role}`), { code: 'ECONNREFUSED' });
     for (const node of new Set([home, ...nodes])) {
+      let client: Client | null = null;
       try {
         this.#node = node;
-        const client = await connect(this.#links, node);
+        client = await connect(this.#links, node);
         if ((await roleOf(client)) === this.#role) return client;
-        await client.end();
       } catch (error) {
         reason = error;
       }
+      disconnect(client);
     }
     throw reason;
   }

@@ -5,17 +5,22 @@ import type { Links, NodeId } from 'ordeal';
 import type { Client } from 'pg';
 import { connect, Session } from './session.ts';
 
-const TABLES = [
-  'lists (key text PRIMARY KEY, value int[] NOT NULL)',
-  'registers (key text PRIMARY KEY, value int NOT NULL)',
-  'sets (key text, value int, PRIMARY KEY (key, value))',
-];
-
 /** Patroni creates a replication slot within 10 s, and a standby reconnects every 5 s. */
 const REPLICATION_MS = 20_000;
 const POLL_MS = 200;
 /** The server is starting, or has not yet received the database or the role. */
 const NOT_YET = /^(57P03|3D000|28...)$/;
+
+/** The names are qualified, because a pooler may not keep a session's `search_path`. */
+export function tablesOf(links: Links): Readonly<Record<'lists' | 'registers' | 'sets', string>> {
+  const schema = quotedSchema(links);
+  const prefix = schema === null ? '' : `${schema}.`;
+  return { lists: `${prefix}lists`, registers: `${prefix}registers`, sets: `${prefix}sets` };
+}
+
+function quotedSchema({ options: { schema } }: Links): string | null {
+  return schema ? `"${String(schema).replaceAll('"', '""')}"` : null;
+}
 
 /**
  * A standby accepts connections before it replicates. If it were promoted without the tables, every
@@ -23,9 +28,16 @@ const NOT_YET = /^(57P03|3D000|28...)$/;
  * behind at the limit may be delayed on purpose, so the run starts anyway.
  */
 export async function createTables(cluster: Links, signal: AbortSignal): Promise<void> {
-  const primary = new Session(cluster, 'primary');
-  for (const table of TABLES) await primary.query(`CREATE TABLE IF NOT EXISTS ${table}`, []);
-  primary.close();
+  const { lists, registers, sets } = tablesOf(cluster);
+  const tables = [
+    `${lists} (key text PRIMARY KEY, value int[] NOT NULL)`,
+    `${registers} (key text PRIMARY KEY, value int NOT NULL)`,
+    `${sets} (key text, value int, PRIMARY KEY (key, value))`,
+  ];
+  await Session.onPrimary(cluster, signal, async (primary) => {
+    await createSchema(primary, quotedSchema(cluster));
+    for (const table of tables) await primary.query(`CREATE TABLE IF NOT EXISTS ${table}`, []);
+  });
   if (cluster.nodes.length === 1) return;
   const end = performance.now() + REPLICATION_MS;
   await Promise.all(
@@ -37,12 +49,20 @@ export async function createTables(cluster: Links, signal: AbortSignal): Promise
   );
 }
 
+/** `IF NOT EXISTS` would need the right to create a schema even if it exists. */
+async function createSchema(primary: Session, schema: string | null): Promise<void> {
+  if (schema === null) return;
+  const [found] = await primary.query('SELECT to_regnamespace($1) AS value', [schema]);
+  if (!found?.value) await primary.query(`CREATE SCHEMA ${schema}`, []);
+}
+
 async function isStandbyWithoutTables(cluster: Links, node: NodeId): Promise<boolean> {
   let client: Client | undefined;
   try {
     client = await connect(cluster, node);
+    const sets = client.escapeLiteral(tablesOf(cluster).sets);
     const { rows } = await client.query(
-      "SELECT pg_is_in_recovery() AND to_regclass('sets') IS NULL AS behind",
+      `SELECT pg_is_in_recovery() AND to_regclass(${sets}) IS NULL AS behind`,
     );
     return rows[0].behind;
   } catch (error) {

@@ -5,11 +5,13 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { createInterface } from 'node:readline';
 import { expect, it, onTestFinished } from 'vitest';
+import { equalHashes } from '../../suites/etcd/equal-hashes.ts';
 import { post, put } from '../../suites/etcd/gateway.ts';
-import { equalHashes, storeHash } from '../../suites/etcd/hashes.ts';
+import { storeHash } from '../../suites/etcd/hashes.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const { signal } = new AbortController();
+const linksTo = (url: string) => ({ url: () => url });
 
 async function unusedUrl(): Promise<string> {
   const server = createServer().listen(0, '127.0.0.1');
@@ -46,7 +48,7 @@ async function write(url: string, times: number, value = 0): Promise<void> {
 
 async function statusOf(url: string) {
   const { header } = await post({ url: () => url }, 'maintenance/status', {});
-  const hash = await storeHash(url, Number(header.revision), signal);
+  const hash = await storeHash(linksTo(url), Number(header.revision), signal);
   return { role: 'follower', leader: null, details: { ...hash } };
 }
 
@@ -74,12 +76,12 @@ it('reports one differing write, but not lag or compaction', async () => {
 });
 
 it('has no hash of a member that is down or does not answer', async () => {
-  expect(await storeHash(await unusedUrl(), 50, signal)).toBeNull();
+  expect(await storeHash(linksTo(await unusedUrl()), 50, signal)).toBeNull();
   const deadline = new AbortController();
   const silent = createServer((socket) => socket.on('data', () => deadline.abort()));
   await once(silent.listen(0, '127.0.0.1'), 'listening');
   onTestFinished(() => void silent.close());
   const url = `http://127.0.0.1:${(silent.address() as AddressInfo).port}`;
-  expect(await storeHash(url, 50, deadline.signal)).toBeNull();
-  expect(await storeHash(url, 50, AbortSignal.abort())).toBeNull();
+  expect(await storeHash(linksTo(url), 50, deadline.signal)).toBeNull();
+  expect(await storeHash(linksTo(url), 50, AbortSignal.abort())).toBeNull();
 });

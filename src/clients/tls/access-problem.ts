@@ -1,4 +1,5 @@
-// Recognises the certificate and login errors of drivers, which waiting does not fix.
+// Recognises the certificate and login errors of drivers, which waiting does not fix. The
+// servers' wordings here also serve database steps. Any others are in a driver's `accessProblem`.
 
 import { messageOf } from '../../base/errors.ts';
 
@@ -69,38 +70,6 @@ const PROBLEMS: readonly (readonly [RegExp, AccessProblem])[] = [
     { ...CLIENT_WITHOUT_TLS, message: "the system's http.tls does not apply to this client" },
   ],
   [
-    /CommonName of client sending a request against gateway/,
-    {
-      kind: 'tls',
-      message: "etcd's HTTP gateway refuses a client certificate with a common name",
-      hint: 'use a certificate without a CN, and log in with user and password',
-    },
-  ],
-  [
-    /remote error: tls: bad certificate/,
-    {
-      kind: 'tls',
-      message: "etcd's HTTP gateway cannot connect to its own member",
-      hint: "with --client-cert-auth, the server's certificate must also be valid for clientAuth",
-    },
-  ],
-  [
-    /etcdserver: permission denied/,
-    {
-      kind: 'login',
-      message: 'the server refused access to the keys',
-      hint: 'set user and password to an account that may read and write them (docs/tls.md)',
-    },
-  ],
-  [
-    /^42501 permission denied for schema/,
-    {
-      kind: 'login',
-      message: 'the user may not create tables',
-      hint: "set the client's database to one that its user owns",
-    },
-  ],
-  [
     /^28000 .*(no encryption|SSL off)/,
     {
       kind: 'login',
@@ -109,7 +78,7 @@ const PROBLEMS: readonly (readonly [RegExp, AccessProblem])[] = [
     },
   ],
   [
-    /^(28\w{3}|3D000|ER_(DB)?ACCESS_DENIED_ERROR) |^\S* (SASL:|WRONGPASS|NOAUTH|ERR invalid password)|[Aa]uthentication failed|user name is empty/,
+    /^(28\w{3}|3D000|ER_(DB)?ACCESS_DENIED_ERROR) |^\S* (SASL:|WRONGPASS|NOAUTH|ERR invalid password)|[Aa]uthentication failed/,
     {
       kind: 'login',
       message: 'the server refused the login',

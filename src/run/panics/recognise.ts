@@ -1,6 +1,7 @@
 // Recognises panics. Logs contain user data, so no single word makes one: it takes a fatal signal,
 // or a language runtime's whole report together with that runtime's exit code.
 
+import { servers } from '../../registry/servers.ts';
 import type { ProcessEnd } from '../../runtime/observation/process-output.ts';
 import { findException } from './exceptions.ts';
 import { natureOf, type PanicReport, withPosition } from './report.ts';
@@ -50,9 +51,7 @@ const UNDEFINED_BEHAVIOUR = /^\S+:\d+:\d+: runtime error: /;
 const SANITIZER_HEADER = /^(==\d+== ?)?(ERROR|WARNING): \w+Sanitizer: /;
 /** Not that of a leak, which begins with a number. */
 const SANITIZER_SUMMARY = /^SUMMARY: \w+Sanitizer: \D/;
-/** In a statement that PostgreSQL logs, this text follows another label or a tab. */
-const POSTGRES_CHILD =
-  /^(?:[\d[<](?:(?!: {2})[^"'])*[\]>:\dA-Z] ?)?LOG: {2}(?:00000: )?[\w "-]+ \(PID \d+\) was terminated by signal (\d+): [\w /]+$/;
+const CHILD_KILLED = servers.flatMap(({ logs }) => logs?.childKilled ?? []);
 
 export function fatalSignalOf({ code, signal }: ProcessEnd): string | undefined {
   if (code !== null) return FATAL_SIGNALS.get(code - SIGNAL_BASE);
@@ -92,10 +91,10 @@ export function findPanicAtEnd(
 
 /** Whether a line may complete the report of a panic that the node's main process survives. */
 export function mayEndReport(line: string): boolean {
-  return SANITIZER_SUMMARY.test(line) || line.includes('was terminated by signal');
+  return SANITIZER_SUMMARY.test(line) || childSignalIn(line) !== undefined;
 }
 
-/** The panic that the last line completes: that of a sanitizer, or of a PostgreSQL backend. */
+/** The panic that the last line completes: that of a sanitizer, or of a server's child process. */
 export function findLoggedPanic(lines: readonly string[]): PanicReport | null {
   const last = lines.at(-1) ?? '';
   if (SANITIZER_SUMMARY.test(last)) {
@@ -104,10 +103,15 @@ export function findLoggedPanic(lines: readonly string[]): PanicReport | null {
     );
     return index < 0 ? null : { text: last.replace('SUMMARY: ', ''), index, nature: 'defect' };
   }
-  const signal = FATAL_SIGNALS.get(Number(POSTGRES_CHILD.exec(last)?.[1]));
+  const signal = childSignalIn(last);
   if (signal === undefined) return null;
   const report = findCrash(lines, signal, true, [/\bPANIC: {2}.*/], lines.length);
   return report.text === signal ? { ...report, text: last.replace(/^.*?LOG: +/, '') } : report;
+}
+
+function childSignalIn(line: string): string | undefined {
+  const pattern = CHILD_KILLED.find((each) => each.test(line));
+  return FATAL_SIGNALS.get(Number(pattern?.exec(line)?.[1]));
 }
 
 function findCrash(

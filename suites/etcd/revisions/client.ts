@@ -1,9 +1,9 @@
 // The client of the `revisions` workload.
 
 import { attempt, type Call, fail, type Outcome } from 'ordeal';
-import { base64, post, put } from '../gateway.ts';
+import { base64, post, prefixed, put, rangeOf } from '../gateway.ts';
 import type { MemberLinks } from '../transport.ts';
-import { changeOf, rangeOf } from './directory.ts';
+import { changeOf } from './directory.ts';
 import {
   COMPACTED,
   FUTURE,
@@ -45,7 +45,7 @@ export function revisionsClient(links: MemberLinks): RevisionsClient {
     },
     read: (directory, { at }, { signal }) =>
       withRefusals(async () => {
-        const request = { ...rangeOf(directory), revision: at, serializable };
+        const request = { ...rangeOf(links, directory), revision: at, serializable };
         const { header, kvs = [] } = await post(links, 'kv/range', request, signal);
         return { revision: Number(header.revision), snapshot: kvs.map((kv) => changeOf(kv)) };
       }),
@@ -67,21 +67,22 @@ async function write(
   { changes, at }: WriteRequest,
   signal: AbortSignal,
 ): Promise<WriteResult> {
+  const path = prefixed(links, directory);
   const entries = Object.entries(changes);
   const steps = [
-    { request_range: rangeOf(directory) },
+    { request_range: rangeOf(links, directory) },
     ...entries.map(([key, value]) =>
       value === null
-        ? { request_delete_range: { key: base64(`${directory}/${key}`) } }
-        : { request_put: put(`${directory}/${key}`, value) },
+        ? { request_delete_range: { key: base64(`${path}/${key}`) } }
+        : { request_put: put(`${path}/${key}`, value) },
     ),
   ];
   const request =
     at === undefined
       ? { success: steps }
       : {
-          compare: links.options?.['txn-reads'] === 'any' ? [] : isRetained(directory, at),
-          success: [...steps, { request_range: { ...rangeOf(directory), revision: at } }],
+          compare: links.options?.['txn-reads'] === 'any' ? [] : isRetained(path, at),
+          success: [...steps, { request_range: { ...rangeOf(links, directory), revision: at } }],
           failure: steps,
         };
   const { header, responses = [] } = await post(links, 'kv/txn', request, signal);

@@ -2,9 +2,9 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Call } from 'ordeal';
-import { post, stream } from '../gateway.ts';
+import { post, rangeOf, stream } from '../gateway.ts';
 import type { MemberLinks } from '../transport.ts';
-import { changeOf, rangeOf } from './directory.ts';
+import { changeOf } from './directory.ts';
 import type { RevisionRequest, WatchResponse, WatchResult } from './operations.ts';
 
 /** etcd sends past events every 100 ms, so a watch of this length also receives new ones. */
@@ -38,7 +38,7 @@ export async function finalWatch(
   call: Call,
 ): Promise<WatchResult> {
   // Both steps must end before the operation times out, which would discard the result.
-  await post(links, 'kv/range', rangeOf(directory), partOf(call, 1 / 3));
+  await post(links, 'kv/range', rangeOf(links, directory), partOf(call, 1 / 3));
   const signal = partOf(call, 1 / 2);
   const result = await watch(links, { at, directory, signal, isFinal: true }).catch(
     (): WatchResult => ({ from: at, responses: [], stalled: true }),
@@ -67,7 +67,7 @@ async function receive(
   { directory, at, signal, isFinal }: Watch,
   body: 'open' | 'complete',
 ): Promise<WatchResult> {
-  const request = { create_request: { ...rangeOf(directory), start_revision: at } };
+  const request = { create_request: { ...rangeOf(links, directory), start_revision: at } };
   const end = new AbortController();
   const limit = AbortSignal.any([signal, end.signal]);
   const responses: WatchResponse[] = [];

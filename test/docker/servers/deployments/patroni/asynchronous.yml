@@ -1,0 +1,3 @@
+bootstrap:
+  dcs:
+    synchronous_mode: false # the default

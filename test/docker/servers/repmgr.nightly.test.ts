@@ -1,0 +1,5 @@
+// The PostgreSQL client in a failover of repmgr.
+
+import { describeContract } from './support/contract.ts';
+
+await describeContract('repmgr', ['failover', 'synchronous-commit']);
