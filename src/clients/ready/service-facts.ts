@@ -1,20 +1,145 @@
 // How a server's facts recognise the services of a Compose file.
 
+type Services = readonly ServiceView[];
+
 /** A Compose service, as the facts of a server see it. */
 export interface ServiceView {
   readonly name: string;
   /** The image without registry, namespace and version; for a build, its base image. */
   readonly image: string;
+  /** The namespace of that image, such as `bitnami`; empty if it has none. */
+  readonly publisher: string;
   /** Its entry point and command. */
   readonly words: readonly string[];
+  /** The file name of the first word; empty if the image decides. */
+  readonly program: string;
   readonly env: Readonly<Record<string, string>>;
   readonly ports: readonly number[];
   readonly replicas: number;
+  /** The names under which other services reach it. */
+  readonly hosts: readonly string[];
+  /** Its command, and the scripts that the command runs. Its variables are expanded. */
+  readonly script: string;
+  /** Its mounted or copied config files and scripts, without comment lines, by container path. */
+  readonly files: Readonly<Record<string, string>>;
   /** Its command, a line for each variable, and the text of its mounted config files and scripts. */
   readonly settings: string;
+  /** The first of these variables that is not empty. `NAME_FILE` may lead to a secret. */
+  variable(...names: readonly string[]): string | undefined;
+  /** The value of the first of these flags in `script`, as in `flag('--port', '-p')`. */
+  flag(...names: readonly string[]): string | undefined;
 }
 
-/** The rules for the services of one server. */
+/** The rules for the services of one server. Each pattern matches a whole name, from `^` to `$`. */
 export interface ServiceFacts {
+  /** Its images. Ordeal adds the usual editions, such as `-server`, `-cluster` and `cp-`. */
   readonly images: RegExp;
+  /** The programs that run the server, in any image. */
+  readonly programs?: RegExp;
+  /** Variables that only the server reads, never its clients. */
+  readonly variables?: RegExp;
+  /** Its command-line tools and dashboards: programs and images. */
+  readonly tools?: RegExp;
+  /** Its own proxies: programs, images and service names. */
+  readonly proxies?: RegExp;
+  /** The usual ports of a proxy in front of it. Without them, clients use the members themselves. */
+  readonly proxyPorts?: readonly number[];
+  /** Ports that do not speak the clients' protocol, such as a console. `peers` need no mention. */
+  readonly otherPorts?: readonly number[];
+  /** Matches a setting of an application that keeps its data in this server. */
+  readonly usedBy?: RegExp;
+  /** Whether other servers use it for elections and metadata. */
+  readonly coordinates?: boolean;
+  /** Describes a service that one of the patterns has matched. Default: a data node. */
+  readonly describe?: (service: ServiceView) => ServicePart;
+  /** Describes the services of one variant and cluster. `all` includes the project's jobs. */
+  readonly group?: (members: Services, all: Services) => GroupTraits;
+  /** The driver's login. `user` is the config's choice. The first member with a password decides. */
+  readonly login?: (service: ServiceView, all: Services, user?: string) => ServiceLogin;
+  readonly defaults?: ServiceDefaults;
+}
+
+/** A sentinel holds no data, and elects the leader of other nodes. A witness votes in their group. */
+export type ServiceKind = 'data' | 'witness' | 'sentinel' | 'proxy' | 'tool';
+
+/** The part that one service plays. */
+export interface ServicePart {
+  /** Default: `proxy` or `tool` if those patterns match, and otherwise `data`. */
+  readonly kind?: ServiceKind | undefined;
+  /** Separates the groups of one server, such as `controller`. Default: the server's name. */
+  readonly variant?: string | undefined;
+  /** The name that it gives its group, such as that of a replica set. */
+  readonly cluster?: string | undefined;
+  /** Whether its settings show replication. Beside an application, a group needs such evidence. */
+  readonly isClustered?: boolean | undefined;
+  /** The clients' ports that its settings state, the main one first. Invalid values are skipped. */
+  readonly ports?: readonly (number | string | undefined)[] | undefined;
+  /** Its port if the settings state none; null if it serves no client. Default: the server's. */
+  readonly usualPort?: number | null | undefined;
+  /** Absolute paths. Each must exist in the image, or the server must be able to write to a new one. */
+  readonly dataDirectories?: readonly string[] | undefined;
+}
+
+/** What `ordeal init` writes for a group. */
+export interface GroupTraits {
+  /** Default: the variant. */
+  readonly name?: string | undefined;
+  /** The servers or variants that can elect its leader. */
+  readonly electedBy?: readonly string[] | undefined;
+  readonly topology?: 'leaderless' | undefined;
+  /** Undefined if the files do not show it. */
+  readonly automaticFailover?: boolean | undefined;
+  /** Default: all members. */
+  readonly voters?: Services | undefined;
+  /** Further witnesses, such as those that a job configures. */
+  readonly witnesses?: Services | undefined;
+  /** Whether it holds only metadata, so that another group is the main one. */
+  readonly isMetadata?: boolean | undefined;
+  /** False if the driver cannot request the status of its members. */
+  readonly hasStatus?: boolean | undefined;
+  /** Whether clients also connect to the group that elects its leader. */
+  readonly clientsUseElector?: boolean | undefined;
+}
+
+/** Settings of the client, such as `user`, `password` and `database`. They are never stored. */
+export type ServiceLogin = Readonly<Record<string, string | undefined>>;
+
+/**
+ * The rules for what a config omits. Existing configs depend on them, so they must not grow, and a
+ * new server needs none. Their views show only the Compose file: a build has no `image`.
+ */
+export interface ServiceDefaults {
+  /** The stock images. They get the server's ports, and their first start counts as synced. */
+  readonly images?: readonly string[];
+  /** Whether a service runs the server, whatever its image is. */
+  readonly runs?: (service: ServiceView) => boolean;
+  /** Whether a service may run the server, given that the config names its client. */
+  readonly mayRun?: (service: ServiceView) => boolean;
+  /** Whether a group of such services gets the driver's status. */
+  readonly hasStatus?: (service: ServiceView) => boolean;
+  readonly kind?: (service: ServiceView) => ServiceKind | undefined;
+  /** Among several stores, the highest rank gets the requests: 1 to 4. Default: 2, or 3 with a status. */
+  readonly rank?: (service: ServiceView) => number | undefined;
+  /** The ports of an image for which the file lists none. */
+  readonly ports?: (service: Pick<ServiceView, 'image' | 'words'>) => readonly number[] | undefined;
+  /** A command that names one of the `tools` and none of the `servers` is not a node. */
+  readonly words?: { readonly tools: readonly string[]; readonly servers: readonly string[] };
+  /** The nodes of a system that names only the client, if no service has a stock image. */
+  readonly isNode?: (service: ServiceView) => boolean;
+  /** When a system without groups gets the status of its client. Default: always. */
+  readonly status?: 'if-replicated' | 'if-replicated-or-required';
+  /** Replaces `automaticFailover` of `group`. `servers` includes those that elect the leader. */
+  readonly failover?: (servers: Services, all: Services) => boolean | undefined;
+  /** The rules for `sql`, `mongo` and `redis` steps. */
+  readonly steps?: {
+    /** Matches the start of an image's name. */
+    readonly images: RegExp;
+    /** Matches a variable that a server has, but not its proxy. */
+    readonly variables?: RegExp;
+    readonly login: (service: ServiceView, user?: string) => ServiceLogin;
+    /** Services with the same result are tried in turn, because any of them may be the primary. */
+    readonly cluster?: (service: ServiceView) => string | undefined;
+    /** The database that the other services use on this server. */
+    readonly database?: (service: ServiceView, all: Services) => string | undefined;
+  };
 }
