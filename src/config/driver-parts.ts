@@ -14,7 +14,7 @@ import type { OwnSystem } from './own.ts';
 /** A command, an invariant or a step of the config replaces the driver's of the same name. */
 export function withDriverParts(system: System, own: OwnSystem): System {
   const { definition } = own;
-  const { maintenance, invariants, afterOutage, advice } = clientOf(own);
+  const { maintenance, invariants, afterOutage, advice, singleKeyWorkloads } = clientOf(own);
   const needsStep = afterOutage && !system.afterOutage && !('attach' in definition.node);
   const commands = (): NonNullable<System['maintenance']> => {
     const all = [...usualNodes(own.nodes), ...(own.spares ?? [])];
@@ -25,6 +25,7 @@ export function withDriverParts(system: System, own: OwnSystem): System {
   };
   return {
     ...system,
+    ...(singleKeyWorkloads && { singleKeyWorkloads }),
     ...(maintenance && { maintenance: byName(commands(), system.maintenance) }),
     ...(invariants && { invariants: byName(invariants, system.invariants) }),
     ...(needsStep && lifecycleOf({ ...own, definition: { ...definition, afterOutage } })),

@@ -40,6 +40,13 @@ export interface PlannedRun {
   readonly open: readonly DrawnSetting[];
 }
 
+/** No run reaches this number of operations, so the key is never retired. */
+const SINGLE_KEY = { keys: 1, operationsPerKeyMax: 1_000_000_000 };
+
+function hasSingleKey({ system, workload }: Chosen): boolean {
+  return system.singleKeyWorkloads?.includes(workload.name) ?? false;
+}
+
 /** Throws a `UsageError` if the request needs another runtime. */
 export function makeSpec(
   chosen: Chosen,
@@ -60,6 +67,7 @@ export function makeSpec(
     request.recoveryMs ?? (likeMaelstrom ? runDefaults.maelstromRecoveryMs : undefined);
   const variables = neededVariables(system.variables?.());
   const concurrency = suppliedLoad(chosen).concurrency ?? runDefaults.concurrency;
+  const keyDefaults = hasSingleKey(chosen) ? SINGLE_KEY : runDefaults;
   const spec: RunSpec = {
     system: system.name,
     workload: chosen.workload.name,
@@ -76,8 +84,8 @@ export function makeSpec(
     seed: request.seed ?? seed,
     bugs: chosen.bugs.map(({ name }) => name),
     ...(finding === null ? {} : { finding: finding.name }),
-    keys: request.keys ?? inherited.keys ?? runDefaults.keys,
-    operationsPerKeyMax: request.operationsPerKeyMax ?? runDefaults.operationsPerKeyMax,
+    keys: request.keys ?? inherited.keys ?? keyDefaults.keys,
+    operationsPerKeyMax: request.operationsPerKeyMax ?? keyDefaults.operationsPerKeyMax,
     ...(chosen.settings === undefined ? {} : { settings: chosen.settings }),
     ...(availability === undefined ? {} : { availability }),
     ...(txnLengthMax === undefined ? {} : { shape: { txnLengthMax } }),
@@ -218,7 +226,7 @@ function openSettings(chosen: Chosen): readonly DrawnSetting[] {
     nodes: has('nodes', 'nodeNames', 'plan', 'zones') || isSettled || sharesPlan,
     concurrency: load.concurrency !== undefined,
     rate: load.rate !== undefined,
-    keys: has('keys'),
+    keys: has('keys') || hasSingleKey(chosen),
     operationTimeoutMs: load.operationTimeoutMs !== undefined,
     shape: has('txnLengthMax'),
     options: false,

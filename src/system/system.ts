@@ -496,6 +496,8 @@ export interface System extends Lifecycle {
    * it does not answer in time.
    */
   wallClock?(access: NodeAccess): Promise<number>;
+  /** Workloads that keep one key by default, because each key has its own leader. */
+  readonly singleKeyWorkloads?: readonly string[];
   /** Reads the settings of the running cluster that permit findings. */
   advice?(access: NodeAccess, signal: AbortSignal): Promise<readonly LiveAdvice[]>;
   /** Whether these statuses (null where a node gave none) are those of a cluster that serves. */

@@ -40,6 +40,7 @@ export function readyClient(name: string | Server, options: JsonObject = {}): Cl
 export interface ReadyClientMaker extends ClientMaker, DriverUser, DriverHooks {
   /** The name of its server. */
   readonly database: string;
+  readonly singleKeyWorkloads: readonly string[] | undefined;
   readonly failsOver: true | undefined;
 }
 
@@ -70,6 +71,7 @@ export function readyClientWith(
   };
   return Object.assign(open, {
     database: name,
+    singleKeyWorkloads: known?.singleKeyWorkloads,
     failsOver: known?.failsOver,
     // The attempt that succeeds may start late, and then wait for replicas.
     setupMs: SETUP_MS,

@@ -63,6 +63,8 @@ export interface ClientFacts extends ReadyClient {
   readonly advice?: Readonly<Record<string, Advice>>;
   /** What `ordeal init` adds for these members of the main group. `all` are the project's services. */
   readonly draft?: (members: readonly ServiceView[], all: readonly ServiceView[]) => ServerDraft;
+  /** Workloads that keep one key by default, because each key has its own leader. */
+  readonly singleKeyWorkloads?: readonly string[];
   /** The default of the system's `statusTimeoutMs`. */
   readonly statusTimeoutMs?: number;
   /** The name of the port, if a TLS connection to it starts with the handshake. */

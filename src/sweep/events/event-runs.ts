@@ -101,6 +101,8 @@ function specOf(state: SweepState, tasks: readonly EventTask[]): Partial<RunSpec
   }));
   const spec = { plan, timeLimitMs, rate: events.rate, options: events.options };
   if (!tasks.some(({ point }) => point.race)) return spec;
+  const { system, workload } = state.sweep.chosen;
+  if (system.singleKeyWorkloads?.includes(workload.name)) return spec;
   const { operationsPerKeyMax = RACE_OPERATIONS_PER_KEY } = state.sweep.chosen.request;
   return { ...spec, operationsPerKeyMax };
 }

@@ -11,11 +11,14 @@ import { ensureDebianImage } from '../../../../src/runtime/docker/debian-image.t
 import type { Engine } from '../../../../src/runtime/docker/engine.ts';
 import { findImage } from '../../../../src/runtime/docker/find-image.ts';
 import { pinned } from '../../../support/pinned.ts';
+import { withUnstable } from './unstable-program.ts';
 
 export interface StandIn {
   /** Its folder in ../images. The image is `ordeal-stand-in/servers/NAME`. */
   readonly name: string;
   readonly debian?: readonly string[];
+  /** A package of Debian unstable, and the path of its program, which needs only libc. */
+  readonly unstable?: { readonly name: string; readonly path: string };
   /** Keys of pins.json, and the paths to copy. The libraries of each copied file are added. */
   readonly conda?: { readonly packages: readonly string[]; readonly paths: readonly string[] };
 }
@@ -24,9 +27,13 @@ const ARCHIVE = `libraries=$(ldd $@ 2>/dev/null | awk '$2 == "=>" { print $3 }' 
   xargs -r realpath -s --relative-base=. | grep -v '^/' | sort -u)
 tar --create --dereference --hard-dereference --transform 's,^,opt/conda/,' $@ $libraries`;
 
-export async function buildStandIn(engine: Engine, { name, debian = ['libc6'], conda }: StandIn) {
+export async function buildStandIn(
+  engine: Engine,
+  { name, debian = ['libc6'], conda, unstable }: StandIn,
+) {
   const source = { kind: 'debian', packages: debian, program: '/bin/sh' } as const;
-  const base = await ensureDebianImage({ engine, source, progress: () => undefined });
+  const stable = await ensureDebianImage({ engine, source, progress: () => undefined });
+  const base = unstable === undefined ? stable : await withUnstable(engine, stable, unstable);
   const built = await buildImage(engine, {
     kind: 'build',
     dockerfile: join(import.meta.dirname, '../images', name, 'Dockerfile'),
