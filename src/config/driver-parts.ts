@@ -6,6 +6,7 @@ import type { NodeId } from '../node/types.ts';
 import { usualNodes } from '../system/node-names.ts';
 import type { System } from '../system/system.ts';
 import { callHook } from './call-hook.ts';
+import type { OutageHook } from './definition.ts';
 import { CLUSTER, isMember } from './groups/declared.ts';
 import { lifecycleOf } from './lifecycle.ts';
 import { maintenanceOf } from './maintenance.ts';
@@ -23,12 +24,17 @@ export function withDriverParts(system: System, own: OwnSystem): System {
       nodes.length < all.length ? { ...each, nodes } : each,
     );
   };
+  const step: OutageHook = (links, signal) => {
+    const members = dataServers(own, links.members);
+    const [home] = members;
+    return home && afterOutage?.({ ...links, members, home }, signal);
+  };
   return {
     ...system,
     ...(singleKeyWorkloads && { singleKeyWorkloads }),
     ...(maintenance && { maintenance: byName(commands(), system.maintenance) }),
     ...(invariants && { invariants: byName(invariants, system.invariants) }),
-    ...(needsStep && lifecycleOf({ ...own, definition: { ...definition, afterOutage } })),
+    ...(needsStep && lifecycleOf({ ...own, definition: { ...definition, afterOutage: step } })),
     ...(advice && {
       advice: async (access, signal) =>
         callHook(own, { path: ['client'], access, signal }, (links) => {
