@@ -2,7 +2,12 @@
 
 import { HookError } from '../../base/errors.ts';
 import type { JsonObject } from '../../base/json.ts';
-import type { HookLinks, MaintenanceDefinition, OutageHook } from '../../config/definition.ts';
+import type {
+  HookLinks,
+  MaintenanceDefinition,
+  MembershipHook,
+  OutageHook,
+} from '../../config/definition.ts';
 import type { LiveAdvice } from '../../system/advice.ts';
 import type { Invariant } from '../../system/system.ts';
 import type { DriverAccess } from './driver-access.ts';
@@ -14,6 +19,7 @@ export interface DriverHooks {
   readonly clock?: Hook<HookLinks, number>;
   readonly maintenance?: readonly MaintenanceDefinition[];
   readonly invariants?: readonly Invariant[];
+  readonly membership?: NonNullable<ServerDriver['membership']>;
   readonly afterOutage?: OutageHook;
   readonly advice?: Hook<HookLinks, readonly LiveAdvice[]>;
 }
@@ -23,6 +29,7 @@ export function driverHooks(access: DriverAccess, settings: JsonObject): DriverH
     tellsTime,
     maintenance = {},
     invariants,
+    changesMembers,
     needsOperator,
     advice,
   } = access.facts.client ?? {};
@@ -39,7 +46,22 @@ export function driverHooks(access: DriverAccess, settings: JsonObject): DriverH
       const message = `the driver of ${access.facts.name} lacks ${name}`;
       throw new HookError({ message, hint: 'add that function, or remove it from the facts' });
     };
+  const change =
+    (name: 'add' | 'promote' | 'remove'): MembershipHook =>
+    (member, node, signal) =>
+      hook(`membership.${name}`, ({ membership }) => {
+        const selected = membership?.[name];
+        return selected && ((links: HookLinks) => selected(links, node, signal));
+      })(member, signal);
   return {
+    ...(changesMembers && {
+      membership: {
+        members: hook('membership.members', (driver) => driver.membership?.members),
+        add: change('add'),
+        promote: change('promote'),
+        remove: change('remove'),
+      },
+    }),
     ...(tellsTime && { clock: hook('clock', (driver) => driver.clock) }),
     ...(needsOperator?.(settings) && {
       afterOutage: hook('afterOutage', (driver) => driver.afterOutage),

@@ -48,7 +48,10 @@ export async function prepareCluster(
   access.forgetAccount();
   for (;;) {
     try {
-      const lack = whyNotReady?.(await withHidden(await survey(access, cluster, signal)));
+      const lack = whyNotReady?.(
+        await withHidden(await survey(access, cluster, signal)),
+        access.adapt(cluster).options,
+      );
       if (lack) {
         const hint = "check the nodes' logs, or raise startWithin if the cluster needs more time";
         throw new InputError({ message: `the cluster did not form: ${lack}`, hint });

@@ -119,9 +119,10 @@ async function statusOf(
   try {
     return await guardAccess(node, request, access.facts.client?.tlsPort);
   } catch (error) {
+    const problem = error instanceof AccessError ? null : problemOf(driver, error);
+    if (problem?.kind === 'tls') throw new AccessError(links.home, problem);
     // The server is up. The system's setup may create the account; if not, `setup` reports this.
-    const kind = error instanceof AccessError ? undefined : problemOf(driver, error)?.kind;
-    if (kind !== undefined || driver.withholdsRole?.(error)) return { role: 'node' };
+    if (problem !== null || driver.withholdsRole?.(error)) return { role: 'node' };
     throw error;
   }
 }

@@ -1,12 +1,14 @@
 // The part of a server's support that connects to it. It needs only addresses, a login and TLS.
 
 import { assert } from '../../base/errors.ts';
+import type { JsonObject } from '../../base/json.ts';
 import type {
   ClientDefinition,
   ClientLinks,
   HookLinks,
   MaintenanceDefinition,
   MaintenanceHook,
+  MembershipDefinition,
   OutageHook,
   StatusAnswer,
   StatusHook,
@@ -23,7 +25,10 @@ export interface ServerDriver<W extends WorkloadName = never> {
   /** Tests the login before the first operation, and resolves to the status. Default: `status`. */
   readonly logIn?: StatusHook;
   /** Returns what the cluster still lacks at its start, such as "no member is primary", or null. */
-  readonly whyNotReady?: (statuses: readonly (StatusAnswer | null)[]) => string | null;
+  readonly whyNotReady?: (
+    statuses: readonly (StatusAnswer | null)[],
+    options: JsonObject,
+  ) => string | null;
   /** Creates Ordeal's own tables or streams, and nothing else. It is called again if it throws. */
   readonly prepare?: (cluster: HookLinks, signal: AbortSignal) => Promise<void>;
   readonly clock?: (node: HookLinks, signal: AbortSignal) => Promise<number>;
@@ -33,6 +38,8 @@ export interface ServerDriver<W extends WorkloadName = never> {
   readonly withholdsRole?: (error: unknown) => boolean;
   /** One function for each command in the facts. They use the protocol, not the node's shell. */
   readonly maintenance?: Readonly<Record<string, MaintenanceHook>>;
+  /** See `changesMembers` in the facts. It must have all four functions. */
+  readonly membership?: Pick<MembershipDefinition, 'members' | 'add' | 'promote' | 'remove'>;
   /** The operator's step after a lost quorum. See `needsOperator` in the facts. */
   readonly afterOutage?: OutageHook;
   /**

@@ -57,6 +57,8 @@ export interface ClientFacts extends ReadyClient {
   >;
   /** Checked against the driver's statuses. They also need `maintenance: true`. */
   readonly invariants?: readonly Invariant[];
+  /** Whether the driver's `membership` can replace the commands of `membership` in YAML. */
+  readonly changesMembers?: boolean;
   /** Whether the driver's `afterOutage` applies with these settings. */
   readonly needsOperator?: (settings: JsonObject) => boolean;
   /** The advice that the driver can select, by id. */

@@ -71,7 +71,7 @@ const membership: JsonObject = {
   type: 'object',
   description: 'commands that run in a member; enables the membership nemesis',
   additionalProperties: false,
-  required: ['spares', 'members', 'remove'],
+  required: ['spares'],
   properties: {
     spares: texts('services that are not started at first, and may join in this order'),
     members: command('prints one node name per line, followed by "learner" if it does not vote'),

@@ -93,7 +93,7 @@ export function readYamlConfig(
     return {
       definition: {
         ...definition,
-        ...readChanges(at, file, folder),
+        ...readChanges(at, file, folder, definition.client),
         ...readLifecycle(at),
         ...readGuarantee(at, folder),
       },
@@ -260,13 +260,14 @@ function readChanges(
   system: LocatedValue,
   file: LocatedFile,
   folder: string,
+  client: SystemDefinition['client'],
 ): Pick<SystemDefinition, 'maintenance' | 'membership' | 'versions'> {
   const { maintenance } = system.value as Pick<SystemDefinition, 'maintenance'>;
   const membership = system.field('membership');
   const versions = readVersions(system, file, folder);
   return {
     ...(maintenance && { maintenance }),
-    ...(membership && { membership: readMembership(membership, folder) }),
+    ...(membership && { membership: readMembership(membership, folder, client) }),
     ...(versions && { versions }),
   };
 }

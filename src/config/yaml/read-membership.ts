@@ -2,6 +2,7 @@
 
 import { hintFor } from '../../base/suggest.ts';
 import { clip } from '../../base/text.ts';
+import type { DriverHooks } from '../../clients/ready/driver-hooks.ts';
 import { fillText, namesIn } from '../../clients/template.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { Members } from '../../system/changes.ts';
@@ -14,19 +15,35 @@ import { checkPlaceholders } from './command-placeholders.ts';
 const PLACEHOLDER = /(?<!\$)\{(node|host)\}/g;
 
 /** `at` must match the schema. Throws an `InputError` with the position. */
-export function readMembership(at: LocatedValue, folder: string): MembershipDefinition {
+export function readMembership(
+  at: LocatedValue,
+  folder: string,
+  client: object = {},
+): MembershipDefinition {
   const { spares, minimum } = at.value as { readonly spares: string[]; readonly minimum?: number };
-  const members = at.field('members') as LocatedValue;
-  const remove = at.field('remove') as LocatedValue;
-  const [add, promote] = [at.field('add'), at.field('promote')];
-  if (argvOf(remove).join(' ').search(PLACEHOLDER) < 0) {
-    const hint = 'the command runs in any member, so it must name the node to remove';
-    throw remove.problem('remove: expected {node} or {host} in the command', hint);
-  }
   const variables = new ConfigVariables(folder);
   return {
     spares,
     ...(minimum === undefined ? {} : { minimum }),
+    ...readHooks(at, client),
+    env: Object.assign(readEnvironment(at, variables), { variables: variables.used }),
+  };
+}
+
+/** Without commands, the client's driver changes the members, if it can. */
+function readHooks(at: LocatedValue, { membership }: DriverHooks): MembershipDefinition {
+  const [members, remove] = [at.field('members'), at.field('remove')];
+  const [add, promote] = [at.field('add'), at.field('promote')];
+  if (membership && !(members ?? remove ?? add ?? promote)) return membership;
+  if (members === null || remove === null) {
+    const hint = `add that command${membership ? ", or remove all commands to use the client's" : ''}`;
+    throw at.problem(`membership: missing field "${members ? 'remove' : 'members'}"`, hint);
+  }
+  if (argvOf(remove).join(' ').search(PLACEHOLDER) < 0) {
+    const hint = 'the command runs in any member, so it must name the node to remove';
+    throw remove.problem('remove: expected {node} or {host} in the command', hint);
+  }
+  return {
     members: async ({ exec, allNodes }) =>
       parseMembers(await exec(argvOf(members)), allNodes, members),
     ...(add && { add: hookOf(add) }),
@@ -34,7 +51,6 @@ export function readMembership(at: LocatedValue, folder: string): MembershipDefi
     remove: Object.assign(hookOf(remove), {
       notes: [add, promote, remove].flatMap(checkPlaceholders),
     }),
-    env: Object.assign(readEnvironment(at, variables), { variables: variables.used }),
   };
 }
 
