@@ -31,6 +31,10 @@ export function withDriverParts(system: System, own: OwnSystem): System {
   };
   return {
     ...system,
+    ...(clientOf(own).waitsOnWallClock &&
+      system.implementation.kind === 'server' && {
+        implementation: { ...system.implementation, waitsOnWallClock: true },
+      }),
     ...(singleKeyWorkloads && { singleKeyWorkloads }),
     ...(maintenance && { maintenance: byName(commands(), system.maintenance) }),
     ...(invariants && { invariants: byName(invariants, system.invariants) }),

@@ -98,6 +98,8 @@ export interface ServerImplementation {
   readonly subnets?: readonly string[];
   /** Whether the system has a hook that returns a node's time. */
   readonly tellsTime?: boolean;
+  /** See `ClientFacts.waitsOnWallClock`. */
+  readonly waitsOnWallClock?: boolean;
 }
 
 /** When a service that exits by itself is started again, as with Compose's `restart`. */

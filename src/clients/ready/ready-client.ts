@@ -41,6 +41,7 @@ export interface ReadyClientMaker extends ClientMaker, DriverUser, DriverHooks {
   /** The name of its server. */
   readonly database: string;
   readonly singleKeyWorkloads: readonly string[] | undefined;
+  readonly waitsOnWallClock: boolean | undefined;
   readonly failsOver: true | undefined;
 }
 
@@ -72,6 +73,7 @@ export function readyClientWith(
   return Object.assign(open, {
     database: name,
     singleKeyWorkloads: known?.singleKeyWorkloads,
+    waitsOnWallClock: known?.waitsOnWallClock,
     failsOver: known?.failsOver,
     // The attempt that succeeds may start late, and then wait for replicas.
     setupMs: SETUP_MS,

@@ -67,6 +67,11 @@ export interface ClientFacts extends ReadyClient {
   readonly draft?: (members: readonly ServiceView[], all: readonly ServiceView[]) => ServerDraft;
   /** Workloads that keep one key by default, because each key has its own leader. */
   readonly singleKeyWorkloads?: readonly string[];
+  /**
+   * Whether the server passes wall-clock deadlines to the kernel. A shifted clock would stall these
+   * timers as no real clock does, so clock faults are unavailable.
+   */
+  readonly waitsOnWallClock?: boolean;
   /** The default of the system's `statusTimeoutMs`. */
   readonly statusTimeoutMs?: number;
   /** The name of the port, if a TLS connection to it starts with the handshake. */

@@ -44,9 +44,16 @@ export function serverOf<Servers extends ServerImplementation>(
 }
 
 /** `architecture` is that of the machine on which it runs, as Docker or Node.js call it. */
-export function serverClock({ tellsTime }: ServerImplementation, architecture: string): Capability {
+export function serverClock(
+  { tellsTime, waitsOnWallClock }: ServerImplementation,
+  architecture: string,
+): Capability {
   if (!['amd64', 'x64', 'arm64'].includes(architecture)) {
     const reason = `setting server clocks requires x86-64 or arm64, but this machine is ${architecture}`;
+    return { available: false, reason, remedy: 'remove the clock nemesis' };
+  }
+  if (waitsOnWallClock) {
+    const reason = "this server's timers use the kernel's wall clock, which Ordeal does not shift";
     return { available: false, reason, remedy: 'remove the clock nemesis' };
   }
   const mechanism = 'vDSO of each process';

@@ -32,7 +32,8 @@ type Remarks =
   | 'stockServers'
   | 'withoutVolumes'
   | 'absentHosts'
-  | 'tellsTime';
+  | 'tellsTime'
+  | 'waitsOnWallClock';
 
 export type Setting =
   | Exclude<keyof ServerImplementation, Remarks>

@@ -6,6 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { readyClient } from '../../../src/clients/ready/ready-client.ts';
 import { registryOf } from '../../../src/config/load-config.ts';
 import { loadDriver, servers } from '../../../src/registry/servers.ts';
+import { serverClock } from '../../../src/runtime/deployment/server-capabilities.ts';
 import { DEPLOYMENTS, loadDeployment } from '../../docker/servers/support/deployment.ts';
 import { projectWith } from '../../support/project-files.ts';
 
@@ -46,6 +47,7 @@ describe("a project's own driver", () => {
       settings: { acks: { summary: 'who confirms', default: 'all', choices: ['all', 'one'] } },
       maintenance: { compact: { summary: 'compacts' } },
       needsOperator: () => true,
+      waitsOnWallClock: true,
       advice: { acks: { findings: ['lost-write'], text: 'acks is {value}', source: '' } },
     },
   };
@@ -94,6 +96,10 @@ describe("a project's own driver", () => {
     expect(systemWith({ maintenance: true }, node).maintenance).toMatchObject([
       { name: 'compact' },
     ]);
+  });
+
+  it('gets no clock faults if its timers would stall', () => {
+    expect(serverClock(systemWith({}, started).implementation, 'x64').available).toBe(false);
   });
 
   it('restarts no attached node', () => {
