@@ -4,6 +4,7 @@ import { nodesWithClients } from '../clients/open-client.ts';
 import type { ReadyClientMaker } from '../clients/ready/ready-client.ts';
 import type { NodeId } from '../node/types.ts';
 import { usualNodes } from '../system/node-names.ts';
+import { isLeaderRole } from '../system/roles.ts';
 import type { System } from '../system/system.ts';
 import { callHook } from './call-hook.ts';
 import type { OutageHook } from './definition.ts';
@@ -17,6 +18,11 @@ export function withDriverParts(system: System, own: OwnSystem): System {
   const { definition } = own;
   const { maintenance, invariants, afterOutage, advice, singleKeyWorkloads } = clientOf(own);
   const needsStep = afterOutage && !system.afterOutage && !('attach' in definition.node);
+  // The roles of a driver cover all of its deployments, also those with a leader.
+  const isLeaderless =
+    system.recovery?.topology === 'leaderless' &&
+    clientOf(own).database !== undefined &&
+    String(system.roles) === String(clientOf(own).roles);
   const commands = (): NonNullable<System['maintenance']> => {
     const all = [...usualNodes(own.nodes), ...(own.spares ?? [])];
     const nodes = dataServers(own, all);
@@ -31,6 +37,7 @@ export function withDriverParts(system: System, own: OwnSystem): System {
   };
   return {
     ...system,
+    ...(isLeaderless && { roles: system.roles.filter((role) => !isLeaderRole(role)) }),
     ...(clientOf(own).waitsOnWallClock &&
       system.implementation.kind === 'server' && {
         implementation: { ...system.implementation, waitsOnWallClock: true },

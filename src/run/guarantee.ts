@@ -105,9 +105,15 @@ export function uncheckedGuarantees(spec: RunSpec, system: System): RunWarning[]
     const subject = textOf(field, value);
     if (actual !== undefined) return warning(subject, `the check used ${textOf(field, actual)}`);
     const able = system.workloads.filter((name) => field in (stated.byWorkload?.get(name) ?? {}));
+    const best = able.find(
+      (name) => TRANSACTION_WORKLOADS.includes(name) && String(value) !== LINEARIZABLE,
+    );
     return able.length === 0 || able.includes(spec.workload)
       ? warning(subject, 'this test does not check it')
-      : warning(subject, `workload ${spec.workload} does not check it; use --workload ${able[0]}`);
+      : warning(
+          subject,
+          `workload ${spec.workload} does not check it; use --workload ${best ?? able[0]}`,
+        );
   });
   return [...unchecked, ...uncheckedTransactions(spec, system, stated)];
 }

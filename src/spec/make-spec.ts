@@ -40,8 +40,8 @@ export interface PlannedRun {
   readonly open: readonly DrawnSetting[];
 }
 
-/** No run reaches this number of operations, so the key is never retired. */
-const SINGLE_KEY = { keys: 1, operationsPerKeyMax: 1_000_000_000 };
+/** The maximum of `--ops-per-key`, which keeps the key for hours. */
+const SINGLE_KEY = { keys: 1, operationsPerKeyMax: 1_000_000 };
 
 function hasSingleKey({ system, workload }: Chosen): boolean {
   return system.singleKeyWorkloads?.includes(workload.name) ?? false;

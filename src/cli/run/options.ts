@@ -160,12 +160,12 @@ export const runOptions = {
     initial: null,
     shown: String(runDefaults.keys),
   }),
-  opsPerKey: valueRow({
+  opsPerKey: valueRow<number | null>({
     group: LOAD,
     placeholder: 'n',
     summary: 'operations per key before it is retired',
     parse: wholeNumber(1, 1_000_000),
-    initial: runDefaults.operationsPerKeyMax as number,
+    initial: null,
     shown: String(runDefaults.operationsPerKeyMax),
   }),
   txnLength: valueRow<number | null>({

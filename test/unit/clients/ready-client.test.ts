@@ -172,7 +172,8 @@ it.each([
 it.each(['etcd', 'postgresql', 'redis'])('%s has the choices of its suite', async (name) => {
   const { settings } = serverNamed(name).client;
   const { options } = (await loadSuite(name)).config.systems[0];
-  for (const [name, { choices }] of Object.entries(settings).filter(([, { choices }]) => choices))
+  const shared = Object.entries(settings).filter(([, each]) => each.choices && 'default' in each);
+  for (const [name, { choices }] of shared)
     expect(options).toContainEqual(expect.objectContaining({ name, choices, default: choices[0] }));
 });
 

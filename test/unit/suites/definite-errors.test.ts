@@ -145,7 +145,7 @@ it.each([
   const reply = Buffer.concat([int(16), Buffer.alloc(12), int(code)]);
   const server = createServer((socket) => socket.on('data', () => socket.write(reply)));
   const client = zookeeper.systems[0].client(await linksTo(server));
-  expect(await outcomeOf(client.register.write('k', 1), `error ${code}`)).toBe(expected);
+  expect(await outcomeOf(client.register.write('k', 1, call), `error ${code}`)).toBe(expected);
 });
 
 it.each([
