@@ -6,12 +6,15 @@ import { join } from 'node:path';
 import { InputError } from '../base/errors.ts';
 import { LIMITS } from '../base/input/limits.ts';
 import { readHead, readText } from '../base/input/read-file.ts';
-import { chooseServices } from './compose/choose-services.ts';
-import { draftGroups, failsOver, type GroupDraft } from './compose/draft-groups.ts';
+import { serverNamed } from '../registry/servers.ts';
+import { draftServices } from './compose/choose-services.ts';
+import { draftClient, draftLeadership } from './compose/draft-client.ts';
+import { draftGroups, type GroupDraft } from './compose/draft-groups.ts';
 import { explainChoice } from './compose/explain-choice.ts';
 import { exposedBy } from './compose/exposed-ports.ts';
 import { findCluster } from './compose/find-cluster.ts';
 import { openProject } from './compose/open-project.ts';
+import { fieldLines } from './draft-fields.ts';
 import { COMPOSE_NAMES, systemNameOf } from './find-config.ts';
 
 export interface ConfigDraft {
@@ -23,6 +26,8 @@ export interface ConfigDraft {
   readonly seen: string;
   /** For a Compose file: the choice for each service, with its reason. */
   readonly choices?: readonly string[];
+  /** Remarks on the server's settings. */
+  readonly notes?: readonly string[];
   /** Without a client, a run checks only recovery. */
   readonly hasClient: boolean;
   /** Whether the nodes include a replicated store. */
@@ -66,11 +71,6 @@ const RECOVERY = `    # A node that does not serve again within this time is the
     # recoverWithin: 30s
 `;
 
-const FAILOVER = [
-  '# A run is unknown if no other node takes over from an isolated leader.',
-  'automaticFailover: true',
-];
-
 const NO_RULES = `    # Without actions and checks, a run checks only that the services recover from faults.
     # State your business rules here (${DOCS}/business-rules.md):
     # actions:
@@ -96,16 +96,20 @@ export async function draftConfig(
 function forCompose(folder: string, compose: string, without: readonly string[]): ConfigDraft {
   const path = join(folder, compose);
   const project = openProject(path, { without });
-  const choice = chooseServices(project);
+  const choice = draftServices(project);
   const cluster = findCluster(project, choice);
   const { nodes } = choice;
   const { client, clientServices, hasApplication } = cluster ?? choice;
   const groups = cluster ? draftGroups(project, cluster, nodes) : new Map<string, GroupDraft>();
   const name = systemNameOf(project.name ?? folder);
-  const [main] = cluster?.groups ?? [];
-  const hasFailover =
-    groups.size === 0 && client !== null && main && failsOver(main, [...project.services.values()]);
-  const clientValue = cluster?.port ? `{ name: ${client}, port: ${cluster.port} }` : client;
+  const all = [...project.services.values()];
+  const members =
+    cluster?.groups[0]?.members ?? all.filter((each) => clientServices.includes(each.name));
+  const server = serverNamed(client);
+  const { fields = [], notes = [] } = server
+    ? draftClient(server, members, all, cluster?.port)
+    : {};
+  const leadership = cluster && groups.size === 0 ? draftLeadership(cluster) : [];
   const lines = [
     `compose: ./${compose}`,
     ...(without.length === 0 ? [] : [`without: ${yamlList(without)}`]),
@@ -120,9 +124,8 @@ function forCompose(folder: string, compose: string, without: readonly string[])
           '# The services that receive client requests.',
           `clientServices: ${yamlList(clientServices)}`,
         ]),
-    ...(client === null ? [] : [`client: ${clientValue}`]),
     ...(hasApplication && groups.size > 0 ? ['application: true'] : []),
-    ...(hasFailover ? FAILOVER : []),
+    ...fieldLines([...leadership, ...fields]),
   ];
   const isApplication = client === null && hasApplication;
   const clusterAdvice = `${groups.size === 0 ? CLUSTER : ''}${RECOVERY}`;
@@ -134,6 +137,7 @@ function forCompose(folder: string, compose: string, without: readonly string[])
     hasClient: client !== null,
     isCluster: cluster !== null,
     isApplication,
+    notes,
     seen: `${compose} with ${nodes.join(', ')}`,
     choices: explainChoice(project, nodes, clientServices, groups),
     text: `${SCHEMA}systems:\n  ${name}:\n${lines.map((line) => `    ${line}\n`).join('')}${advice}`,

@@ -1,6 +1,11 @@
 // The servers that Ordeal knows. Their facts are always loaded, and a driver only when a run uses it.
 
+import { facts as cassandra } from '../../suites/cassandra/facts.ts';
+import { facts as cockroachdb } from '../../suites/cockroachdb/facts.ts';
+import { facts as consul } from '../../suites/consul/facts.ts';
+import { facts as elasticsearch } from '../../suites/elasticsearch/facts.ts';
 import { facts as etcd } from '../../suites/etcd/facts.ts';
+import { facts as kafka } from '../../suites/kafka/facts.ts';
 import { facts as mariadb } from '../../suites/mariadb/facts.ts';
 import { facts as mongodb } from '../../suites/mongodb/facts.ts';
 import { facts as nats } from '../../suites/nats/facts.ts';
@@ -22,12 +27,28 @@ const byFolder: Readonly<Record<string, ServerFacts>> = {
   nats,
   rabbitmq,
   zookeeper,
+  cassandra,
+  cockroachdb,
+  consul,
+  elasticsearch,
+  kafka,
 };
 
 export const servers: readonly ServerFacts[] = Object.values(byFolder);
 
 export function serverNamed(name: string | null | undefined): ServerFacts | undefined {
   return servers.find((each) => each.name === name);
+}
+
+export const HTTP_PORT = 80;
+
+/** A port that is not well known is named after its number. */
+export function portName(port: number): string {
+  if (port === HTTP_PORT) return 'http';
+  const names = servers.flatMap(({ services }) =>
+    Object.entries(services?.defaults?.portNames ?? {}),
+  );
+  return names.find(([, number]) => number === port)?.[0] ?? `port-${port}`;
 }
 
 export function folderOfServer(facts: ServerFacts): string | undefined {

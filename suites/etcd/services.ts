@@ -1,5 +1,54 @@
 // Recognises etcd in a Compose file.
 
-import type { ServiceFacts } from 'ordeal';
+import type { ServiceFacts, ServiceView } from 'ordeal';
 
-export const services: ServiceFacts = { images: /^(etcd)$/ };
+const PROXY_COMMAND = /\b(grpc-proxy|gateway) start\b/;
+
+/** From a flag, a variable or the config file. */
+function setting(service: ServiceView, name: string): string | undefined {
+  return (
+    service.flag(`--${name}`, `-${name}`) ??
+    service.variable(`ETCD_${name.toUpperCase().replaceAll('-', '_')}`) ??
+    new RegExp(`^${name}: *["']?([^\\s"']+)`, 'm').exec(service.settings)?.[1]
+  );
+}
+
+function portsOf(service: ServiceView): readonly string[] {
+  const urls = setting(service, 'listen-client-urls')?.split(',') ?? [];
+  return urls.flatMap((url) =>
+    /\/\/(127\.|localhost)/.test(url) ? [] : (/:(\d+)\/?$/.exec(url)?.[1] ?? []),
+  );
+}
+
+function failsOver(members: readonly ServiceView[]): true | undefined {
+  return members.length > 1 || members.some(({ replicas }) => replicas > 1) || undefined;
+}
+
+export const services: ServiceFacts = {
+  images: /^etcd$/,
+  programs: /^etcd$/,
+  variables: /^ETCD_LISTEN_PEER_URLS$/,
+  tools: /^(etcdctl|etcdutl|etcdkeeper|etcd-(workbench|viewer)|e3w)$/,
+  coordinates: true,
+  describe(service) {
+    if (PROXY_COMMAND.test(service.script) || setting(service, 'proxy') === 'on')
+      return { kind: 'proxy' };
+    const isBitnami = service.publisher.startsWith('bitnami');
+    const directory = setting(service, 'data-dir') ?? (isBitnami ? '/bitnami/etcd' : '');
+    return { isClustered: 'always', ports: portsOf(service), dataDirectories: [directory] };
+  },
+  group: (members) => ({ automaticFailover: failsOver(members) }),
+  login(service) {
+    const password = service.variable('ETCD_ROOT_PASSWORD');
+    return password === undefined ? {} : { user: 'root', password };
+  },
+  defaults: {
+    images: ['etcd'],
+    portNames: { client: 2379 },
+    runs: ({ program }) => program === 'etcd',
+    kind: ({ words }) => (PROXY_COMMAND.test(words.join(' ')) ? 'proxy' : undefined),
+    words: { tools: ['etcdctl'], servers: ['etcd'] },
+    status: 'always',
+    failover: failsOver,
+  },
+};

@@ -1,5 +1,109 @@
-// Recognises MongoDB in a Compose file.
+// Recognises MongoDB in a Compose file: replica sets, arbiters, config servers and routers.
 
-import type { ServiceFacts } from 'ordeal';
+import type { GroupTraits, ServiceFacts, ServiceLogin, ServicePart, ServiceView } from 'ordeal';
 
-export const services: ServiceFacts = { images: /^(mongo|mongodb)$/ };
+type Services = readonly ServiceView[];
+
+const REPLICA_SET =
+  /(?:--replSet|MONGODB_REPLICA_SET_NAME|\breplSetName:|^replSet)[ \t="']+([\w.-]+)/m;
+const ROUTER = /(^|[\s/])mongos\s+-|SHARDING_MODE=mongos/;
+/** A role in a sharded cluster changes the default port. */
+const ROLE_PORTS: Readonly<Record<string, number>> = { shardsvr: 27_018, configsvr: 27_019 };
+
+function describe(service: ServiceView): ServicePart {
+  const { settings, publisher } = service;
+  const [, role = ''] = /(?:--|clusterRole: *["']?)(shardsvr|configsvr)\b/.exec(settings) ?? [];
+  // In a script, `--port` may belong to the shell.
+  const [, flag] = /(?:^(?=-)|\bmongo[ds] )[^\n;&]*?--port[ ="']+(\d+)/.exec(service.script) ?? [];
+  const port =
+    flag ?? service.variable('MONGODB_PORT_NUMBER') ?? /^ *port *[:=] *(\d+)/m.exec(settings)?.[1];
+  if (ROUTER.test(settings)) return { kind: 'proxy', ports: [port], usualPort: 27_017 };
+  const usual = role === 'configsvr' ? '/data/configdb' : '/data/db';
+  const directory = service.flag('--dbpath') ?? /\bdbPath: *["']?([^\s"']+)/.exec(settings)?.[1];
+  return {
+    kind: service.variable('MONGODB_REPLICA_SET_MODE') === 'arbiter' ? 'witness' : undefined,
+    cluster: REPLICA_SET.exec(settings)?.[1],
+    isClustered: 'MONGODB_REPLICA_SET_MODE' in service.env,
+    ports: [port ?? ROLE_PORTS[role]],
+    dataDirectories: [directory ?? (publisher.startsWith('bitnami') ? '/bitnami/mongodb' : usual)],
+  };
+}
+
+function group(members: Services, all: Services): GroupTraits {
+  const text = all.map(({ settings, healthcheck }) => `${settings}\n${healthcheck}`).join('\n');
+  const entries = text.match(/\{[^{}]*\}|addArb\([^()]*\)/g) ?? [];
+  const having = (pattern: RegExp): Services => {
+    const words = entries
+      .filter((entry) => pattern.test(entry))
+      .flatMap((entry) => entry.split(/[^\w.-]+/));
+    return members.filter(({ hosts }) => hosts.some((host) => words.includes(host)));
+  };
+  const witnesses = having(/^addArb|arbiterOnly\W+true/);
+  const [silent, passive] = [having(/\bvotes\W+0/), having(/\bpriority\W+0(?!\.)/)];
+  const voters = members.filter((each) => !silent.includes(each));
+  const electable = members.filter((each) => !passive.includes(each) && !witnesses.includes(each));
+  const count = (some: Services): number => some.reduce((sum, { replicas }) => sum + replicas, 0);
+  return {
+    witnesses,
+    voters,
+    isMetadata: members.some(({ settings }) => /(--|MODE=|Role: *["']?)configsvr\b/.test(settings)),
+    automaticFailover: count(members) > 1 ? count(voters) > 2 && count(electable) > 1 : undefined,
+  };
+}
+
+function officialLogin(service: ServiceView): ServiceLogin {
+  const variable = (name: string): string | undefined =>
+    service.variable(`MONGO_INITDB_${name}`, `MONGODB_INITDB_${name}`);
+  return {
+    user: variable('ROOT_USERNAME'),
+    password: variable('ROOT_PASSWORD'),
+    database: variable('DATABASE'),
+  };
+}
+
+function login(service: ServiceView): ServiceLogin {
+  const { user, password } = officialLogin(service);
+  if (password !== undefined) return { user, password };
+  const ofBitnami = service.variable('MONGODB_ROOT_PASSWORD');
+  return ofBitnami
+    ? { user: service.variable('MONGODB_ROOT_USER') ?? 'root', password: ofBitnami }
+    : {};
+}
+
+/** The database that other services name in their URLs, if they agree. */
+function databaseInUrls(server: ServiceView, all: Services): string | undefined {
+  const names = all
+    .flatMap(({ env }) => Object.values(env))
+    .flatMap((value) => {
+      const [, hosts = '', name = ''] = /^mongodb:\/\/(?:.*@)?([^/]+)\/([^?]+)/.exec(value) ?? [];
+      return hosts.split(/[,:]/).includes(server.name) && name !== 'admin' ? [name] : [];
+    });
+  return new Set(names).size === 1 ? names[0] : undefined;
+}
+
+export const services: ServiceFacts = {
+  images: /^(percona-(server-)?)?mongo$/,
+  programs: /^mongo[ds]$/,
+  tools:
+    /^(mongo(sh|import|restore|dump|ku)?|adminmongo|nosqlclient|pbm-agent|percona-backup-mongodb)$/,
+  proxies: /^mongos$/,
+  usedBy: /\bmongodb(\+srv)?:\/\//,
+  describe,
+  group,
+  login,
+  defaults: {
+    images: ['mongo', 'mongodb'],
+    portNames: { mongodb: 27_017 },
+    // A sharded cluster is used through its routers.
+    rank: ({ name, words }) =>
+      [name, ...words].some((word) => /mongos\b|^router/.test(word)) ? 3 : undefined,
+    words: { tools: ['mongosh', 'mongo'], servers: ['mongod'] },
+    steps: {
+      images: /^(percona-server-)?mongo/,
+      variables: /_ROOT_PASSWORD/,
+      login: officialLogin,
+      cluster: ({ words }) => /--replSet[= ]+(\S+)/.exec(words.join(' '))?.[1],
+      database: databaseInUrls,
+    },
+  },
+};

@@ -1,5 +1,93 @@
 // Recognises NATS in a Compose file.
 
-import type { ServiceFacts } from 'ordeal';
+import type { ServiceFacts, ServiceLogin, ServicePart, ServiceView } from 'ordeal';
 
-export const services: ServiceFacts = { images: /^(nats)$/ };
+/** A config file separates a key from its value by a colon, an equals sign or a space. */
+function valueIn(text: string, key: string, { env }: ServiceView): string | undefined {
+  const pattern = new RegExp(
+    `(?:^|[\\s{,])"?(?:${key})"?[ \\t:=]+(?:"(.*?)"|'(.*?)'|([^\\s,;}]+))`,
+  );
+  const [, double, single, bare] = pattern.exec(text) ?? [];
+  return double ?? single ?? (bare?.startsWith('$') ? env[bare.slice(1)] : bare);
+}
+
+/** Separates the blocks with these names from the rest of a config. */
+function splitBlocks(
+  text: string,
+  names: string,
+): { readonly inside: string; readonly outside: string } {
+  const opens = new RegExp(`(^|\\s)"?(${names})"?[ :=]*$`);
+  const parts = { inside: '', outside: '' };
+  let [depth, previous] = [0, ''];
+  for (const token of text.split(/([{}])/)) {
+    if (token === '{' && (depth > 0 || opens.test(previous.trimEnd()))) depth++;
+    parts[depth > 0 ? 'inside' : 'outside'] += token;
+    if (token === '}' && depth > 0) depth--;
+    previous = token;
+  }
+  return parts;
+}
+
+function configOf({ files }: ServiceView): string {
+  return Object.values(files).join('\n');
+}
+
+function describe(service: ServiceView): ServicePart {
+  const config = configOf(service);
+  const cluster = splitBlocks(config, 'cluster').inside;
+  const listen = valueIn(splitBlocks(config, '\\w+').outside, 'port|listen', service)
+    ?.split(':')
+    .at(-1);
+  const store =
+    service.flag('--store_dir', '-store_dir', '-sd', '--sd') ??
+    valueIn(config, 'store_dir', service);
+  const isClustered = cluster !== '' || /-(cluster|routes)\b/.test(service.script);
+  return {
+    variant: !isClustered && /\bremotes\b/.test(config) ? 'leaf' : undefined,
+    // Routes join the servers of one cluster, and only gateways connect several clusters.
+    cluster: /^ *gateway\b/m.test(config)
+      ? (service.flag('--cluster_name') ?? valueIn(cluster, 'name', service))
+      : undefined,
+    isClustered,
+    ports: [
+      service.flag('--port', '-port', '-p') ??
+        service.variable('NATS_CLIENT_PORT_NUMBER') ??
+        listen,
+    ],
+    dataDirectories: [store ?? '/tmp/nats'],
+  };
+}
+
+function login(service: ServiceView): ServiceLogin {
+  const config = configOf(service);
+  const system = valueIn(config, 'system_account', service)?.replace(/\W/g, '.') ?? 'SYS';
+  // Peers have their own logins, and the system account cannot use JetStream.
+  const { outside } = splitBlocks(
+    config,
+    `cluster|gateway|leafnodes|websocket|mqtt|\\$SYS|${system}`,
+  );
+  const user =
+    service.flag('--user', '-user') ??
+    valueIn(outside, 'user|username', service) ??
+    service.variable('NATS_USERNAME');
+  const password =
+    service.flag('--pass', '-pass') ??
+    valueIn(outside, 'password|pass', service) ??
+    service.variable('NATS_PASSWORD');
+  if (user === undefined)
+    return { token: service.flag('--auth', '-auth') ?? valueIn(outside, 'token', service) };
+  const isHashed = /^\$2[aby]\$/.test(password ?? '');
+  return { user, password: isHashed ? undefined : password };
+}
+
+export const services: ServiceFacts = {
+  images: /^nats$/,
+  programs: /^(nats-server|gnatsd)$/,
+  tools: /^(nats|nsc|nui|natsboard|nats-(box|top|surveyor|cli|dashboard))$/,
+  proxyPorts: [4222],
+  otherPorts: [1883, 7222, 7422, 8080, 8222],
+  describe,
+  group: () => ({ automaticFailover: true }),
+  login,
+  defaults: { images: ['nats'], portNames: { nats: 4222 } },
+};

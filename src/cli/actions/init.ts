@@ -39,7 +39,7 @@ export async function run(
       hint: 'run init in the directory of your Compose file, Dockerfile or program; for a demo, try ordeal run raft-kv',
     });
   }
-  const { name, text, system, seen, choices } = draft;
+  const { name, text, system, seen, choices, notes = [] } = draft;
   if (present !== undefined && present !== name) {
     const hint = `move or delete ${present} first: a directory can have only one config file`;
     throw new UsageError({ message: `cannot write ${name}: ${present} already exists`, hint });
@@ -51,6 +51,7 @@ export async function run(
     [`Found ${seen}; wrote ${name}.`],
     [],
     ...(choices === undefined ? [] : choiceLines(choices, name)),
+    ...notes.flatMap((note) => [[span('heading', 'Note'), '  ', note], []]),
     ...steps.map((step, place) => [place === 0 ? span('heading', 'Next') : '    ', '  ', ...step]),
   ]);
   return exitCodes.valid;

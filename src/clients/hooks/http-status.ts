@@ -3,12 +3,12 @@
 import { epochMsOf } from '../../base/clock.ts';
 import type { Json } from '../../base/json.ts';
 import type { HookLinks, Links, StatusAnswer } from '../../config/definition.ts';
+import { portName } from '../../registry/servers.ts';
 import { HAS_TERM, hasTerm, MISSING_ROLE, MISSING_SHARD } from '../../system/roles.ts';
 import { Endpoint } from '../http/endpoint.ts';
 import { outlineOf } from '../http/responses.ts';
 import { type HttpResponse, wholeText } from '../http/send.ts';
 import { parsePath, pathFrom, valueAt } from '../json-path.ts';
-import { portName } from '../known-servers.ts';
 import type { ClockRequest, NodeRequest, StatusRequest, YamlPort } from './node-requests.ts';
 
 export function portOf(port: YamlPort): string {

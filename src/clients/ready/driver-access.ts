@@ -2,7 +2,7 @@
 
 import type { JsonObject } from '../../base/json.ts';
 import type { Links, SecretLinks } from '../../config/definition.ts';
-import { portName } from '../known-servers.ts';
+import { portName } from '../../registry/servers.ts';
 import { tlsContextOf } from '../tls/context.ts';
 import type { TlsSetting } from '../tls/settings.ts';
 import { withTls } from '../tls/with-tls.ts';

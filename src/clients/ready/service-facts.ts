@@ -9,6 +9,7 @@ export interface ServiceView {
   readonly image: string;
   /** The namespace of that image, such as `bitnami`; empty if it has none. */
   readonly publisher: string;
+  readonly isBuilt: boolean;
   /** Its entry point and command. */
   readonly words: readonly string[];
   /** The file name of the first word; empty if the image decides. */
@@ -20,6 +21,8 @@ export interface ServiceView {
   readonly hosts: readonly string[];
   /** Its command, and the scripts that the command runs. Its variables are expanded. */
   readonly script: string;
+  /** The command of its health check, which sometimes also forms the cluster. */
+  readonly healthcheck: string;
   /** Its mounted or copied config files and scripts, without comment lines, by container path. */
   readonly files: Readonly<Record<string, string>>;
   /** Its command, a line for each variable, and the text of its mounted config files and scripts. */
@@ -70,8 +73,11 @@ export interface ServicePart {
   readonly variant?: string | undefined;
   /** The name that it gives its group, such as that of a replica set. */
   readonly cluster?: string | undefined;
-  /** Whether its settings show replication. Beside an application, a group needs such evidence. */
-  readonly isClustered?: boolean | undefined;
+  /**
+   * Whether its settings show replication. Beside an application, a group needs such evidence.
+   * `always` is for servers of which a project rarely has several independent ones.
+   */
+  readonly isClustered?: boolean | 'always' | undefined;
   /** The clients' ports that its settings state, the main one first. Invalid values are skipped. */
   readonly ports?: readonly (number | string | undefined)[] | undefined;
   /** Its port if the settings state none; null if it serves no client. Default: the server's. */
@@ -111,11 +117,13 @@ export type ServiceLogin = Readonly<Record<string, string | undefined>>;
 export interface ServiceDefaults {
   /** The stock images. They get the server's ports, and their first start counts as synced. */
   readonly images?: readonly string[];
+  /** The ports that have a name in every config. Any other is called `port-N`. */
+  readonly portNames?: Readonly<Record<string, number>>;
   /** Whether a service runs the server, whatever its image is. */
   readonly runs?: (service: ServiceView) => boolean;
   /** Whether a service may run the server, given that the config names its client. */
   readonly mayRun?: (service: ServiceView) => boolean;
-  /** Whether a group of such services gets the driver's status. */
+  /** Whether a group of such services gets the driver's status, besides `images` and `runs`. */
   readonly hasStatus?: (service: ServiceView) => boolean;
   readonly kind?: (service: ServiceView) => ServiceKind | undefined;
   /** Among several stores, the highest rank gets the requests: 1 to 4. Default: 2, or 3 with a status. */
@@ -126,8 +134,11 @@ export interface ServiceDefaults {
   readonly words?: { readonly tools: readonly string[]; readonly servers: readonly string[] };
   /** The nodes of a system that names only the client, if no service has a stock image. */
   readonly isNode?: (service: ServiceView) => boolean;
-  /** When a system without groups gets the status of its client. Default: always. */
-  readonly status?: 'if-replicated' | 'if-replicated-or-required';
+  /**
+   * When a system without groups gets the status of its client. Default: if clients reach a server.
+   * Only with this rule does a group get the driver's status although the config does not name it.
+   */
+  readonly status?: 'always' | 'if-replicated' | 'if-replicated-or-required';
   /** Replaces `automaticFailover` of `group`. `servers` includes those that elect the leader. */
   readonly failover?: (servers: Services, all: Services) => boolean | undefined;
   /** The rules for `sql`, `mongo` and `redis` steps. */

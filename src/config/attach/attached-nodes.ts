@@ -1,7 +1,7 @@
 // Turns `attach` into the nodes of a system.
 
 import { InputError } from '../../base/errors.ts';
-import { portName } from '../../clients/known-servers.ts';
+import { portName } from '../../registry/servers.ts';
 import type { Attachment, HostAttachment } from '../../runtime/attachment.ts';
 import { nodeNames } from '../../system/node-names.ts';
 import type { AttachDefinition, SystemDefinition } from '../definition.ts';

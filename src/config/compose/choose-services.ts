@@ -1,16 +1,13 @@
 // What `ordeal init` proposes for a Compose project: the services that get faults, and those that
 // get the clients' requests. The choice is written into the config, where the user can correct it.
 
-import { whyNotNode } from './jobs.ts';
-import {
-  clientOfService,
-  databaseOf,
-  imageNameOf,
-  isSentinel,
-  runsPatroni,
-  wordsOf,
-} from './known-images.ts';
+import { isAnyStore, isAnyTool } from './cluster-parts.ts';
+import { identify } from './identify.ts';
+import { whyNotDrafted, whyNotNode } from './jobs.ts';
+import { databaseOf, firstDefault, imageNameOf, writtenKind } from './known-images.ts';
+import { runsServer } from './servers.ts';
 import { isProxy, isStore, isTool } from './service-kinds.ts';
+import { writtenView } from './service-view.ts';
 import type { ComposeProject, ComposeService } from './types.ts';
 
 export interface ServiceChoice {
@@ -24,12 +21,42 @@ export interface ServiceChoice {
   readonly hasApplication: boolean;
 }
 
-export function chooseServices({ services }: ComposeProject): ServiceChoice {
+/** The choice of `init`, which uses all that `identify` knows. */
+export function draftServices(project: ComposeProject): ServiceChoice {
+  const choice = chooseServices(project, {
+    whyNotNode: whyNotDrafted,
+    isStore: isAnyStore,
+    isTool: isAnyTool,
+  });
+  if (choice.hasApplication || choice.client !== null) return choice;
+  const named = choice.clientServices.length > 0 ? choice.clientServices : choice.nodes;
+  const services = named.flatMap((name) => project.services.get(name) ?? []);
+  const server = services
+    .map((each) => identify(each))
+    .find((each) => each?.kind === 'data')?.server;
+  if (server?.client === undefined) return choice;
+  const clientServices = services.flatMap((each) => (runsServer(server, each) ? each.name : []));
+  return { ...choice, clientServices, client: server.name };
+}
+
+interface Recognition {
+  readonly whyNotNode: typeof whyNotNode;
+  readonly isStore: typeof isStore;
+  readonly isTool: typeof isTool;
+}
+
+/** By default, the choice for a config that leaves it open. */
+export function chooseServices(
+  { services }: ComposeProject,
+  rules: Recognition = { whyNotNode, isStore, isTool },
+): ServiceChoice {
   const all = [...services.values()];
-  const lasting = all.filter((service) => whyNotNode(service, all) === null);
+  const lasting = all.filter((service) => rules.whyNotNode(service, all) === null);
   const nodes = lasting.length > 0 ? lasting : all;
-  const stores = nodes.filter(isStore);
-  const applications = nodes.filter((service) => !stores.includes(service) && !isTool(service));
+  const stores = nodes.filter(rules.isStore);
+  const applications = nodes.filter(
+    (service) => !stores.includes(service) && !rules.isTool(service),
+  );
   const names = (group: readonly ComposeService[]): string[] => group.map(({ name }) => name);
   const choice = { nodes: names(nodes), hasApplication: applications.length > 0 };
   // A proxy in front of databases is not an application.
@@ -38,7 +65,7 @@ export function chooseServices({ services }: ComposeProject): ServiceChoice {
     return { ...choice, clientServices: names(bestGroup(applications, rank)), client: null };
   }
   const served = bestGroup(stores, (service) => storeRank(service, stores));
-  const client = served[0] === undefined ? null : clientOfService(served[0]);
+  const client = served[0] === undefined || isSentinel(served[0]) ? null : databaseOf(served[0]);
   // A ready client finds the primary among all services of its database, sentinels included.
   const asked = client === null ? served : nodes.filter((each) => databaseOf(each) === client);
   return { ...choice, hasApplication: false, clientServices: names(asked), client };
@@ -58,18 +85,18 @@ function entryRank(
 
 /** A store that another kind of store needs, as Kafka needs ZooKeeper, is not what clients use. */
 function storeRank(service: ComposeService, stores: readonly ComposeService[]): number {
-  if (runsPatroni(service)) return 4;
+  const rank = firstDefault((defaults) => defaults.rank?.(writtenView(service)));
+  if (rank === 4) return rank;
   const image = imageNameOf(service) ?? '';
   const isNeeded = stores.some(
-    (other) =>
-      imageNameOf(other) !== image && !isSentinel(wordsOf(other)) && dependsOn(other, service),
+    (other) => imageNameOf(other) !== image && !isSentinel(other) && dependsOn(other, service),
   );
-  if (isNeeded || image.includes('zookeeper') || isSentinel(wordsOf(service))) return 1;
-  // A sharded MongoDB is used through its routers.
-  const isRouter = [service.name, ...wordsOf(service)].some((word) =>
-    /mongos\b|^router/.test(word),
-  );
-  return isRouter || clientOfService(service) !== null ? 3 : 2;
+  if (isNeeded || isSentinel(service)) return 1;
+  return rank ?? (databaseOf(service) === null ? 2 : 3);
+}
+
+function isSentinel(service: ComposeService): boolean {
+  return writtenKind(service) === 'sentinel';
 }
 
 function dependsOn({ after }: ComposeService, { name }: ComposeService): boolean {

@@ -1,55 +1,49 @@
 // Recognises the part that a Compose service plays in a cluster. Gateways and tools often share the
 // image of the members, so commands and service names count too.
 
-import { SENTINEL } from '../../clients/known-servers.ts';
+import { CLUSTER_TOOL } from '../../registry/images.ts';
 import { instancesOf } from './composed-nodes.ts';
-import {
-  imageNameOf,
-  isSentinel,
-  programOf,
-  runsPatroni,
-  settingsOf,
-  wordsOf,
-} from './known-images.ts';
+import { identify, isServerNode } from './identify.ts';
+import { imageNameOf } from './known-images.ts';
 import { isProxy, isStore, isTool } from './service-kinds.ts';
+import { viewOf, writtenView } from './service-view.ts';
 import type { ComposeService } from './types.ts';
 
-const GATEWAY_PROGRAM =
-  /^(haproxy|pgbouncer|pgpool2?|pgcat|odyssey|proxysql|maxscale|mysql-?router|mongos|twemproxy|predixy)($|[-_\d])/;
-const GATEWAY_NAME = /(^|[-_.])(router|mongos|lb|(load-?)?balancer)($|[-_.\d])|^gateway[-_]?\d*$/;
-const GATEWAY_SETTING =
-  /(^|[\s/])mongos\s+-|SHARDING_MODE=mongos|\b(gateway|grpc-proxy) start\b|(--proxy|ETCD_PROXY)[= ]on\b/;
+const GATEWAY_PROGRAM = /^(haproxy|keepalived)($|[-_\d])/;
+const GATEWAY_NAME = /(^|[-_.])(router|lb|(load-?)?balancer)($|[-_.\d])|^gateway[-_]?\d*$/;
 const TOOL_NAME = /(^|[-_.])(exporter|(web)?ui|dashboard|shell|cli)[-_]?\d*$/;
-const TOOL_IMAGE = /^(adminmongo|kouncil|etcdkeeper|cerebro|zoonavigator)$/;
-const WITNESS_NAME = /arbiter|arbitrator|witness|garbd?\b/;
+const WITNESS_NAME = /arbiter|arbitrator|witness/;
+/** A container that only waits for `docker exec`. */
+const IDLE = /^(\S*sh -c )?(sleep \w+|tail -[fF] \S+|(\/bin\/)?(ba)?sh)$/;
 
-/** Servers that have several images, or that run from a custom one. */
-const PRODUCTS: Readonly<Record<string, RegExp>> = {
-  etcd: /etcd/,
-  zookeeper: /zookeeper/,
-  consul: /consul/,
-  kafka: /kafka/,
-  mongodb: /mongo/,
-  redis: /redis|valkey/,
-  postgresql: /postg|timescale|pgvector/,
-  mysql: /mysql|maria|percona|garbd/,
-};
-const SERVER_PROGRAM = /^(etcd|mongod|(redis|valkey)-server|postgres|mysqld|mariadbd|garbd)$/;
+export function isAnyTool(service: ComposeService): boolean {
+  return isTool(service) || identify(service)?.kind === 'tool';
+}
+
+export function isAnyStore(service: ComposeService): boolean {
+  return !isAnyTool(service) && (isStore(service) || isServerNode(identify(service)));
+}
 
 function isClusterTool(service: ComposeService): boolean {
+  const { name, image, script } = viewOf(service);
+  const isClient = /(^|[-_.])client$/.test(name) && identify(service)?.startsServer === false;
   return (
-    isTool(service) || TOOL_NAME.test(service.name) || TOOL_IMAGE.test(imageNameOf(service) ?? '')
+    isAnyTool(service) ||
+    TOOL_NAME.test(name) ||
+    CLUSTER_TOOL.test(image) ||
+    IDLE.test(script) ||
+    isClient
   );
 }
 
 export function isGateway(service: ComposeService): boolean {
   if (isClusterTool(service)) return false;
-  const names = [service.name, imageNameOf(service) ?? '', programOf(service)];
+  const names = [service.name, viewOf(service).image, writtenView(service).program];
   return (
+    identify(service)?.kind === 'proxy' ||
     isProxy(service) ||
     names.some((name) => GATEWAY_PROGRAM.test(name)) ||
-    GATEWAY_NAME.test(service.name) ||
-    GATEWAY_SETTING.test(settingsOf(service))
+    GATEWAY_NAME.test(service.name)
   );
 }
 
@@ -58,30 +52,20 @@ export function mayBeMember(service: ComposeService): boolean {
 }
 
 export function isWitness(service: ComposeService): boolean {
-  return (
-    WITNESS_NAME.test(`${service.name} ${programOf(service)}`) ||
-    /_(MODE=arbiter|NODE_TYPE=witness)$/m.test(settingsOf(service))
-  );
+  const names = `${service.name} ${writtenView(service).program}`;
+  return identify(service)?.kind === 'witness' || WITNESS_NAME.test(names);
 }
 
-/** The well-known server that a service runs; null for a custom program. */
+/** The well-known server or variant that a service runs; null for a custom program. */
 export function productOf(service: ComposeService): string | null {
-  if (runsPatroni(service)) return 'patroni';
-  if (isSentinel(wordsOf(service)) || service.ports.includes(SENTINEL)) return 'sentinel';
-  const program = SERVER_PROGRAM.exec(programOf(service))?.[0];
-  if (program === undefined && !isStore(service)) return null;
-  const name = program ?? imageNameOf(service) ?? stemOf(service);
-  const product = Object.keys(PRODUCTS).find((each) => PRODUCTS[each]?.test(name)) ?? name;
-  if (product === 'redis' && `${name} ${service.name}`.includes('sentinel')) return 'sentinel';
-  return /^KAFKA_\w*PROCESS_ROLES=controller$/m.test(settingsOf(service)) ? 'controller' : product;
+  const identity = identify(service);
+  if (identity !== null) return identity.variant ?? identity.server.name;
+  return isStore(service) ? (imageNameOf(service) ?? stemOf(service)) : null;
 }
 
-/** The bundled client that can connect to a member; null if there is none. */
-export function clientOfMember(service: ComposeService): string | null {
-  const product = productOf(service);
-  if (product === 'patroni') return 'postgresql';
-  if (product === 'sentinel') return 'redis';
-  return ['etcd', 'postgresql', 'redis'].find((name) => name === product) ?? null;
+/** The files of a custom program are its source code, so only those of a known server count. */
+export function settingsOf(service: ComposeService): string {
+  return (identify(service) === null ? writtenView(service) : viewOf(service)).settings;
 }
 
 /** The name without what distinguishes copies: `kv` for `kv1` and `kv-a`, `shard1` for `shard1a`. */
@@ -90,7 +74,7 @@ export function stemOf({ name }: ComposeService): string {
 }
 
 const PEER_SETTING =
-  /peer|join|cluster|raft|seed|member|partner|nodes|replica|leader|primary|master|slaveof/i;
+  /peer|join|cluster|raft|seed|member|partner|nodes|replica|leader|primary|master|slave|routes/i;
 
 /** Whether its command or a variable names another member as a peer, as in `--join kv1:7000`. */
 export function namesPeer(service: ComposeService, members: readonly ComposeService[]): boolean {

@@ -5,9 +5,9 @@ import { isDeepStrictEqual } from 'node:util';
 import { assert, InputError, UsageError } from '../../base/errors.ts';
 import { hintFor } from '../../base/suggest.ts';
 import { count } from '../../base/text.ts';
-import { portName } from '../../clients/known-servers.ts';
 import { settled } from '../../clients/options.ts';
 import type { NodeId } from '../../node/types.ts';
+import { portName, serverNamed } from '../../registry/servers.ts';
 import type {
   Dependency,
   RestartPolicy,
@@ -23,10 +23,11 @@ import { type FoundFile, placeOfField } from '../place-in.ts';
 import { checkSpares, checkVersion } from './changing-services.ts';
 import { isOptional } from './dependencies.ts';
 import { type Lifetime, lifetimeOf, longRunning } from './jobs.ts';
-import { imageNameOf, knownServer } from './known-images.ts';
+import { hasStockImage, imageNameOf, stockServer } from './known-images.ts';
 import { projectOf } from './open-project.ts';
 import { disablesRestart } from './restart-policy.ts';
-import { serverPorts } from './servers.ts';
+import { serverPorts } from './server-ports.ts';
+import { factsOfClient } from './servers.ts';
 import type { ComposeProject, ComposeService } from './types.ts';
 
 /** `file` is where the definition stands. Throws an `InputError` that names the line. */
@@ -58,10 +59,10 @@ export function composedNodes(
   const nodeServices = [...chosen, ...spares.map(serviceNamed)];
   checkSpares(project, spares);
   for (const [name, other] of upgrades) checkVersion(name, [project, other], nodeServices, problem);
-  const withStatus = definition[CLUSTER]?.groups.flatMap(({ nodes, status }) =>
-    status ? nodes : [],
+  const served = clientServices ?? nodeServices.map(({ name }) => name);
+  const members = instancesIn(project, peers, spares, (service, id) =>
+    portsOf(service, id, definition, served.includes(service.name)),
   );
-  const members = instancesIn(project, peers, spares, withStatus);
   const names = chosen.flatMap(instancesOf);
   const withSpares = nodeServices.flatMap(instancesOf);
   const clientNodes = clientServices?.flatMap((name) => {
@@ -93,9 +94,7 @@ export function composedNodes(
       helpers: [...members.keys()].filter((id) => !withSpares.includes(id)),
       ...jobsIn(project, nodeServices),
       ...healthIn(project, nodeServices),
-      stockServers: nodeServices
-        .filter((service) => knownServer(imageNameOf(service) ?? ''))
-        .flatMap(instancesOf),
+      stockServers: nodeServices.filter(hasStockImage).flatMap(instancesOf),
       withoutVolumes: [...members].flatMap(([id, { node }]) =>
         node.processes[0]?.container?.mounts.some(({ isReadOnly }) => !isReadOnly) ? [] : id,
       ),
@@ -122,6 +121,28 @@ export function composedNodes(
   };
 }
 
+/** Adds the ports that a driver needs. A server behind a gateway often declares none. */
+function portsOf(
+  service: ComposeService,
+  id: NodeId,
+  definition: ReadDefinition,
+  takesClients: boolean,
+): readonly number[] {
+  const ofClient = factsOfClient(definition.client);
+  const group = definition[CLUSTER]?.groups.find(
+    ({ nodes, status }) => status && nodes.includes(id),
+  );
+  const ofGroup = group?.database === ofClient?.name ? ofClient : serverNamed(group?.database);
+  const server = ofGroup ?? (takesClients ? ofClient : undefined);
+  if (server === undefined) return service.ports;
+  const ports = serverPorts(server, service);
+  // A request of the config uses the first declared port, so that one stays first.
+  const hasRequest =
+    group?.status?.path.at(-1) === 'status' ||
+    (definition.status !== undefined && definition.status !== Object(definition.client).status);
+  return hasRequest ? [...new Set([...service.ports, ...ports])] : ports;
+}
+
 interface Instance {
   readonly at: ComposeService['at'];
   readonly node: ServerNode;
@@ -131,7 +152,7 @@ function instancesIn(
   { services }: ComposeProject,
   peers: readonly number[],
   spares: readonly string[],
-  withStatus: readonly NodeId[] = [],
+  portsFor: (service: ComposeService, id: NodeId) => readonly number[],
 ): ReadonlyMap<NodeId, Instance> {
   const instances = new Map<NodeId, Instance>();
   for (const service of services.values()) {
@@ -140,8 +161,7 @@ function instancesIn(
     const after = spares.includes(service.name) ? [] : service.after;
     for (const [index, id] of instancesOf(service).entries()) {
       const aliases = [...service.aliases, ...(service.replicaAliases?.[index] ?? [])];
-      // A server behind a gateway often declares no port.
-      const ports = withStatus.includes(id) ? serverPorts(service) : service.ports;
+      const ports = portsFor(service, id);
       const node = describe({ ...service, after, aliases, ports }, services, peers);
       if (instances.has(id)) throw at.problem(`duplicate node name ${id}`, 'rename the service');
       instances.set(id, { at, node });
@@ -250,8 +270,7 @@ function describe(
   given: readonly number[],
 ): ServerNode {
   const { name, process, ports, aliases, hostname, fixedAddresses, after } = service;
-  const [source] = process.sources;
-  const known = (source?.kind === 'image' ? knownServer(source.name)?.peers : []) ?? [];
+  const known = stockServer(imageNameOf(service))?.peers ?? [];
   // A port in `peers` may serve clients too, but it is their default only if there is no other.
   const served = ports
     .filter((port) => !known.includes(port))

@@ -1,17 +1,10 @@
 // The `groups` that `ordeal init` writes for a cluster.
 
-import { clientOfMember, isWitness } from './cluster-parts.ts';
-import {
-  createsReplicatedShards,
-  hasFixedPrimary,
-  isReplicated,
-  offersFailover,
-} from './failover.ts';
-import { type FoundCluster, namesOf } from './find-cluster.ts';
+import { type FoundCluster, namesOf, witnessesOf } from './find-cluster.ts';
 import type { FoundGroup } from './find-groups.ts';
-import { imageNameOf, settingsOf } from './known-images.ts';
-import { serverPorts } from './servers.ts';
-import type { ComposeProject, ComposeService } from './types.ts';
+import { isReplicated } from './servers.ts';
+import { viewOf } from './service-view.ts';
+import type { ComposeProject } from './types.ts';
 
 type Names = readonly string[];
 
@@ -26,16 +19,6 @@ export type GroupDraft = {
   readonly automaticFailover?: boolean;
 };
 
-const NAMES: ReadonlyMap<string | null, string> = new Map([
-  [null, 'main'],
-  ['patroni', 'database'],
-  ['sentinel', 'sentinels'],
-  ['controller', 'controllers'],
-]);
-/** Consul's servers and Kafka's controllers. */
-const VOTER = /\bagent\b.* -server(?!=false)\b|^KAFKA_\w*PROCESS_ROLES=.*controller/m;
-const LEADERLESS = /galera|wsrep|xtradb-cluster|^(cassandra|scylla)\b/i;
-
 /** By name. Empty if all `nodes` are equal members, which is the default. */
 export function draftGroups(
   { services }: ComposeProject,
@@ -48,14 +31,14 @@ export function draftGroups(
   const names = new Map<FoundGroup, string>();
   for (const group of [...groups, ...electors]) {
     const label = groups.length > 1 ? group.label : undefined;
-    const base = label ?? NAMES.get(group.product) ?? String(group.product);
+    const base = label ?? group.traits?.name ?? group.product ?? 'main';
     // `electedBy` takes a group or a node, so their names must differ.
     names.set(group, unusedName(base, [...services.keys(), ...names.values()]));
   }
   const drafts = [...names].map(([group, name]): [string, GroupDraft] => {
     const { members, elector } = group;
-    const voters = members.filter((each) => VOTER.test(settingsOf(each)));
-    const witnesses = members.filter(isWitness);
+    const voters = members.filter((each) => group.traits?.voters?.includes(viewOf(each)));
+    const witnesses = witnessesOf(group);
     const isPart = ({ length }: readonly unknown[]): boolean =>
       length > 0 && length < members.length;
     const electedBy = elector && (names.get(elector) ?? elector.members[0]?.name);
@@ -64,7 +47,7 @@ export function draftGroups(
       ...(isPart(voters) && { voters: namesOf(voters) }),
       ...(isPart(witnesses) && { witnesses: namesOf(witnesses) }),
       ...(electedBy && { electedBy }),
-      ...leadershipOf(group, [...services.values()]),
+      ...leadershipOf(group),
     };
     return [name, draft];
   });
@@ -84,29 +67,18 @@ function unusedName(base: string, taken: Names): string {
   return name;
 }
 
-function leadershipOf(
-  group: FoundGroup,
-  all: readonly ComposeService[],
-): Pick<GroupDraft, 'status' | 'topology' | 'automaticFailover'> {
-  const { product, members } = group;
-  const hasNoLeader = (each: ComposeService): boolean =>
-    LEADERLESS.test(`${imageNameOf(each)} ${each.name} ${settingsOf(each)}`);
-  if (product === 'sentinel' || (product !== null && members.some(hasNoLeader)))
-    return { topology: 'leaderless' };
-  const [status = null] = members.map(clientOfMember);
-  if (status === null || members.some((each) => serverPorts(each).length === 0)) return {};
-  if (failsOver(group, all)) return { status, automaticFailover: true };
-  // `failsOver` has ruled out Sentinels, so the other services do not matter.
-  const isFixed = hasFixedPrimary(status, members, members);
-  return { status, ...(isFixed && { automaticFailover: false }) };
-}
-
-/** Whether a database with a bundled client replaces a lost leader. */
-export function failsOver(
-  { members, elector }: FoundGroup,
-  all: readonly ComposeService[],
-): boolean {
-  const [client = null] = members.map(clientOfMember);
-  if (client === 'redis') return elector !== undefined || all.some(createsReplicatedShards);
-  return offersFailover(client, members);
+export function leadershipOf({
+  server,
+  members,
+  traits = {},
+}: FoundGroup): Pick<GroupDraft, 'status' | 'topology' | 'automaticFailover'> {
+  const { topology, automaticFailover, hasStatus = true } = traits;
+  const status = hasStatus && server?.client?.roles ? server.name : undefined;
+  // A leaderless group gets the status of the system's client, and needs no other.
+  if (topology !== undefined) return { ...(!hasStatus && { status: 'none' }), topology };
+  if (status === undefined) return hasStatus ? {} : { status: 'none' };
+  return {
+    status,
+    ...(automaticFailover !== undefined && isReplicated(members) && { automaticFailover }),
+  };
 }

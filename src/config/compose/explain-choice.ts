@@ -1,9 +1,8 @@
 // Explains what `ordeal init` chose for each service of a Compose project.
 
-import { isGateway } from './cluster-parts.ts';
+import { isAnyStore, isAnyTool, isGateway } from './cluster-parts.ts';
 import type { GroupDraft } from './draft-groups.ts';
-import { whyNotNode } from './jobs.ts';
-import { isStore, isTool } from './service-kinds.ts';
+import { whyNotDrafted } from './jobs.ts';
 import type { ComposeProject, ComposeService } from './types.ts';
 
 /** One line for each service of the project's files. */
@@ -15,7 +14,8 @@ export function explainChoice(
 ): readonly string[] {
   const all = [...services.values()];
   const choiceFor = (service: ComposeService): string => {
-    if (!nodes.includes(service.name)) return `no faults or requests: ${whyNotNode(service, all)}`;
+    if (!nodes.includes(service.name))
+      return `no faults or requests: ${whyNotDrafted(service, all)}`;
     const part = partOf(service.name, groups);
     if (clientServices.includes(service.name) && groups.size > 0 && isGateway(service))
       return 'faults and requests: it is a gateway';
@@ -42,14 +42,14 @@ function partOf(service: string, groups: ReadonlyMap<string, GroupDraft>): strin
 
 function portNote(service: ComposeService): string {
   const [first, ...others] = service.ports;
-  if (others.length === 0 || isStore(service)) return '';
+  if (others.length === 0 || isAnyStore(service)) return '';
   return `, on port ${first} unless a request sets another, as in \`port: ${others[0]}\``;
 }
 
 function whyNoRequests(service: ComposeService, [chosen]: readonly string[]): string {
   if (isGateway(service) && service.ports.length > 0) return 'it looks like a proxy';
-  if (isTool(service)) return 'it looks like an operations tool';
-  if (isStore(service) && (chosen !== undefined || service.ports.length > 0))
+  if (isAnyTool(service)) return 'it looks like an operations tool';
+  if (isAnyStore(service) && (chosen !== undefined || service.ports.length > 0))
     return 'it looks like a database or broker that other services use';
   if (service.ports.length === 0) return 'it declares no port';
   return `${chosen} is the more likely entry point`;

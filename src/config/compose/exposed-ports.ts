@@ -8,8 +8,8 @@ import {
   readStages,
 } from '../../runtime/sim/nodejs/recognize/dockerfile.ts';
 import { lifetimeOf } from './jobs.ts';
-import { wordsOf } from './known-images.ts';
 import { isStore } from './service-kinds.ts';
+import { wordsOf } from './service-view.ts';
 import type { ComposeContext, ComposeService } from './types.ts';
 
 type Build = Extract<ServerSource, { readonly kind: 'build' }>;

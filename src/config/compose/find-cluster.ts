@@ -1,8 +1,12 @@
 // Recognises a cluster for `ordeal init`: its groups, and the services through which clients use it.
 
+import type { ServerFacts } from '../../clients/ready/server-facts.ts';
 import type { ServiceChoice } from './choose-services.ts';
-import { clientOfMember, isGateway, isWitness, mayBeMember, productOf } from './cluster-parts.ts';
+import { isGateway, isWitness, mayBeMember, productOf } from './cluster-parts.ts';
 import { dependsOnAny, type FoundGroup, findGroups, haveSameImage } from './find-groups.ts';
+import { identify } from './identify.ts';
+import { isRouter, proxyPort, serverPorts } from './server-ports.ts';
+import { viewOf } from './service-view.ts';
 import type { ComposeProject, ComposeService } from './types.ts';
 
 type Services = readonly ComposeService[];
@@ -19,16 +23,13 @@ export interface FoundCluster {
   readonly hasApplication: boolean;
 }
 
-/** The usual ports of PostgreSQL, Patroni's HAProxy, PgBouncer and Pgpool-II. */
-const POSTGRESQL_PORTS = [5432, 5000, 6432, 9999];
-
 /** Null if no data is replicated. */
 export function findCluster(
   { services }: ComposeProject,
   choice: ServiceChoice,
 ): FoundCluster | null {
   const nodes = choice.nodes.flatMap((name) => services.get(name) ?? []);
-  const groups = findGroups(nodes);
+  const groups = findGroups(nodes, [...services.values()]);
   const [main] = groups;
   if (main === undefined) return null;
   const members = groups.flatMap(withElectors);
@@ -42,27 +43,37 @@ export function findCluster(
   }
   // A single server may keep its metadata in a replicated store.
   const isUser = (each: ComposeService): boolean =>
-    mayBeMember(each) && productOf(each) !== main.product && dependsOnAny(each, main.members);
+    mayBeMember(each) &&
+    productOf(each) !== main.product &&
+    (!main.server || identify(each)?.server !== main.server) &&
+    dependsOnAny(each, main.members);
   if (outside.some((each) => isUser(each) && choice.clientServices.includes(each.name)))
     return null;
-  const [client = null] = main.members.map(clientOfMember);
+  const server = main.server?.client && main.server;
+  const isReachable = (each: ComposeService): boolean =>
+    (server ? serverPorts(server, each) : each.ports).length > 0;
   const gateways = firstWithCopies(
     outside.filter(
-      (each) => isGateway(each) && leadsTo(each, members, nodes) && suits(each, client),
+      (each) => isGateway(each) && leadsTo(each, members, nodes) && suits(each, server),
     ),
+    isReachable,
   );
-  // The Redis client requests the primary's address from the Sentinels.
-  const direct =
-    client === 'redis' ? withElectors(main) : main.members.filter((each) => !isWitness(each));
-  const served = gateways.length > 0 ? gateways : direct.filter(hasPort);
-  const [port] = client === null ? [] : gateways.map(sqlPortOf);
+  const direct = main.traits?.clientsUseElector
+    ? withElectors(main)
+    : main.members.filter((each) => !witnessesOf(main).includes(each));
+  const served = gateways.length > 0 ? gateways : direct.filter(isReachable);
+  const [port] = server ? gateways.map((each) => proxyPort(server, each)) : [];
   return {
     groups,
     clientServices: namesOf(served),
-    client: served.length > 0 ? client : null,
+    client: server && served.length > 0 ? server.name : null,
     port: port === gateways[0]?.ports[0] ? undefined : port,
     hasApplication: false,
   };
+}
+
+export function witnessesOf({ members, traits }: FoundGroup): Services {
+  return members.filter((each) => isWitness(each) || traits?.witnesses?.includes(viewOf(each)));
 }
 
 function withElectors({ members, elector }: FoundGroup): Services {
@@ -79,13 +90,10 @@ function leadsTo(gateway: ComposeService, members: Services, nodes: Services): b
   return dependsOnAny(gateway, members) || !dependsOnAny(gateway, targets);
 }
 
-/** The etcd and Redis clients need the members themselves. */
-function suits(gateway: ComposeService, client: string | null): boolean {
-  return client === null || (client === 'postgresql' && sqlPortOf(gateway) !== undefined);
-}
-
-function sqlPortOf({ ports }: ComposeService): number | undefined {
-  return ports.find((port) => POSTGRESQL_PORTS.includes(port));
+/** Some drivers need the members themselves. */
+function suits(gateway: ComposeService, server: ServerFacts | undefined): boolean {
+  if (server === undefined || proxyPort(server, gateway) !== undefined) return true;
+  return identify(gateway)?.server === server && isRouter(identify(gateway));
 }
 
 function hasPort({ ports }: ComposeService): boolean {
@@ -93,7 +101,7 @@ function hasPort({ ports }: ComposeService): boolean {
 }
 
 /** The first service that has a port, and the others of its image. */
-function firstWithCopies(services: Services): Services {
-  const [first, ...others] = services.filter(hasPort);
+function firstWithCopies(services: Services, isReachable = hasPort): Services {
+  const [first, ...others] = services.filter(isReachable);
   return first ? [first, ...others.filter((each) => haveSameImage(each, first))] : [];
 }

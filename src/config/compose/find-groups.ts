@@ -1,8 +1,19 @@
 // Finds the Compose services that replicate the same data, and those that elect their leader.
 
-import { isGateway, mayBeMember, namesPeer, productOf, stemOf } from './cluster-parts.ts';
-import { isReplicated } from './failover.ts';
-import { imageNameOf, settingsOf } from './known-images.ts';
+import type { ServerFacts } from '../../clients/ready/server-facts.ts';
+import type { GroupTraits } from '../../clients/ready/service-facts.ts';
+import { servers } from '../../registry/servers.ts';
+import {
+  isGateway,
+  mayBeMember,
+  namesPeer,
+  productOf,
+  settingsOf,
+  stemOf,
+} from './cluster-parts.ts';
+import { identify } from './identify.ts';
+import { isReplicated } from './servers.ts';
+import { viewOf } from './service-view.ts';
 import type { ComposeService } from './types.ts';
 
 type Services = readonly ComposeService[];
@@ -13,35 +24,26 @@ export interface FoundGroup {
   /** The name that its members give it, such as a MongoDB replica set. */
   readonly label?: string | undefined;
   readonly members: Services;
+  readonly server?: ServerFacts | undefined;
+  readonly traits?: GroupTraits | undefined;
   readonly elector?: FoundGroup | undefined;
 }
 
-const COORDINATORS: readonly (string | null)[] = ['etcd', 'consul', 'zookeeper'];
-const ELECTORS: ReadonlyMap<string | null, readonly (string | null)[]> = new Map([
-  ['patroni', COORDINATORS],
-  ['redis', ['sentinel']],
-  ['kafka', ['controller', 'zookeeper']],
-]);
-const DATABASE_SETTING =
-  /\b(postgres(ql)?|mysql|mongodb(\+srv)?|rediss?):\/\/|(DB_|DATABASE_|PG)HOST=/;
-/** Servers of which a project rarely has several independent ones. */
-const CLUSTERED = /^(etcd|consul|zookeeper|kafka|controller|patroni|sentinel)$/;
-const REPLICATION =
-  /galera|wsrep|xtradb|repmgr|cluster-enabled yes|redis-cluster|ERLANG_COOKIE|group.replication/i;
 const ROLE_SUFFIX = /(^|[-_.])(primary|master|leader|replica|slave|standby|secondary|follower)s?$/;
 
 /** The groups that hold data, the main one first. Empty if none of them is replicated. */
-export function findGroups(nodes: Services): readonly FoundGroup[] {
+export function findGroups(nodes: Services, all: Services): readonly FoundGroup[] {
   const candidates = nodes.filter(mayBeMember);
   const custom = candidates.filter((each) => productOf(each) === null);
   const stores = storeGroups(
     candidates.filter((each) => !custom.includes(each)),
     custom.length > 0,
+    all,
   );
   const own = lockService(custom, stores) ?? customStore(custom, stores, nodes.some(isGateway));
   const electors = [own, ...stores].map((group) => group?.elector?.members);
   const groups = [...(own ? [own] : []), ...stores]
-    .filter(({ members, product }) => !electors.includes(members) && product !== 'sentinel')
+    .filter(({ members }) => !electors.includes(members) && !members.some(isSentinel))
     .filter(({ members, label }) => isReplicated(members) || label !== undefined);
   return groups.some(({ members }) => isReplicated(members))
     ? groups.toSorted((a, b) => rankOf(a) - rankOf(b))
@@ -49,18 +51,36 @@ export function findGroups(nodes: Services): readonly FoundGroup[] {
 }
 
 /** Metadata comes after the data, and single servers last. */
-function rankOf({ product, members }: FoundGroup): number {
-  if (!isReplicated(members)) return 2;
-  const isConfig = members.some((each) => /(--|MODE=)configsvr\b/.test(settingsOf(each)));
-  return Number(isConfig || COORDINATORS.includes(product));
+function rankOf(group: FoundGroup): number {
+  return isReplicated(group.members) ? Number(group.traits?.isMetadata || coordinates(group)) : 2;
+}
+
+function coordinates({ server }: FoundGroup): boolean {
+  return server?.services?.coordinates === true;
+}
+
+function isSentinel(service: ComposeService): boolean {
+  return identify(service)?.kind === 'sentinel';
+}
+
+function usesDatabase(service: ComposeService): boolean {
+  const patterns = [
+    /(DB|DATABASE)_HOST=/,
+    ...servers.flatMap(({ services }) => services?.usedBy ?? []),
+  ];
+  return patterns.some((pattern) => pattern.test(settingsOf(service)));
 }
 
 /** An application may use several independent servers of one product, so it needs evidence. */
-function storeGroups(stores: Services, needsEvidence: boolean): readonly FoundGroup[] {
+function storeGroups(
+  stores: Services,
+  needsEvidence: boolean,
+  all: Services,
+): readonly FoundGroup[] {
   // The member that initiates a replica set often hides its command in a script.
   const labelFor = (service: ComposeService): string | undefined =>
     [service, ...stores.filter((each) => stemOf(each) === stemOf(service))]
-      .map(labelOf)
+      .map((each) => identify(each)?.cluster)
       .find(Boolean);
   const areReplicas = (a: ComposeService, b: ComposeService): boolean => {
     if (productOf(a) !== productOf(b) || labelFor(a) !== labelFor(b)) return false;
@@ -70,32 +90,35 @@ function storeGroups(stores: Services, needsEvidence: boolean): readonly FoundGr
     const [first] = members;
     if (first === undefined) return [];
     const isScaledOnly = members.length === 1 && first.replicas > 1 && !areReplicas(first, first);
+    const server = identify(first)?.server;
+    const traits = server?.services?.group?.(members.map(viewOf), all.map(viewOf));
     return [
-      { product: productOf(first), label: labelFor(first), members: isScaledOnly ? [] : members },
+      {
+        server,
+        traits,
+        product: productOf(first),
+        label: labelFor(first),
+        members: isScaledOnly ? [] : members,
+      },
     ];
   });
   return groups.map((group) => ({
     ...group,
-    elector: groups.find(({ product }) => ELECTORS.get(group.product)?.includes(product)),
+    elector: groups.find(
+      ({ product }) =>
+        product !== group.product && group.traits?.electedBy?.includes(product ?? ''),
+    ),
   }));
 }
 
-function labelOf(service: ComposeService): string | undefined {
-  if (productOf(service) !== 'patroni')
-    return /(?:--replSet|MONGODB_REPLICA_SET_NAME)[\s="']+([\w.-]+)/.exec(settingsOf(service))?.[1];
-  const { PATRONI_SCOPE, SCOPE, PATRONI_CITUS_GROUP } = service.process.env;
-  return PATRONI_CITUS_GROUP === undefined
-    ? (PATRONI_SCOPE ?? SCOPE)
-    : `citus-${PATRONI_CITUS_GROUP}`;
-}
-
 function showsReplication(a: ComposeService, b: ComposeService, stores: Services): boolean {
-  if (CLUSTERED.test(productOf(a) ?? '') || namesPeer(a, [b])) return true;
+  const { isClustered, server } = identify(a) ?? {};
+  if (isClustered === 'always' || namesPeer(a, [b])) return true;
   if (stemOf(a).replace(ROLE_SUFFIX, '') !== stemOf(b).replace(ROLE_SUFFIX, '')) return false;
   return (
     ROLE_SUFFIX.test(stemOf(a)) ||
-    REPLICATION.test(`${a.name} ${imageNameOf(a)} ${settingsOf(a)}`) ||
-    (productOf(a) === 'redis' && stores.some((each) => productOf(each) === 'sentinel'))
+    isClustered === true ||
+    stores.some((each) => isSentinel(each) && identify(each)?.server === server)
   );
 }
 
@@ -126,8 +149,7 @@ function areCopies(a: ComposeService, b: ComposeService): boolean {
 function lockService(custom: Services, stores: readonly FoundGroup[]): FoundGroup | undefined {
   const elects = (service: ComposeService): boolean =>
     /(^|[-_.])(lock[sd]?|elector|election)($|[-_.\d])/.test(service.name) ||
-    (stores.some(({ product }) => COORDINATORS.includes(product)) &&
-      /(?<![a-z])(election|leader.elect)/i.test(settingsOf(service)));
+    (stores.some(coordinates) && /(?<![a-z])(election|leader.elect)/i.test(settingsOf(service)));
   const sets = connected(custom, areCopies);
   const members = sets.find((set) => isReplicated(set) && set.every(elects));
   const others = sets
@@ -150,11 +172,10 @@ function customStore(
   stores: readonly FoundGroup[],
   hasGateway: boolean,
 ): FoundGroup | undefined {
-  if (!stores.every(({ product }) => COORDINATORS.includes(product))) return undefined;
+  if (!stores.every(coordinates)) return undefined;
   const copies = connected(custom, areCopies);
   const holdsData = (set: Services): boolean => {
-    if (!isReplicated(set) || set.some((each) => DATABASE_SETTING.test(settingsOf(each))))
-      return false;
+    if (!isReplicated(set) || set.some(usesDatabase)) return false;
     const others = custom.filter((each) => !set.includes(each));
     if (set.some((each) => dependsOnAny(each, others))) return false;
     if (set.some((each) => namesPeer(each, set))) return true;

@@ -4,8 +4,10 @@
 import { durationOf } from './amounts.ts';
 import type { ComposeValue } from './compose-value.ts';
 import { checkKeys } from './fields.ts';
-import { mentionsTool, startsTool, wordsOf } from './known-images.ts';
+import { identify } from './identify.ts';
+import { mentionsTool, startsTool } from './known-images.ts';
 import { isStore } from './service-kinds.ts';
+import { wordsOf } from './service-view.ts';
 import type { ComposeService, JobSettings } from './types.ts';
 
 export type Lifetime = 'job' | 'long-running' | 'unknown';
@@ -84,11 +86,32 @@ function runsOnlyTool(service: ComposeService): boolean {
 }
 
 /** The reason why `init` does not make a service a node; null if it does. */
+export function whyNotDrafted(
+  service: ComposeService,
+  all: readonly ComposeService[],
+): string | null {
+  const reason = whyNotNode(service, all);
+  const identity = identify(service);
+  if (identity === null || service.job !== null || waitingFor(service, all)) return reason;
+  if (identity.kind === 'tool')
+    return reason ?? (listsPorts(service) ? null : "it runs a database's command-line tool");
+  // The first member of a cluster often has a name such as `bootstrap` or `seed`.
+  return identity.startsServer && !/init|setup/.test(service.name) ? null : reason;
+}
+
+function waitingFor(
+  { name }: ComposeService,
+  all: readonly ComposeService[],
+): ComposeService | undefined {
+  return all.find(({ after }) =>
+    after.some((each) => each.service === name && each.until === 'completed'),
+  );
+}
+
+/** The same from the Compose file alone, for an application whose config lists no nodes. */
 export function whyNotNode(service: ComposeService, all: readonly ComposeService[]): string | null {
   if (service.job !== null) return service.job.isJob ? 'x-ordeal declares it a job' : null;
-  const waiting = all.find(({ after }) =>
-    after.some((each) => each.service === service.name && each.until === 'completed'),
-  );
+  const waiting = waitingFor(service, all);
   if (waiting !== undefined) return `${waiting.name} waits for it to complete`;
   if (runsOnlyTool(service)) return "it runs a database's command-line tool";
   if (isNamedLikeJob(service)) return 'its name suggests a one-shot job';

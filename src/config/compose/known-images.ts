@@ -1,52 +1,63 @@
-// Recognises well-known servers among Compose services.
+// Applies the `defaults` of the servers' facts. They decide what a config leaves open, such as its
+// nodes and ports, so they recognise less than `identify`, which may grow with each release.
 
-import type { KnownServer } from '../../clients/known-servers.ts';
-import { knownServers, SENTINEL } from '../../clients/known-servers.ts';
+import type { ServerFacts } from '../../clients/ready/server-facts.ts';
+import type { ServiceDefaults, ServiceKind } from '../../clients/ready/service-facts.ts';
+import { WEB_SERVERS } from '../../registry/images.ts';
+import { HTTP_PORT, servers } from '../../registry/servers.ts';
+import { splitImage, wordsOf, writtenView } from './service-view.ts';
 import type { ComposeService } from './types.ts';
 
-const PATRONI_IMAGE = /(^|-)patroni$|^spilo(-|$)/;
-const PATRONI_PORTS = [5432, 8008];
+export function defaultsOf(server: ServerFacts | undefined): ServiceDefaults {
+  return server?.services?.defaults ?? {};
+}
 
-/** What an image of this name runs; undefined where that is not known. */
-export function knownServer(image: string): KnownServer | undefined {
-  return knownServers.find(({ images }) => images.includes(shortName(image)));
+/** The first result that the rules of any server give. */
+export function firstDefault<T>(
+  apply: (defaults: ServiceDefaults) => T | undefined,
+): T | undefined {
+  return servers.map((server) => apply(defaultsOf(server))).find((result) => result !== undefined);
+}
+
+/** The server of a stock image, by the image's short name. */
+export function stockServer(image: string | null): ServerFacts | undefined {
+  return servers.find((server) => defaultsOf(server).images?.includes(image ?? ''));
+}
+
+export function hasStockImage(service: ComposeService): boolean {
+  const { image } = writtenView(service);
+  return stockServer(image) !== undefined || WEB_SERVERS.includes(image);
 }
 
 /** Without registry, namespace and version; null if the service is built. */
-export function imageNameOf({ process: { sources } }: ComposeService): string | null {
-  return sources[0]?.kind === 'image' ? shortName(sources[0].name) : null;
+export function imageNameOf(service: ComposeService): string | null {
+  return writtenView(service).image || null;
 }
 
-function shortName(image: string): string {
-  const [path = ''] = image.split('@');
-  return (path.split('/').at(-1) ?? '').split(':')[0] ?? '';
+/** The kind that its command shows, if it is not a data node. */
+export function writtenKind(service: ComposeService): ServiceKind | undefined {
+  return firstDefault(({ kind }) => kind?.(writtenView(service)));
 }
 
-/** A sentinel is another program of the same image. */
-export function isSentinel(words: readonly string[]): boolean {
-  return words.some((word) => /redis-sentinel|valkey-sentinel|--sentinel/.test(word));
+/** The ports of an image for which the file lists none. */
+export function usualPorts(reference: string, words: readonly string[]): readonly number[] {
+  const { image } = splitImage(reference);
+  return (
+    firstDefault(({ ports }) => ports?.({ image, words })) ??
+    (WEB_SERVERS.includes(image)
+      ? [HTTP_PORT]
+      : Object.values(stockServer(image)?.ports ?? {}).slice(0, 1))
+  );
 }
 
-/** Where a server listens that is known by its image. */
-export function usualPorts(image: string, words: readonly string[]): readonly number[] {
-  if (isSentinel(words)) return [SENTINEL];
-  if (PATRONI_IMAGE.test(shortName(image)) && words.length === 0) return PATRONI_PORTS;
-  return Object.values(knownServer(image)?.ports ?? {});
+function anyWord(key: 'tools' | 'servers'): RegExp {
+  return new RegExp(
+    `\\b(${servers.flatMap((each) => defaultsOf(each).words?.[key] ?? []).join('|')})\\b`,
+  );
 }
 
-const TOOL = /\b(redis-cli|valkey-cli|etcdctl|psql|mysql|mariadb|mongosh|mongo|kafka-topics)\b/;
-const SERVER = /\b(redis-server|valkey-server|sentinel|etcd|postgres|mysqld|mariadbd|mongod)\b/;
-
-/** What a service is told to run, as far as the file says it. */
-export function wordsOf({ process: { args, container } }: ComposeService): readonly string[] {
-  return [...(container?.entrypoint ?? []), ...args];
-}
-
-/** Its command, and a line for each of its variables. */
-export function settingsOf(service: ComposeService): string {
-  const variables = Object.entries(service.process.env).map(([name, value]) => `${name}=${value}`);
-  return [wordsOf(service).join(' '), ...variables].join('\n');
-}
+const TOOL = anyWord('tools');
+const SERVER = anyWord('servers');
 
 /** Whether its command names a database's command-line tool, and no server. */
 export function mentionsTool(service: ComposeService): boolean {
@@ -64,29 +75,22 @@ export function startsTool(service: ComposeService): boolean {
   return mentionsTool(service) && TOOL_COMMAND.test(wordsOf(service).join(' '));
 }
 
-/** The suite of the database that a service runs, or watches; null where there is none. */
+/** The server of its stock image, if a config may use that server's driver without naming it. */
 export function databaseOf(service: ComposeService): string | null {
-  const [source] = service.process.sources;
-  if (source?.kind !== 'image' || mentionsTool(service)) return null;
-  return knownServer(source.name)?.client ?? null;
+  const server = mentionsTool(service) ? undefined : stockServer(imageNameOf(service));
+  return server && defaultsOf(server).status ? server.name : null;
 }
 
-/** The same, of those that clients can ask: a sentinel keeps no data. */
-export function clientOfService(service: ComposeService): string | null {
-  return isSentinel(wordsOf(service)) ? null : databaseOf(service);
+/** The server that its command or variables show, whatever its image is. */
+export function declaredServer(service: ComposeService): ServerFacts | undefined {
+  return mentionsTool(service)
+    ? undefined
+    : servers.find((each) => defaultsOf(each).runs?.(writtenView(service)));
 }
 
-/** The file name of the program in a service's command; empty if its image decides. */
-export function programOf(service: ComposeService): string {
-  return wordsOf(service)[0]?.split('/').at(-1) ?? '';
-}
-
-/** Patroni has no official image, and the image of its demo also runs etcd and HAProxy. */
-export function runsPatroni(service: ComposeService): boolean {
-  if (/^(etcd|haproxy|patronictl)$/.test(programOf(service)) || mentionsTool(service)) return false;
-  return (
-    PATRONI_IMAGE.test(imageNameOf(service) ?? '') ||
-    'PATRONI_NAME' in service.process.env ||
-    /(^|[\s/])patroni(\.py)?\s+\S+\.ya?ml/.test(wordsOf(service).join(' '))
-  );
+/** The bundled client that reports the status of a service if its group names none. */
+export function serverOf(service: ComposeService): string | null {
+  if (writtenKind(service) === 'proxy') return null;
+  const server = servers.find((each) => defaultsOf(each).hasStatus?.(writtenView(service)));
+  return (server ?? declaredServer(service))?.name ?? databaseOf(service);
 }

@@ -1,59 +1,81 @@
-// Tells the servers of a bundled client from the proxies and other services beside them.
+// Finds the services that run a client's server, and infers how they replace a lost leader.
 
-import { knownServers, SENTINEL } from '../../clients/known-servers.ts';
+import type { ReadyClientMaker } from '../../clients/ready/ready-client.ts';
+import type { ServerFacts } from '../../clients/ready/server-facts.ts';
+import type { GroupTraits } from '../../clients/ready/service-facts.ts';
+import { serverNamed } from '../../registry/servers.ts';
+import { identify, isServerNode } from './identify.ts';
 import {
-  clientOfService,
   databaseOf,
+  defaultsOf,
   imageNameOf,
-  isSentinel,
-  programOf,
-  runsPatroni,
-  wordsOf,
+  mentionsTool,
+  serverOf,
+  writtenKind,
 } from './known-images.ts';
+import { viewOf, writtenView } from './service-view.ts';
 import type { ComposeService } from './types.ts';
 
-/** The bundled client for the server that a service is known to run. */
-export function serverOf(service: ComposeService): string | null {
-  if (isEtcdProxy(service)) return null;
-  if (programOf(service) === 'etcd') return 'etcd';
-  if (/^(redis|valkey)-(server|sentinel)$/.test(programOf(service))) return 'redis';
-  return runsPatroni(service) ? 'postgresql' : databaseOf(service);
+type Services = readonly ComposeService[];
+
+/** Undefined for a client that `readyClient` did not create. */
+export function factsOfClient(client: unknown): ServerFacts | undefined {
+  const { facts, database } = (client ?? {}) as Partial<ReadyClientMaker>;
+  return facts ?? serverNamed(database);
 }
 
-/** The declared ports of a service, or else the usual port of its server. */
-export function serverPorts(service: ComposeService): readonly number[] {
-  if (service.ports.length > 0) return service.ports;
-  if (isSentinel(wordsOf(service))) return [SENTINEL];
-  const database = serverOf(service);
-  return Object.values(knownServers.find(({ client }) => client === database)?.ports ?? {});
-}
-
-/** Whether a service looks like a server of this database, even if its image is not known. */
-export function mayRun(database: string | null, service: ComposeService): boolean {
-  if (database === 'postgresql') return isPostgresqlServer(service);
-  if (database === 'redis') return isRedisServer(service);
-  const server = serverOf(service);
-  return server === null ? !isEtcdProxy(service) && !mayBeProxy(service) : server === database;
-}
-
-function isEtcdProxy(service: ComposeService): boolean {
-  return /\b(grpc-proxy|gateway) start\b/.test(wordsOf(service).join(' '));
-}
-
-function isPostgresqlServer(service: ComposeService): boolean {
-  if (clientOfService(service) === 'postgresql' || runsPatroni(service)) return true;
-  return service.ports.includes(5432) && !mayBeProxy(service);
-}
-
-function isRedisServer(service: ComposeService): boolean {
-  const words = wordsOf(service);
-  if (databaseOf(service) === 'redis' || isSentinel(words)) return true;
-  if (words.some((word) => /(redis|valkey)-server/.test(word))) return true;
-  return service.ports.some((port) => [6379, SENTINEL].includes(port)) && !mayBeProxy(service);
+/** Whether the driver may get a status from a service, even if its image is not known. */
+export function mayRun(server: ServerFacts | undefined, service: ComposeService): boolean {
+  if (server === undefined) return false;
+  if (serverOf(service) === server.name) return true;
+  const identity = identify(service, server);
+  if (identity?.server === server && isServerNode(identity)) return identity.usualPort !== null;
+  if (identity?.kind === 'proxy' || mayBeProxy(service)) return false;
+  const { mayRun: rule, status } = defaultsOf(server);
+  return rule?.(writtenView(service)) ?? (status ? serverOf(service) : identity) === null;
 }
 
 /** A proxy would report the role of the server behind it. */
 function mayBeProxy(service: ComposeService): boolean {
   const names = `${service.name} ${imageNameOf(service) ?? ''}`;
-  return /proxy|pool|bouncer|pgcat|odyssey|nginx|envoy|predixy|nutcracker/.test(names);
+  return /proxy|pool|bouncer|nginx|envoy/.test(names) || writtenKind(service) === 'proxy';
+}
+
+/** The nodes of a system that names only its client. Empty if none is recognised. */
+export function defaultNodes(server: ServerFacts, all: Services): Services {
+  const { status, isNode } = defaultsOf(server);
+  if (status === undefined) return all.filter((each) => runsServer(server, each));
+  const stock = all.filter((each) => databaseOf(each) === server.name);
+  return stock.length > 0
+    ? stock
+    : all.filter((each) => !mentionsTool(each) && isNode?.(writtenView(each)));
+}
+
+export function runsServer(server: ServerFacts, service: ComposeService): boolean {
+  const identity = identify(service, server);
+  return identity?.server === server && isServerNode(identity);
+}
+
+/** For a config that does not state them. `all` are the services of the project. */
+export function inferLeadership(
+  server: ServerFacts | undefined,
+  services: Services,
+  all: Services,
+): Pick<GroupTraits, 'automaticFailover' | 'topology'> {
+  if (server === undefined) return {};
+  const { failover } = defaultsOf(server);
+  if (failover !== undefined) {
+    // The image of a tool is no evidence of a server.
+    const views = (some: Services) =>
+      some.map((each) => ({ ...writtenView(each), ...(mentionsTool(each) && { image: '' }) }));
+    return { automaticFailover: failover(views(services), views(all)) };
+  }
+  const members = services.filter((each) => runsServer(server, each));
+  return (
+    (isReplicated(members) && server.services?.group?.(members.map(viewOf), all.map(viewOf))) || {}
+  );
+}
+
+export function isReplicated(services: Services): boolean {
+  return services.reduce((sum, { replicas }) => sum + replicas, 0) >= 2;
 }

@@ -3,9 +3,10 @@
 import { changeSource, SERVER_READERS } from '../../clients/changes/change-source.ts';
 import type { Server } from '../../clients/changes/server.ts';
 import type { ChangeSource } from '../../clients/changes/types.ts';
+import { serverNamed } from '../../registry/servers.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
 import { instancesOf } from '../compose/composed-nodes.ts';
-import { credentialsOf, patroniCredentials } from '../compose/credentials.ts';
+import { credentialsOf, inferLogin } from '../compose/logins.ts';
 import type { RuleTargets } from '../rules/targets.ts';
 import { defaultPort, type FoundDatabase, findAllDatabases } from './find-database.ts';
 
@@ -24,10 +25,13 @@ function serverOf(system: LocatedValue, { database, services }: FoundDatabase): 
     package: database.package,
     nodes: services.flatMap((service) => [service.name, ...instancesOf(service)]),
     targets(cluster) {
+      // A manager of the server may define another superuser than the image does.
+      const { user, password } = inferLogin(serverNamed(database.name), services).settings;
       const login = Object.assign(
         {},
         ...services.map((service) => credentialsOf(database.name, service)),
-        ...services.map(patroniCredentials),
+        user && { user },
+        password && { password },
       );
       return services.flatMap((service) => {
         const port = defaultPort(system, service, database);

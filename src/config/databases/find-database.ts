@@ -6,9 +6,11 @@ import { mongodb } from '../../clients/databases/mongodb.ts';
 import { mysql } from '../../clients/databases/mysql.ts';
 import { postgresql } from '../../clients/databases/postgresql.ts';
 import { redis } from '../../clients/databases/redis.ts';
-import { portName } from '../../clients/known-servers.ts';
+import type { ServiceDefaults } from '../../clients/ready/service-facts.ts';
+import { portName, serverNamed } from '../../registry/servers.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
-import { imageNameOf, isSentinel, wordsOf } from '../compose/known-images.ts';
+import { defaultsOf, imageNameOf, writtenKind } from '../compose/known-images.ts';
+import { writtenView } from '../compose/service-view.ts';
 import type { ComposeService } from '../compose/types.ts';
 import { isComposed, type RuleTargets } from '../rules/targets.ts';
 
@@ -19,47 +21,22 @@ export interface Database {
   readonly driver: Driver;
   readonly package: string;
   readonly port: number;
-  readonly images: RegExp;
+  readonly rules: ServiceDefaults['steps'];
 }
 
 export const DATABASES: readonly Database[] = [
-  {
-    name: 'postgresql',
-    kind: 'sql',
-    driver: postgresql,
-    package: 'pg',
-    port: 5432,
-    images: /^(postgres(?!t)|postgis|pgvector|timescaledb)/,
-  },
-  {
-    name: 'mysql',
-    kind: 'sql',
-    driver: mysql,
-    package: 'mysql2',
-    port: 3306,
-    images: /^(mysql|mariadb|percona(?!.*mongo))/,
-  },
-  {
-    name: 'mongodb',
-    kind: 'mongo',
-    driver: mongodb,
-    package: 'mongodb',
-    port: 27_017,
-    images: /^(percona-server-)?mongo/,
-  },
-  {
-    name: 'redis',
-    kind: 'redis',
-    driver: redis,
-    package: 'ioredis',
-    port: 6379,
-    images: /^(redis|valkey|keydb|dragonfly)/,
-  },
-];
+  { name: 'postgresql', kind: 'sql', driver: postgresql, package: 'pg' },
+  { name: 'mysql', kind: 'sql', driver: mysql, package: 'mysql2' },
+  { name: 'mongodb', kind: 'mongo', driver: mongodb, package: 'mongodb' },
+  { name: 'redis', kind: 'redis', driver: redis, package: 'ioredis' },
+].map((database) => {
+  const server = serverNamed(database.name);
+  const [port = 0] = Object.values(server?.ports ?? {});
+  return { ...database, port, rules: defaultsOf(server).steps };
+});
 
 /** Images that are named after a database, but are tools for it. */
-const TOOLS = /exporter|express|commander|insight|backup|admin|workbench|sentinel|meta$/;
-const SERVER_VARIABLES = /^POSTGRES_PASSWORD|_ROOT_PASSWORD/;
+const TOOLS = /exporter|express|commander|insight|backup|admin|workbench|meta$/;
 
 export interface FoundDatabase {
   readonly database: Database;
@@ -96,7 +73,7 @@ export function findDatabase(
       throw named.problem(`service: unknown service ${named.text()}`, hintFor(named.text(), names));
     }
     const database = possible.find((each) => runs(service, each)) ?? usual;
-    return { database, services: withReplicaSet(service, all) };
+    return { database, services: withReplicaSet(database, service, all) };
   }
   const found = possible.flatMap((database) =>
     all.filter((service) => runs(service, database)).map((service) => ({ database, service })),
@@ -106,7 +83,7 @@ export function findDatabase(
       database === usual && targets.nodes.includes(service) && hasImage(service, database),
   );
   const [first, ...others] = likely.length > 0 && query.key === 'sql' ? likely : found;
-  const services = first === undefined ? [] : withReplicaSet(first.service, all);
+  const services = first === undefined ? [] : withReplicaSet(first.database, first.service, all);
   if (first !== undefined && others.every(({ service }) => services.includes(service))) {
     return { database: first.database, services };
   }
@@ -125,34 +102,34 @@ export function findAllDatabases(targets: RuleTargets): readonly FoundDatabase[]
     const certain = possible.filter(
       (service) =>
         hasImage(service, database) ||
-        Object.keys(service.process.env).some((name) => SERVER_VARIABLES.test(name)),
+        Object.keys(service.process.env).some((name) => database.rules?.variables?.test(name)),
     );
     const found: FoundDatabase[] = [];
     for (const service of certain.length > 0 ? certain : possible) {
       if (found.some(({ services }) => services.includes(service))) continue;
-      found.push({ database, services: withReplicaSet(service, all) });
+      found.push({ database, services: withReplicaSet(database, service, all) });
     }
     return found;
   });
 }
 
 function runs(service: ComposeService, database: Database): boolean {
-  if (isSentinel(wordsOf(service))) return false;
+  if (writtenKind(service) === 'sentinel') return false;
   return hasImage(service, database) || service.ports.includes(database.port);
 }
 
-function hasImage(service: ComposeService, { images }: Database): boolean {
+function hasImage(service: ComposeService, { rules }: Database): boolean {
   const image = imageNameOf(service) ?? '';
-  return images.test(image) && !TOOLS.test(image);
+  return rules?.images.test(image) === true && !TOOLS.test(image);
 }
 
-/** Any member of a MongoDB replica set may be its primary. */
+/** Any member of a replica set may be its primary. */
 function withReplicaSet(
+  { rules }: Database,
   service: ComposeService,
   all: readonly ComposeService[],
 ): readonly ComposeService[] {
-  const setOf = (each: ComposeService): string | undefined =>
-    /--replSet[= ]+(\S+)/.exec(wordsOf(each).join(' '))?.[1];
+  const setOf = (each: ComposeService): string | undefined => rules?.cluster?.(writtenView(each));
   const name = setOf(service);
   return [service, ...all.filter((each) => name && each !== service && setOf(each) === name)];
 }
@@ -180,17 +157,4 @@ export function findPort(step: LocatedValue, service: ComposeService, database: 
   const port = ports.find((each) => [String(each), portName(each)].includes(at.text()));
   if (port !== undefined) return portName(port);
   throw at.problem(`${name} has no port ${at.text()}`, hintFor(at.text(), ports.map(String)));
-}
-
-/** The database that other services name in their MongoDB URLs, if they agree. */
-export function databaseInUrls(
-  server: ComposeService,
-  { services }: RuleTargets,
-): string | undefined {
-  const values = services.filter(isComposed).flatMap(({ process }) => Object.values(process.env));
-  const names = values.flatMap((value) => {
-    const [, hosts = '', name = ''] = /^mongodb:\/\/(?:.*@)?([^/]+)\/([^?]+)/.exec(value) ?? [];
-    return hosts.split(/[,:]/).includes(server.name) && name !== 'admin' ? [name] : [];
-  });
-  return new Set(names).size === 1 ? names[0] : undefined;
 }

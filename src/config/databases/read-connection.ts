@@ -2,24 +2,19 @@
 
 import { InputError } from '../../base/errors.ts';
 import type { DatabaseAccess } from '../../clients/databases/database-source.ts';
-import { portName } from '../../clients/known-servers.ts';
 import { fillKnown, namesIn, variablesIn } from '../../clients/template.ts';
 import type { TlsSetting } from '../../clients/tls/settings.ts';
 import { tlsVariables } from '../../clients/tls/variables.ts';
+import { portName } from '../../registry/servers.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
 import { instancesOf } from '../compose/composed-nodes.ts';
-import { type Credentials, credentialsOf } from '../compose/credentials.ts';
+import { type Credentials, credentialsOf } from '../compose/logins.ts';
+import { writtenView } from '../compose/service-view.ts';
 import { readTls } from '../read-tls.ts';
 import { isComposed, type RuleTargets } from '../rules/targets.ts';
 import type { SystemContext } from '../steps/context.ts';
 import { type DatabaseUrl, parseDatabaseUrl } from './database-url.ts';
-import {
-  DATABASES,
-  type Database,
-  databaseInUrls,
-  findDatabase,
-  findPort,
-} from './find-database.ts';
+import { DATABASES, type Database, findDatabase, findPort } from './find-database.ts';
 
 type ConnectionContext = Pick<SystemContext, 'system' | 'targets' | 'variables'>;
 
@@ -75,7 +70,10 @@ function inferConnection(
   const inferred: Credentials = Object.assign(
     {},
     ...services.map((service) => {
-      const name = query.key === 'mongo' ? databaseInUrls(service, targets) : undefined;
+      const name = database.rules?.database?.(
+        writtenView(service),
+        targets.services.filter(isComposed).map(writtenView),
+      );
       const user = step.field('user')?.text();
       return { ...credentialsOf(database.name, service, user), ...(name && { database: name }) };
     }),

@@ -9,15 +9,17 @@ import {
   readyClients,
   readyClientWith,
 } from '../../clients/ready/ready-client.ts';
+import type { ServerFacts } from '../../clients/ready/server-facts.ts';
+import { serverNamed } from '../../registry/servers.ts';
 import type { Group } from '../../system/cluster-map.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
-import { hasFixedPrimary, offersFailover } from '../compose/failover.ts';
-import { mayRun, serverOf } from '../compose/servers.ts';
+import { serverOf } from '../compose/known-images.ts';
+import { inferLogin } from '../compose/logins.ts';
+import { factsOfClient, inferLeadership, mayRun } from '../compose/servers.ts';
 import type { ComposeService } from '../compose/types.ts';
 import type { StatusHook } from '../definition.ts';
 import { isComposed, portChoices } from '../rules/targets.ts';
 import { checkPaths } from '../yaml/check-requests.ts';
-import { inferLogin } from '../yaml/read-ready-client.ts';
 import type { GroupStatus } from './declared.ts';
 import type { Inventory, InventoryNode } from './inventory.ts';
 
@@ -39,7 +41,7 @@ export function readGroupStatus(
   const path = ['groups', group.name, 'status'];
   if (own?.value === 'none') return undefined;
   if (own !== null && typeof own.value !== 'string') return customStatus(own, path, group, context);
-  if (own !== null && !readyClients.has(own.text())) {
+  if (own !== null && !readyClients.has(own.text()) && own.text() !== databaseOfClient(context)) {
     const hint = hintFor(own.text(), [...readyClients.keys(), 'none']);
     throw own.problem(`${path.join('.')}: unknown bundled client '${own.text()}'`, hint);
   }
@@ -68,12 +70,19 @@ export function databaseOf(at: LocatedValue, group: Group, context: GroupContext
   const database = databaseOfClient(context);
   const fits =
     sharesStatus(group, context) &&
-    servicesOf(dataNodes(group, context)).every((service) => mayRun(database, service));
+    servicesOf(dataNodes(group, context)).every((service) =>
+      mayRun(factsOf(database, context), service),
+    );
   return recognisedServer(group, context) ?? (fits ? database : null);
 }
 
 function databaseOfClient({ client }: GroupContext): string | null {
   return (client as Partial<ReadyClientMaker> | null)?.database ?? null;
+}
+
+function factsOf(database: string | null, { client }: GroupContext): ServerFacts | undefined {
+  const own = factsOfClient(client);
+  return own?.name === database ? own : serverNamed(database);
 }
 
 function recognisedServer(group: Group, context: GroupContext): string | null {
@@ -114,9 +123,17 @@ function bundledStatus(
   const { status, roles, packages } =
     context.client !== null && databaseOfClient(context) === database
       ? context.client
-      : readyClientWith(database, {}, inferLogin(database, servicesOf(members)));
+      : readyClientWith(
+          database,
+          {},
+          inferLogin(serverNamed(database), servicesOf(members)).settings,
+        );
   const exempt = members.flatMap(({ id, service }) =>
-    group.witnesses?.includes(id) && isComposed(service) && !mayRun(database, service) ? id : [],
+    group.witnesses?.includes(id) &&
+    isComposed(service) &&
+    !mayRun(factsOf(database, context), service)
+      ? id
+      : [],
   );
   return status && { request: status, path: ['groups', group.name], exempt, roles, packages };
 }
@@ -125,16 +142,22 @@ export function inferFailover(
   database: string | null,
   group: Group,
   context: GroupContext,
-): Pick<Group, 'automaticFailover'> {
+): Pick<Group, 'automaticFailover' | 'topology'> {
   if (dataNodes(group, context).filter(({ isSpare }) => !isSpare).length < 2) return {};
   const elector = context.groups.find(({ name }) => name === group.electedBy);
   const services = servicesOf(
     [group, elector ?? group].flatMap((each) => membersOf(each, context)),
   );
-  if (readyClients.get(database ?? '')?.failsOver || offersFailover(database, services))
-    return { automaticFailover: true };
-  const isFixed = !elector && hasFixedPrimary(database, services, servicesOf(context.inventory));
-  return isFixed ? { automaticFailover: false } : {};
+  const server = factsOf(database, context);
+  const { topology, automaticFailover = server?.client?.failsOver } = inferLeadership(
+    server,
+    services,
+    servicesOf(context.inventory),
+  );
+  if (topology !== undefined) return { topology };
+  return automaticFailover || (automaticFailover === false && !elector)
+    ? { automaticFailover }
+    : {};
 }
 
 function membersOf({ nodes }: Group, { inventory }: GroupContext): Inventory {

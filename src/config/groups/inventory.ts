@@ -4,7 +4,7 @@ import { hintFor } from '../../base/suggest.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
 import { instancesOf } from '../compose/composed-nodes.ts';
-import { wordsOf } from '../compose/known-images.ts';
+import { wordsOf } from '../compose/service-view.ts';
 import type { ComposeService } from '../compose/types.ts';
 import type { RuleService } from '../rules/targets.ts';
 

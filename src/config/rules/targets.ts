@@ -1,7 +1,7 @@
 // The services that actions and checks address: those of a Compose file, or one Node.js program.
 
 import { hintFor } from '../../base/suggest.ts';
-import { portName } from '../../clients/known-servers.ts';
+import { portName } from '../../registry/servers.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
 import { chooseServices } from '../compose/choose-services.ts';
 import { lifetimeOf } from '../compose/jobs.ts';

@@ -8,6 +8,7 @@ import { askClock, askStatus, portOf } from '../../clients/hooks/http-status.ts'
 import type { ClockRequest, StatusRequest, YamlPort } from '../../clients/hooks/node-requests.ts';
 import type { HttpMapping } from '../../clients/mapping/http-mapping.ts';
 import { type ProcessClientSettings, processClient } from '../../clients/process/process-client.ts';
+import { serverNamed } from '../../registry/servers.ts';
 import { APPLICATION_NEMESES } from '../../system/application-nemeses.ts';
 import { usualNodes } from '../../system/node-names.ts';
 import type { Moment, SystemOption } from '../../system/system.ts';
@@ -17,8 +18,8 @@ import { LocatedValue } from '../../yaml/located-value.ts';
 import { attachedNames } from '../attach/attached-nodes.ts';
 import { readNemeses } from '../attach/read-nemeses.ts';
 import { instancesOf, likelyNodes } from '../compose/composed-nodes.ts';
-import { databaseOf, runsPatroni } from '../compose/known-images.ts';
 import { openProject, projectOfSystem } from '../compose/open-project.ts';
+import { defaultNodes } from '../compose/servers.ts';
 import type { ComposeProject, ComposeService } from '../compose/types.ts';
 import type {
   AttachDefinition,
@@ -401,7 +402,7 @@ function statusFields(
 ): ReturnType<typeof statusOfClient> {
   const request = status ?? ready;
   return {
-    ...failoverOfClient(client, services.served),
+    ...failoverOfClient(client, services),
     ...(request === undefined
       ? statusOfClient(client, services, requiresFailover)
       : {
@@ -413,11 +414,8 @@ function statusFields(
 
 /** The services of a ready-made client's database. An application beside them is not a node. */
 function nodesFor(client: unknown, { services }: ComposeProject): readonly string[] | undefined {
-  const database = readyClientName(client);
-  if (database === null) return undefined;
-  const all = [...services.values()];
-  const known = all.filter((service) => databaseOf(service) === database);
-  const found = known.length === 0 && database === 'postgresql' ? all.filter(runsPatroni) : known;
+  const server = serverNamed(readyClientName(client));
+  const found = server === undefined ? [] : defaultNodes(server, [...services.values()]);
   return found.length === 0 ? undefined : found.map(({ name }) => name);
 }
 

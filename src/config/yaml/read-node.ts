@@ -3,8 +3,8 @@
 import { resolve } from 'node:path';
 import { isFile } from '../../base/node-package.ts';
 import { hintFor } from '../../base/suggest.ts';
-import { portName } from '../../clients/known-servers.ts';
 import { fillText, namesIn } from '../../clients/template.ts';
+import { portName } from '../../registry/servers.ts';
 import type { ServerSource } from '../../runtime/implementation.ts';
 import { nodeNames } from '../../system/node-names.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';

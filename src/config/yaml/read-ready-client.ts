@@ -15,10 +15,10 @@ import type { TlsSetting } from '../../clients/tls/settings.ts';
 import { serverNamed } from '../../registry/servers.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
 import { instancesOf } from '../compose/composed-nodes.ts';
-import { type Credentials, credentialsOf, patroniCredentials } from '../compose/credentials.ts';
-import { hasFixedPrimary, isReplicated, offersFailover } from '../compose/failover.ts';
-import { clientOfService, runsPatroni } from '../compose/known-images.ts';
-import { mayRun } from '../compose/servers.ts';
+import { defaultsOf } from '../compose/known-images.ts';
+import { inferLogin } from '../compose/logins.ts';
+import { serverPorts } from '../compose/server-ports.ts';
+import { factsOfClient, inferLeadership, isReplicated, mayRun } from '../compose/servers.ts';
 import type { ComposeService } from '../compose/types.ts';
 import type { SystemDefinition } from '../definition.ts';
 import { MEMBER_STATUS, type ReadDefinition } from '../groups/declared.ts';
@@ -45,7 +45,11 @@ export function readReadyClient(
   if (facts?.client === undefined) {
     throw at.problem(`unknown bundled client '${name}'`, hintFor(name, [...readyClients.keys()]));
   }
-  if (services.length > 0) checkPort(at, services);
+  const reachable = services.map((each) => ({
+    ...each,
+    ports: [...new Set([...each.ports, ...serverPorts(facts, each)])],
+  }));
+  if (services.length > 0) checkPort(at, reachable);
   const variables = new ConfigVariables(folder);
   const fields = typeof at.value === 'string' ? [] : at.fields().filter(([key]) => key !== 'name');
   const settings = Object.fromEntries(
@@ -57,9 +61,7 @@ export function readReadyClient(
     const [, place = at] = fields.find(([key]) => key === problem.field) ?? [];
     throw place.problem(problem.message, problem.hint);
   }
-  const { password, ...inferred } = inferLogin(name, services);
-  const isSameUser = user === undefined || user === (inferred.user ?? 'default');
-  const defaults = { ...inferred, ...(isSameUser && password !== undefined && { password }) };
+  const defaults = inferLogin(facts, services, user?.toString()).settings;
   return Object.assign(readyClientWith(name, settings, defaults), {
     variables: () => variables.used,
   });
@@ -75,15 +77,6 @@ function readSetting(at: LocatedValue, variables: ConfigVariables): Json {
   return fillKnown(at.text(), variables.scope);
 }
 
-export function inferLogin(client: string, services: readonly ComposeService[]): Credentials {
-  const known = services.find((service) => clientOfService(service) === client);
-  const patroni = client === 'postgresql' ? services.find(runsPatroni) : undefined;
-  return {
-    ...(known && credentialsOf(client, known)),
-    ...(patroni && patroniCredentials(patroni)),
-  };
-}
-
 /** Both are empty for a system without a Compose file. */
 export interface ClientServices {
   readonly all: readonly ComposeService[];
@@ -97,29 +90,31 @@ export function statusOfClient(
   { all, served }: ClientServices,
   requiresFailover: boolean,
 ): Pick<ReadDefinition, 'status' | 'roles' | 'automaticFailover' | typeof MEMBER_STATUS> {
-  const { status, roles, database } = (client ?? {}) as Partial<ReadyClientMaker>;
+  const server = factsOfClient(client);
+  const { status: when } = defaultsOf(server);
+  const { status, roles } = (client ?? {}) as Partial<ReadyClientMaker>;
   const reported = { ...(status && { status }), ...(roles && { roles }) };
-  if (status === undefined || database === undefined) return reported;
-  if (all.length === 0) return database === 'postgresql' ? {} : reported;
-  const servers = all.filter((service) => mayRun(database, service));
+  if (status === undefined || server === undefined) return reported;
+  if (all.length === 0) return when === 'if-replicated' ? {} : reported;
+  const servers = all.filter((service) => mayRun(server, service));
   const members = servers.flatMap(instancesOf);
   const ofMembers: Pick<ReadDefinition, typeof MEMBER_STATUS> = {
     [MEMBER_STATUS]: (node, signal) => (members.includes(node.home) ? status(node, signal) : null),
   };
-  if (database === 'etcd' || (database === 'redis' && requiresFailover))
+  if (when === 'always' || (when === 'if-replicated-or-required' && requiresFailover))
     return { ...reported, ...ofMembers };
   const direct = served.filter((service) => servers.includes(service));
   if (direct.length === 0) return isReplicated(servers) ? ofMembers : {};
-  if (!isReplicated(direct) || direct.length < served.length) return {};
-  const isFixed = hasFixedPrimary(database, direct, all);
+  if (when && (!isReplicated(direct) || direct.length < served.length)) return {};
+  const isFixed = inferLeadership(server, direct, all).automaticFailover === false;
   return { ...reported, ...ofMembers, ...(isFixed && { automaticFailover: false }) };
 }
 
 /** The failover that the database of a bundled client offers, whichever request reports the roles. */
 export function failoverOfClient(
   client: ClientMaker | null,
-  served: readonly ComposeService[],
-): Pick<SystemDefinition, 'automaticFailover'> {
-  const { database = null } = (client ?? {}) as Partial<ReadyClientMaker>;
-  return offersFailover(database, served) ? { automaticFailover: true } : {};
+  { served, all }: ClientServices,
+): Pick<SystemDefinition, 'automaticFailover' | 'topology'> {
+  const { automaticFailover, topology } = inferLeadership(factsOfClient(client), served, all);
+  return topology ? { topology } : { ...(automaticFailover && { automaticFailover }) };
 }

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { portName } from '../../../src/clients/known-servers.ts';
+import { portName } from '../../../src/registry/servers.ts';
 import { root } from '../../support/imports.ts';
 
 it('lists exactly the ports that have a name', () => {

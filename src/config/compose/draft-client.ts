@@ -1,0 +1,51 @@
+// The client that `ordeal init` writes for a known server, with the fields that its facts propose.
+
+import type { JsonObject } from '../../base/json.ts';
+import type { ServerDraft, ServerFacts } from '../../clients/ready/server-facts.ts';
+import { leadershipOf } from './draft-groups.ts';
+import type { FoundCluster } from './find-cluster.ts';
+import { inferLogin } from './logins.ts';
+import { viewOf } from './service-view.ts';
+import type { ComposeService } from './types.ts';
+
+type Services = readonly ComposeService[];
+
+export type DraftFields = NonNullable<ServerDraft['fields']>;
+
+/** `members` are those of the main group. The result contains no secret. */
+export function draftClient(
+  server: ServerFacts,
+  members: Services,
+  all: Services,
+  port: number | undefined,
+): { readonly fields: DraftFields; readonly notes: readonly string[] } {
+  const {
+    client,
+    fields = [],
+    notes = [],
+  } = server.client?.draft?.(members.map(viewOf), all.map(viewOf)) ?? {};
+  const { source } = inferLogin(server, [...members, ...all]);
+  const login =
+    source === null
+      ? 'No password was found. If the servers need a login, set user and password.'
+      : `The login comes from ${source}. To use another, set user and password.`;
+  const settings: JsonObject = {
+    name: server.name,
+    ...(port && { port }),
+    maintenance: true,
+    ...client,
+  };
+  return { fields: [{ comment: login, values: { client: settings } }, ...fields], notes };
+}
+
+/** The settings of a cluster's only group, as fields of the system. */
+export function draftLeadership({ groups: [main], client }: FoundCluster): DraftFields {
+  const { topology, automaticFailover } = main && client !== null ? leadershipOf(main) : {};
+  if (topology !== undefined)
+    return [{ comment: 'Every node takes writes.', values: { topology } }];
+  if (automaticFailover === undefined) return [];
+  const comment = automaticFailover
+    ? 'A run is unknown if no other node takes over from an isolated leader.'
+    : 'Nothing in the Compose file replaces a lost leader.';
+  return [{ comment, values: { automaticFailover } }];
+}

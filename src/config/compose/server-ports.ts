@@ -1,0 +1,61 @@
+// The ports on which a driver reaches a service. A Compose file often lists none, or only a console.
+
+import type { ServerFacts } from '../../clients/ready/server-facts.ts';
+import { type Identity, identify, isServerNode } from './identify.ts';
+import { defaultsOf } from './known-images.ts';
+import { viewOf } from './service-view.ts';
+import type { ComposeService } from './types.ts';
+
+/** The syntax of HAProxy and nginx. */
+const LISTENER = /^[ \t]*(?:bind|listen)[ \t]+(?:\S*:)?(\d+)\b/gm;
+
+/** The driver uses the server's usual port if the result has it, and otherwise the first. */
+export function serverPorts(server: ServerFacts, service: ComposeService): readonly number[] {
+  const identity = identify(service, server);
+  if (identity?.server === server && (isServerNode(identity) || isRouter(identity)))
+    return withOwnPorts(identity, service.ports);
+  const port = proxyPort(server, service);
+  return port === undefined ? service.ports : [...new Set([...service.ports, port])];
+}
+
+/** A proxy that is part of the server, and that the driver addresses like any of its nodes. */
+export function isRouter(identity: Identity | null): boolean {
+  return (
+    identity?.kind === 'proxy' &&
+    identity.usualPort != null &&
+    !identity.server.services?.proxyPorts
+  );
+}
+
+function withOwnPorts(
+  { server, ports: stated, usualPort }: Identity,
+  listed: readonly number[],
+): readonly number[] {
+  const [main] = Object.values(server.ports);
+  if (usualPort === null || main === undefined) return listed;
+  const { otherPorts = [], proxyPorts = [] } = server.services ?? {};
+  const possible = listed.filter(
+    (port) => !otherPorts.includes(port) && !server.peers?.includes(port),
+  );
+  const own = stated.length > 0 ? stated : [usualPort ?? main];
+  const isOwn = (port: number): boolean => own.includes(port);
+  if (isOwn(main) && listed.includes(main)) return [...new Set([...listed, ...own])];
+  // A listed port may be that of a pooler in the same container, or come from a setting that was not found.
+  const isTrusted = (port: number): boolean =>
+    port !== main &&
+    (stated.length > 0 ? proxyPorts.includes(port) : defaultsOf(server).status !== undefined);
+  const first = possible.find((port) => isOwn(port) || isTrusted(port));
+  const rest = listed.filter((port) => port !== main);
+  return [...new Set(first === undefined ? [...own, ...rest] : [first, ...rest])];
+}
+
+/** The port on which a proxy serves this server's protocol; undefined if none is known. */
+export function proxyPort(server: ServerFacts, service: ComposeService): number | undefined {
+  const { proxyPorts } = server.services ?? {};
+  if (proxyPorts === undefined) return undefined;
+  const identity = identify(service, server);
+  const own = identity?.server === server && identity.kind === 'proxy' ? identity : undefined;
+  const bound = [...viewOf(service).settings.matchAll(LISTENER)].map(([, port]) => Number(port));
+  const usual = [...service.ports, ...bound].find((port) => proxyPorts.includes(port));
+  return own?.ports[0] ?? usual ?? own?.usualPort ?? undefined;
+}

@@ -1,0 +1,105 @@
+// Presents a Compose service to the facts of a server.
+
+import { posix } from 'node:path';
+import type { ServiceView } from '../../clients/ready/service-facts.ts';
+import { builtImageOf, filesOf, secretAt } from './service-files.ts';
+import type { ComposeService } from './types.ts';
+
+type Texts = Readonly<Record<string, string>>;
+
+/** The entry point and the command, as far as the Compose file states them. */
+export function wordsOf({ process: { args, container } }: ComposeService): readonly string[] {
+  return [...(container?.entrypoint ?? []), ...args];
+}
+
+export function splitImage(reference: string): Pick<ServiceView, 'image' | 'publisher'> {
+  const [last = '', publisher = ''] = (reference.split('@')[0] ?? '').split('/').reverse();
+  return { image: last.split(':')[0] ?? '', publisher };
+}
+
+/** Computes a result once for each service, because grouping compares every pair. */
+export function perService<T>(
+  compute: (service: ComposeService) => T,
+): (service: ComposeService) => T {
+  const results = new WeakMap<ComposeService, T>();
+  return (service) => {
+    if (!results.has(service)) results.set(service, compute(service));
+    return results.get(service) as T;
+  };
+}
+
+/** Only what the Compose file itself states. */
+export const writtenView: (service: ComposeService) => ServiceView = perService((service) =>
+  createView(service, '', wordsOf(service), service.process.env, {}),
+);
+
+/** Includes the service's Dockerfile, config files and scripts. */
+export const viewOf: (service: ComposeService) => ServiceView = perService((service) => {
+  const { args, container } = service.process;
+  const built = builtImageOf(service);
+  const words = container?.entrypoint
+    ? wordsOf(service)
+    : [...(built?.entrypoint ?? []), ...(args.length > 0 ? args : (built?.command ?? []))];
+  const env = { ...built?.env, ...service.process.env };
+  const files = filesOf(
+    service,
+    built,
+    [expand(words.join(' '), env), ...Object.values(env)].join(' '),
+  );
+  return createView(service, built?.bases[0] ?? '', words, env, files);
+});
+
+/** Longer values are certificates or whole configs, which would multiply the size of a script. */
+const EXPANDED_MAX = 500;
+
+function expand(text: string, env: Texts): string {
+  return text.replace(
+    /\$(?:(\w+)|\{(\w+)(?::?-([^${}]*))?\})/g,
+    (written, bare?: string, braced?: string, fallback?: string) => {
+      const value = env[bare ?? braced ?? ''] ?? fallback;
+      return typeof value === 'string' && value.length <= EXPANDED_MAX ? value : written;
+    },
+  );
+}
+
+function createView(
+  service: ComposeService,
+  base: string,
+  words: readonly string[],
+  env: Texts,
+  files: Texts,
+): ServiceView {
+  const { name, ports, replicas, aliases, hostname, fixedAddresses = [], process } = service;
+  const [source] = process.sources;
+  const command = words.join(' ');
+  const scripts = Object.keys(files).filter(
+    (path) => /\.(ba)?sh$|\/[\w-]+$/.test(path) && command.includes(posix.basename(path)),
+  );
+  const script = expand([command, ...scripts.map((path) => files[path])].join('\n'), env).replace(
+    /\\\n/g,
+    ' ',
+  );
+  const variables = Object.entries(env).map(([key, value]) => `${key}=${value}`);
+  const others = Object.entries(files).flatMap(([path, text]) =>
+    scripts.includes(path) ? [] : text,
+  );
+  const flag = (key: string): string | undefined => {
+    if (words.includes(key)) return words[words.indexOf(key) + 1];
+    const pattern = new RegExp(
+      `(?:^|\\s)${key.replaceAll('.', '\\.')}(?:=| +)(?:'([^']*)'|"([^"]*)"|([^\\s;]+))`,
+    );
+    return pattern.exec(script)?.slice(1).join('');
+  };
+  return {
+    ...{ name, words, env, ports, replicas, files, script },
+    ...splitImage(source?.kind === 'image' ? source.name : base),
+    isBuilt: source?.kind === 'build',
+    program: posix.basename(words[0] ?? ''),
+    hosts: [name, ...aliases, ...(hostname === undefined ? [] : [hostname]), ...fixedAddresses],
+    healthcheck: process.healthcheck?.join(' ') ?? '',
+    settings: [script, ...variables, ...others].join('\n'),
+    variable: (...names) =>
+      names.map((key) => secretAt(service, env[`${key}_FILE`]) ?? env[key]).find(Boolean),
+    flag: (...names) => names.map(flag).find(Boolean),
+  };
+}
