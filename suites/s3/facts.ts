@@ -1,0 +1,44 @@
+// The facts of S3-compatible stores. This module loads no driver.
+
+import type { ServerFacts } from 'ordeal';
+import { advice } from './advice.ts';
+import { draft } from './draft.ts';
+import { services } from './services.ts';
+
+/** S3 in SeaweedFS and MinIO, and then the masters and volume servers of SeaweedFS. */
+const USUAL_PORTS = ['port-8333', 'port-9000', 'port-9333', 'port-8080'];
+
+export const facts: ServerFacts = {
+  name: 's3',
+  title: 'S3',
+  ports: { s3: 9000 },
+  services,
+  client: {
+    workloads: ['set', 'register'],
+    packages: ['@aws-sdk/client-s3'],
+    roles: ['node', 'starting', 'leader', 'follower'],
+    tlsPort: 's3',
+    // The status of a master takes two requests.
+    statusTimeoutMs: 1_000,
+    choosePort: (names) => USUAL_PORTS.find((name) => names.includes(name)),
+    settings: {
+      bucket: { summary: 'the bucket, which is created if it is missing', default: 'ordeal' },
+      region: { summary: 'the region in signatures', default: 'us-east-1' },
+    },
+    // The SDK would take an ARN for the address of another endpoint.
+    checkSettings: ({ bucket = 'ordeal' }) =>
+      /^[a-z\d][a-z\d.-]{1,61}[a-z\d]$/.test(String(bucket))
+        ? null
+        : {
+            message: `bucket: expected the name of a bucket, got "${bucket}"`,
+            hint: 'use 3 to 63 lower-case letters, digits, dots and hyphens',
+          },
+    maintenance: {
+      'heal-or-vacuum': {
+        summary: "heals Ordeal's objects in MinIO; compacts all volumes in SeaweedFS",
+      },
+    },
+    advice,
+    draft,
+  },
+};

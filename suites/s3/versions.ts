@@ -1,0 +1,3 @@
+// The versions on which the driver was tested.
+
+export const testedVersions: readonly string[] = ['MinIO 2025-01-20', 'SeaweedFS 4.18'];
