@@ -8,7 +8,7 @@ import { LIMITS } from '../base/input/limits.ts';
 import { readHead, readText } from '../base/input/read-file.ts';
 import { serverNamed } from '../registry/servers.ts';
 import { draftServices } from './compose/choose-services.ts';
-import { draftClient, draftLeadership } from './compose/draft-client.ts';
+import { draftClient, draftLeadership, withoutOverridden } from './compose/draft-client.ts';
 import { draftGroups, type GroupDraft } from './compose/draft-groups.ts';
 import { explainChoice } from './compose/explain-choice.ts';
 import { exposedBy } from './compose/exposed-ports.ts';
@@ -115,7 +115,7 @@ function forCompose(folder: string, compose: string, without: readonly string[])
     ...(without.length === 0 ? [] : [`without: ${yamlList(without)}`]),
     '# The services to inject faults into.',
     `nodes: ${yamlList(nodes)}`,
-    ...groupLines(groups),
+    ...groupLines(withoutOverridden(groups, fields), client !== null),
     ...(clientServices.length === 0
       ? [
           '# Set clientServices to the service that receives client requests. It must declare a port.',
@@ -144,9 +144,14 @@ function forCompose(folder: string, compose: string, without: readonly string[])
   };
 }
 
-function groupLines(groups: ReadonlyMap<string, GroupDraft>): readonly string[] {
+function groupLines(
+  groups: ReadonlyMap<string, GroupDraft>,
+  hasClient: boolean,
+): readonly string[] {
   if (groups.size === 0) return [];
-  const undescribed = [...groups.values()].find(({ status, topology }) => !status && !topology);
+  const undescribed = [...groups.values()]
+    .slice(hasClient ? 1 : 0)
+    .find(({ status, topology }) => !status && !topology);
   const fieldsOf = (group: GroupDraft): readonly string[] => [
     ...Object.entries(group).map(
       ([key, value]) =>

@@ -15,7 +15,7 @@ function unanchored({ source }: RegExp): string {
 /** The servers that have facts, and others. */
 const STORES = anyOf(`
   ${servers.flatMap(({ services }) => (services ? unanchored(services.images) : [])).join(' ')}
-  keydb dragonfly memcached mssql azure-sql-edge couch(base)? clickhouse influx neo4j minio redpanda
+  keydb dragonfly memcached mssql azure-sql-edge couch(base)? clickhouse influx neo4j redpanda
   pulsar activemq mosquitto openldap`);
 const TOOLS = anyOf(`
   adminer pgadmin php[a-z]*admin pgweb schema-registry(-ui)? kafdrop akhq enterprise-control-center

@@ -12,6 +12,7 @@ import { facts as nats } from '../../suites/nats/facts.ts';
 import { facts as postgresql } from '../../suites/postgresql/facts.ts';
 import { facts as rabbitmq } from '../../suites/rabbitmq/facts.ts';
 import { facts as redis } from '../../suites/redis/facts.ts';
+import { facts as s3 } from '../../suites/s3/facts.ts';
 import { facts as zookeeper } from '../../suites/zookeeper/facts.ts';
 import { runsFromSources } from '../base/worker-thread.ts';
 import type { ServerDriver } from '../clients/ready/server-driver.ts';
@@ -27,6 +28,7 @@ const byFolder: Readonly<Record<string, ServerFacts>> = {
   nats,
   rabbitmq,
   zookeeper,
+  s3,
   cassandra,
   cockroachdb,
   consul,

@@ -2,6 +2,7 @@
 
 import type { ServiceFacts, ServiceView } from 'ordeal';
 
+const ADD_ROOT = /\buser add ["']?root(?::| --new-user-password[= ])["']?([^\s"';$]+)/;
 const PROXY_COMMAND = /\b(grpc-proxy|gateway) start\b/;
 
 /** From a flag, a variable or the config file. */
@@ -38,8 +39,9 @@ export const services: ServiceFacts = {
     return { isClustered: 'always', ports: portsOf(service), dataDirectories: [directory] };
   },
   group: (members) => ({ automaticFailover: failsOver(members) }),
-  login(service) {
-    const password = service.variable('ETCD_ROOT_PASSWORD');
+  login(service, all) {
+    const [ofJob] = all.flatMap(({ script }) => ADD_ROOT.exec(script)?.[1] ?? []);
+    const password = service.variable('ETCD_ROOT_PASSWORD') ?? ofJob;
     return password === undefined ? {} : { user: 'root', password };
   },
   defaults: {

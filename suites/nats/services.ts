@@ -52,7 +52,9 @@ function describe(service: ServiceView): ServicePart {
     ports: [
       service.flag('--port', '-port', '-p') ??
         service.variable('NATS_CLIENT_PORT_NUMBER') ??
-        listen,
+        listen ??
+        4222,
+      /\b8222\b/.exec(service.settings)?.[0],
     ],
     dataDirectories: [store ?? '/tmp/nats'],
   };

@@ -13,7 +13,9 @@ function portsOf(service: ServiceView): readonly (string | undefined)[] {
     setting(service, `listeners\\.${kind}(?:\\.\\w+)?`)?.split(':').at(-1);
   const plain =
     service.variable('RABBITMQ_NODE_PORT', 'RABBITMQ_NODE_PORT_NUMBER') ?? listener('tcp');
-  return [plain ?? '5672', listener('ssl')];
+  const hasManagement =
+    service.tag.includes('management') || service.publisher.startsWith('bitnami');
+  return [plain ?? '5672', listener('ssl'), hasManagement ? '15672' : undefined];
 }
 
 export const services: ServiceFacts = {

@@ -1,6 +1,6 @@
 // Recognises ZooKeeper in a Compose file: the official image, Bitnami's and Confluent's.
 
-import type { ServiceFacts, ServiceLogin, ServiceView } from 'ordeal';
+import type { ServiceFacts, ServiceView } from 'ordeal';
 
 /** Its own entry in the list of servers, such as `server.1=zoo1:2888:3888:observer;2181`. */
 function entryOf(service: ServiceView): string {
@@ -31,17 +31,6 @@ function isVoter(service: ServiceView): boolean {
   return !entryOf(service).includes(':observer') && !/peer_?type=observer/i.test(service.settings);
 }
 
-/** The first account of Bitnami's lists, or of a JAAS file. */
-function login(service: ServiceView): ServiceLogin {
-  const [, user, password] =
-    /\bServer\s*\{[^}]*?\buser_(\w+) *= *"(.*?)"/.exec(service.settings) ?? [];
-  const first = (name: string): string | undefined => service.variable(name)?.split(/[,; ]/)[0];
-  return {
-    user: first('ZOO_SERVER_USERS') ?? user,
-    password: first('ZOO_SERVER_PASSWORDS') ?? password,
-  };
-}
-
 export const services: ServiceFacts = {
   images: /^zookeeper$/,
   programs: /^(zkServer\.sh|zookeeper-server-start(\.sh)?)$/,
@@ -61,7 +50,6 @@ export const services: ServiceFacts = {
     dataDirectories: directoriesOf(service),
   }),
   group: (members) => ({ voters: members.filter(isVoter), automaticFailover: true }),
-  login,
   defaults: {
     images: ['zookeeper'],
     portNames: { zookeeper: 2181 },

@@ -9,6 +9,8 @@ export interface ServiceView {
   readonly image: string;
   /** The namespace of that image, such as `bitnami`; empty if it has none. */
   readonly publisher: string;
+  /** The tag of that image; empty if it has none. */
+  readonly tag: string;
   readonly isBuilt: boolean;
   /** Its entry point and command. */
   readonly words: readonly string[];

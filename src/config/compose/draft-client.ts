@@ -2,7 +2,7 @@
 
 import type { JsonObject } from '../../base/json.ts';
 import type { ServerDraft, ServerFacts } from '../../clients/ready/server-facts.ts';
-import { leadershipOf } from './draft-groups.ts';
+import { type GroupDraft, leadershipOf } from './draft-groups.ts';
 import type { FoundCluster } from './find-cluster.ts';
 import { inferLogin } from './logins.ts';
 import { viewOf } from './service-view.ts';
@@ -48,4 +48,21 @@ export function draftLeadership({ groups: [main], client }: FoundCluster): Draft
     ? 'A run is unknown if no other node takes over from an isolated leader.'
     : 'Nothing in the Compose file replaces a lost leader.';
   return [{ comment, values: { automaticFailover } }];
+}
+
+/** A system's `topology` and `automaticFailover` describe its main group, so the two must agree. */
+export function withoutOverridden(
+  groups: ReadonlyMap<string, GroupDraft>,
+  fields: DraftFields,
+): ReadonlyMap<string, GroupDraft> {
+  const [main, ...others] = groups;
+  if (main === undefined) return groups;
+  const [name, { topology, automaticFailover, ...group }] = main;
+  const isOpen = (key: string): boolean => fields.every(({ values }) => !(key in values));
+  const kept = {
+    ...group,
+    ...(topology !== undefined && isOpen('topology') && { topology }),
+    ...(automaticFailover !== undefined && isOpen('automaticFailover') && { automaticFailover }),
+  };
+  return new Map([[name, kept], ...others]);
 }

@@ -38,9 +38,9 @@ function programsIn({ script, files }: ServiceView): readonly string[] {
       .filter(Boolean);
     if (words[0]?.startsWith('-')) return [];
     const names = words.filter((word) => !PREFIX.test(word)).map((word) => posix.basename(word));
-    const [first = '', second = ''] = names.filter((name) => !PREFIX.test(name));
-    if (own.includes(first)) return [second];
-    return ENTRY_POINT.test(first) ? [first, second] : [first];
+    const started = names.filter((name) => !PREFIX.test(name) && !own.includes(name));
+    const last = started.findIndex((name) => !ENTRY_POINT.test(name));
+    return last < 0 ? started : started.slice(0, last + 1);
   });
 }
 

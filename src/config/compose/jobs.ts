@@ -96,7 +96,8 @@ export function whyNotDrafted(
   if (identity.kind === 'tool')
     return reason ?? (listsPorts(service) ? null : "it runs a database's command-line tool");
   // The first member of a cluster often has a name such as `bootstrap` or `seed`.
-  return identity.startsServer && !/init|setup/.test(service.name) ? null : reason;
+  const isMisread = runsOnlyTool(service) && !startsTool(service) && identity.cluster !== undefined;
+  return (identity.startsServer || isMisread) && !/init|setup/.test(service.name) ? null : reason;
 }
 
 function waitingFor(

@@ -39,12 +39,17 @@ function withOwnPorts(
   );
   const own = stated.length > 0 ? stated : [usualPort ?? main];
   const isOwn = (port: number): boolean => own.includes(port);
-  if (isOwn(main) && listed.includes(main)) return [...new Set([...listed, ...own])];
-  // A listed port may be that of a pooler in the same container, or come from a setting that was not found.
-  const isTrusted = (port: number): boolean =>
-    port !== main &&
-    (stated.length > 0 ? proxyPorts.includes(port) : defaultsOf(server).status !== undefined);
-  const first = possible.find((port) => isOwn(port) || isTrusted(port));
+  if (defaultsOf(server).status === undefined) {
+    const first = possible.find(isOwn);
+    const rest = listed.filter((port) => port !== main);
+    return [...new Set([...(first === undefined || isOwn(main) ? [] : [first]), ...own, ...rest])];
+  }
+  // Existing configs rely on the listed ports: one may belong to a pooler in the same container, or
+  // come from a setting that was not found.
+  if (isOwn(main) && listed.includes(main)) return listed;
+  const first = possible.find(
+    (port) => isOwn(port) || (port !== main && (stated.length === 0 || proxyPorts.includes(port))),
+  );
   const rest = listed.filter((port) => port !== main);
   return [...new Set(first === undefined ? [...own, ...rest] : [first, ...rest])];
 }

@@ -12,9 +12,10 @@ export function wordsOf({ process: { args, container } }: ComposeService): reado
   return [...(container?.entrypoint ?? []), ...args];
 }
 
-export function splitImage(reference: string): Pick<ServiceView, 'image' | 'publisher'> {
+export function splitImage(reference: string): Pick<ServiceView, 'image' | 'publisher' | 'tag'> {
   const [last = '', publisher = ''] = (reference.split('@')[0] ?? '').split('/').reverse();
-  return { image: last.split(':')[0] ?? '', publisher };
+  const [image = '', tag = ''] = last.split(':');
+  return { image, publisher, tag };
 }
 
 /** Computes a result once for each service, because grouping compares every pair. */
