@@ -1,0 +1,44 @@
+// The etcd client replaces a member of a user's cluster, without commands in the config.
+
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { startOrdeal } from '../../cli/support/ordeal.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { describeWithEngine, engine } from '../support/engine.ts';
+import { etcd } from './deployments/patroni/images.ts';
+import { createProject } from './support/deployment.ts';
+import { buildStandIn } from './support/stand-in.ts';
+
+const membership = {
+  spares: ['kv-d'],
+  memberFormat: '{node}=http://{node}:2380',
+  environment: {
+    ETCD_INITIAL_CLUSTER_STATE: 'existing',
+    ETCD_INITIAL_CLUSTER: '{members},{node}=http://{node}:2380',
+  },
+};
+const REPLACEMENT = {
+  id: 'f1',
+  kind: 'membership',
+  at: 1_000,
+  until: 2_000,
+  params: { change: 'replace' },
+};
+
+describeWithEngine('the etcd client', { timeout: 600_000 }, () => {
+  it('replaces a member with a spare', async () => {
+    await buildStandIn(engine(), etcd);
+    const folder = temporaryFolder('membership');
+    await createProject('etcd', folder, { system: { membership } });
+    writeFileSync(join(folder, 'plan.json'), JSON.stringify([REPLACEMENT]));
+    const line = 'run --plan plan.json --time-limit 30s --rate 20';
+    const { exitCode, stdout, stderr } = await startOrdeal(
+      line.split(' '),
+      { DOCKER_HOST: engine().address },
+      folder,
+    );
+    expect(exitCode, stderr + stdout).toBe(0);
+    expect(stdout).toMatch(/kv-d .*served the final reads/);
+  });
+});
