@@ -6,6 +6,8 @@ import type { ServerDraft, ServiceView } from 'ordeal';
 const PROMOTION_S = 45;
 /** A former primary runs a crash recovery, and then a rewind or a base backup. */
 const REJOIN_S = 60;
+/** repmgr takes 7 s to stop a standby's WAL receiver, and then waits up to 30 s for the others'. */
+const DISCONNECT_S = 40;
 
 export function draft(members: readonly ServiceView[]): ServerDraft {
   const servers = members.filter(({ env }) => env['REPMGR_NODE_TYPE'] !== 'witness');
@@ -54,5 +56,6 @@ function detectionSeconds(members: readonly ServiceView[]): number | null {
   if (/patroni|spilo/i.test(text)) return setting('ttl', 30) + 2 * setting('loop_wait', 10);
   if (!/repmgr/i.test(text)) return null;
   const attemptS = setting('reconnect_interval', 10) + setting('connect_timeout', 5);
-  return setting('reconnect_attempts', 6) * attemptS;
+  const disconnects = /^\s*standby_disconnect_on_failover\W+(true|on|yes|1)/m.test(text);
+  return setting('reconnect_attempts', 6) * attemptS + (disconnects ? DISCONNECT_S : 0);
 }

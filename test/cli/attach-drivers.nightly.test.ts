@@ -39,8 +39,9 @@ describe.runIf(areInstalled)('attached drivers', { timeout: 120_000 }, () => {
     const out = temporaryFolder('driver-runs');
     vi.stubEnv('XDG_STATE_HOME', out);
     onTestFinished(() => void vi.unstubAllEnvs());
+    // etcd 3.4 grants a lock to a client that has waited beyond its lease of 2 s.
     const flags =
-      '--runtime attach --nemesis none --time-limit 3s --op-timeout 5s --rate 60 --seed 1';
+      '--runtime attach --nemesis none --time-limit 3s --op-timeout 1800ms --rate 60 --seed 1';
     return runCommand(`run --config ${config} --out ${out} ${flags}`.split(' '));
   }
 
