@@ -97,7 +97,8 @@ export async function drive(run: PreparedRun, live: LiveRun): Promise<void> {
     await finalPhase(run, live);
     if (live.overdue !== null) live.unanswered = await awaitAnswers(run, live);
     if (live.nodes !== null) await checkEachNode(run, live, faults, live.nodes);
-    if (run.spec.nodeReads) run.nodeReads = await readFromEachNode(run, live, faults.undamaged());
+    if (run.spec.nodeReads && run.nodeReads?.verdict !== 'invalid')
+      run.nodeReads = await readFromEachNode(run, live, faults.undamaged());
     if (asksForLiveness(run.spec) && !run.isUnready)
       await awaitRest(live, run.invariants, faults.undamaged());
     if (!signals.work.aborted) run.warnings.push(...wipeWarnings(live, faults, run.finalReads));

@@ -159,7 +159,7 @@ async function readReplicas(
     const isCertain = isGuaranteed(run) && excuse === null && isOutage;
     results.push({ node, request: error.f, error: errorOf(error), time: error.time, isCertain });
   }
-  if (results.length > 0) run.nodeReads = checkNodeReads(results, limitMs);
+  if (results.length > 0) run.nodeReads ??= checkNodeReads(results, limitMs);
 }
 
 /** The checkers may allow a stale replica, but its run has not shown that the cluster converges. */

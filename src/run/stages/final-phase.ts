@@ -1,6 +1,7 @@
 // The final reads of a run, after all faults are healed.
 
 import { ATTEMPTS_MAX, finalProgress } from '../../../workloads/final-reads.ts';
+import { isBuiltIn } from '../../../workloads/index.ts';
 import { NOT_OFFERED, type Workload } from '../../../workloads/workload.ts';
 import { sleep } from '../../base/clock.ts';
 import { formatDuration } from '../../base/duration.ts';
@@ -13,6 +14,7 @@ import type { Interpreted } from '../interpreter.ts';
 import type { LiveRun } from '../live-run.ts';
 import type { Doubt } from '../types.ts';
 import type { PreparedRun } from './prepare.ts';
+import { reportUnreadableData } from './unreadable-data.ts';
 
 /**
  * Bounds the final reads if a node never responds. It is ten default operation timeouts, which
@@ -24,10 +26,9 @@ const MANY_READS = 100;
 /** A renewal requires this many new successes, so that a system that barely responds gets none. */
 const SUCCESSES_MIN = 10;
 
-export async function finalPhase(
-  { spec, work, phases, doubts, dependencies }: PreparedRun,
-  { cluster, clients, signals, recording, lateEffects }: LiveRun,
-): Promise<void> {
+export async function finalPhase(run: PreparedRun, live: LiveRun): Promise<void> {
+  const { spec, work, phases, doubts, dependencies } = run;
+  const { cluster, clients, signals, recording, lateEffects } = live;
   if (work.final === null) return;
   const { clock } = cluster;
   if (spec.recoveryMs !== undefined && !signals.work.aborted) {
@@ -42,8 +43,17 @@ export async function finalPhase(
   phases.enter('final', 'final reads', clock);
   const start = recording.recorder.history.length;
   const { finalTimeoutMs = FINAL_TIMEOUT_MS } = work;
-  const { ended, rest, limitMs } = await readWhileProgressing(clients, generator, finalTimeoutMs);
+  const patienceMs = patienceFor(run, live, generator);
+  const deadline = clock.now() + patienceMs * 1e6;
+  const isIncomplete = (reads: Interpreted): boolean =>
+    !reads.ended || Boolean(finalProgress(reads.rest)?.abandoned);
+  let round = await readWhileProgressing(clients, generator, finalTimeoutMs);
+  while (isIncomplete(round) && clock.now() < deadline && !signals.work.aborted)
+    round = await readWhileProgressing(clients, generator, finalTimeoutMs);
   if (signals.work.aborted) return;
+  if (isIncomplete(round) && patienceMs > 0) reportUnreadableData(run, live, start, patienceMs);
+  const { ended, rest } = round;
+  const limitMs = Math.max(round.limitMs, patienceMs);
   const { history } = recording.recorder;
   const abandoned =
     finalProgress(rest)?.abandoned ??
@@ -57,6 +67,16 @@ export async function finalPhase(
   } else if (spec.likeMaelstrom === true) {
     doubts.push(...doubtFailedReads(history.slice(start)));
   }
+}
+
+/** Old data may return later than the service of new writes, so plain reads get all of `recoverWithin`. */
+function patienceFor(
+  { dependencies: { system, workload } }: PreparedRun,
+  live: LiveRun,
+  reads: Generator,
+): number {
+  const isPlain = isBuiltIn(workload) && finalProgress(reads) !== null;
+  return isPlain && !live.recovery?.failure ? (system.recovery?.withinMs ?? 0) : 0;
 }
 
 /** A long run leaves more keys than any fixed time suffices for. `limitMs` is the total allowed. */
