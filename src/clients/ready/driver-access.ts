@@ -1,6 +1,7 @@
 // Calls a server's driver with the settings, the port, the login and the TLS options of a client.
 
 import type { JsonObject } from '../../base/json.ts';
+import { isDefaultPassword } from '../../config/compose/secret-values.ts';
 import type { Links, SecretLinks } from '../../config/definition.ts';
 import { portName } from '../known-servers.ts';
 import { tlsContextOf } from '../tls/context.ts';
@@ -39,7 +40,10 @@ export class DriverAccess {
   /** Applies the port and TLS. The option `session` identifies the run, so that clients can share a token. */
   secure<L extends Links & Partial<SecretLinks>>(links: L): L {
     const { client } = this.facts;
-    for (const [name, value] of Object.entries(this.#settings)) {
+    const inferred = Object.entries(this.#inferred).filter(
+      ([name, value]) => !(name in this.#settings) && !isDefaultPassword(String(value)),
+    );
+    for (const [name, value] of [...inferred, ...Object.entries(this.#settings)]) {
       const isSecret = name === 'password' || client?.settings?.[name]?.isSecret;
       if (isSecret && typeof value === 'string') links.conceal?.(value);
     }

@@ -17,7 +17,7 @@ import { DriverAccess } from './driver-access.ts';
 import { type DriverHooks, driverHooks } from './driver-hooks.ts';
 import { prepareCluster, SETUP_MS } from './prepare-cluster.ts';
 import type { Server, ServerDriver } from './server-driver.ts';
-import type { ReadyClient } from './server-facts.ts';
+import type { ReadyClient, ServerFacts } from './server-facts.ts';
 import { checkSettings } from './settings.ts';
 import { problemOf, type Survey } from './survey.ts';
 
@@ -40,6 +40,9 @@ export function readyClient(name: string | Server, options: JsonObject = {}): Cl
 export interface ReadyClientMaker extends ClientMaker, DriverUser, DriverHooks {
   /** The name of its server. */
   readonly database: string;
+  readonly facts: ServerFacts;
+  /** A copy with the login that `infer` finds. A client that a config has wrapped or changed is kept. */
+  withLogin(infer: (user?: string) => JsonObject): ClientMaker;
   readonly singleKeyWorkloads: readonly string[] | undefined;
   readonly waitsOnWallClock: boolean | undefined;
   readonly failsOver: true | undefined;
@@ -70,8 +73,14 @@ export function readyClientWith(
     const nodes = links.nodes.filter((node) => !excluded.includes(node));
     return (await load()).client(access.adapt({ ...links, home, nodes }));
   };
-  return Object.assign(open, {
+  const maker: ReadyClientMaker = Object.assign(open, {
     database: name,
+    facts,
+    withLogin(this: ClientMaker, infer: (user?: string) => JsonObject): ClientMaker {
+      const isChanged = Object.entries(this).some(([key, value]) => fields.get(key) !== value);
+      if (this !== open || isChanged) return this;
+      return readyClientWith(server, options, infer(options['user']?.toString()));
+    },
     singleKeyWorkloads: known?.singleKeyWorkloads,
     waitsOnWallClock: known?.waitsOnWallClock,
     failsOver: known?.failsOver,
@@ -102,6 +111,8 @@ export function readyClientWith(
       unrelated = mayBeUnrelated ? unrelatedPrimaries(cluster.nodes, statuses) : [];
     },
   });
+  const fields: ReadonlyMap<string, unknown> = new Map(Object.entries(maker));
+  return maker;
 }
 
 function unknownClient(name: string): ClientProblem {

@@ -472,6 +472,7 @@ export const layers: readonly Layer[] = [
     // Performs the requests that a config describes. It never reads or validates a config.
     files: 'src/clients/',
     values: [
+      'src/config/compose/secret-values.ts',
       ...base,
       'checkers/footprints/',
       'checkers/group-by.ts',
