@@ -40,8 +40,11 @@ export class DriverAccess {
   /** Applies the port and TLS. The option `session` identifies the run, so that clients can share a token. */
   secure<L extends Links & Partial<SecretLinks>>(links: L): L {
     const { client } = this.facts;
+    // Hiding a password that is also a name would make the logs unreadable.
+    const names = [this.#inferred['user'], this.#inferred['database'], ...(links.nodes ?? [])];
     const inferred = Object.entries(this.#inferred).filter(
-      ([name, value]) => !(name in this.#settings) && !isDefaultPassword(String(value)),
+      ([name, value]) =>
+        !(name in this.#settings) && !isDefaultPassword(String(value)) && !names.includes(value),
     );
     for (const [name, value] of [...inferred, ...Object.entries(this.#settings)]) {
       const isSecret = name === 'password' || client?.settings?.[name]?.isSecret;

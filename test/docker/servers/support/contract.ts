@@ -45,7 +45,8 @@ export async function describeContract(name: string, parts?: readonly string[]) 
     const plan = [
       { id: 's1', kind: 'scenario', at: 0, until: 240_000, params: { steps, ...params } },
     ];
-    const line = `run --plan plan.json --time-limit 4m --rate 40 --json ${flags}`;
+    const rate = flags.includes('--rate') ? '' : ' --rate 40';
+    const line = `run --plan plan.json --time-limit 4m${rate} --json ${flags}`;
     return JSON.parse((await ordeal(line, variant, code, plan)).stdout);
   }
 
