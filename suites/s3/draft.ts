@@ -16,7 +16,7 @@ export function draft(members: readonly ServiceView[], all: readonly ServiceView
           ? 'An election of the masters takes 10 to 20 s, and the other servers then reconnect.'
           : 'MinIO drops a silent peer after about 30 s, and its locks expire within two minutes.',
         values: {
-          failoverWithin: '90s',
+          failoverWithin: isWeed ? '60s' : '45s',
           recoverWithin: isWeed ? '90s' : '150s',
           startWithin: '2m',
         },

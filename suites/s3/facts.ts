@@ -16,7 +16,8 @@ export const facts: ServerFacts = {
   client: {
     workloads: ['set', 'register'],
     packages: ['@aws-sdk/client-s3'],
-    roles: ['node', 'starting', 'leader', 'follower'],
+    // The roles of the nodes that hold objects. Listing the masters' `leader` would require one here.
+    roles: ['node', 'starting'],
     tlsPort: 's3',
     // The status of a master takes two requests.
     statusTimeoutMs: 1_000,

@@ -7,4 +7,5 @@ RUN echo 'nginx:x:901:901::/nonexistent:/bin/false' >> /etc/passwd \
  && mkdir -p /var/lib/nginx /var/log/nginx /run
 EXPOSE 80
 STOPSIGNAL SIGQUIT
+ENTRYPOINT []
 CMD ["/usr/sbin/nginx", "-g", "daemon off;"]
