@@ -40,6 +40,7 @@ export function readyClient(name: string | Server, options: JsonObject = {}): Cl
 export interface ReadyClientMaker extends ClientMaker, DriverUser, DriverHooks {
   /** The name of its server. */
   readonly database: string;
+  readonly singleKeyWorkloads: readonly string[] | undefined;
   readonly failsOver: true | undefined;
 }
 
@@ -70,6 +71,7 @@ export function readyClientWith(
   };
   return Object.assign(open, {
     database: name,
+    singleKeyWorkloads: known?.singleKeyWorkloads,
     failsOver: known?.failsOver,
     // The attempt that succeeds may start late, and then wait for replicas.
     setupMs: SETUP_MS,
@@ -117,9 +119,10 @@ async function statusOf(
   try {
     return await guardAccess(node, request, access.facts.client?.tlsPort);
   } catch (error) {
+    const problem = error instanceof AccessError ? null : problemOf(driver, error);
+    if (problem?.kind === 'tls') throw new AccessError(links.home, problem);
     // The server is up. The system's setup may create the account; if not, `setup` reports this.
-    const kind = error instanceof AccessError ? undefined : problemOf(driver, error)?.kind;
-    if (kind !== undefined || driver.withholdsRole?.(error)) return { role: 'node' };
+    if (problem !== null || driver.withholdsRole?.(error)) return { role: 'node' };
     throw error;
   }
 }

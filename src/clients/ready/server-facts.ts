@@ -57,12 +57,16 @@ export interface ClientFacts extends ReadyClient {
   >;
   /** Checked against the driver's statuses. They also need `maintenance: true`. */
   readonly invariants?: readonly Invariant[];
+  /** Whether the driver's `membership` can replace the commands of `membership` in YAML. */
+  readonly changesMembers?: boolean;
   /** Whether the driver's `afterOutage` applies with these settings. */
   readonly needsOperator?: (settings: JsonObject) => boolean;
   /** The advice that the driver can select, by id. */
   readonly advice?: Readonly<Record<string, Advice>>;
   /** What `ordeal init` adds for these members of the main group. `all` are the project's services. */
   readonly draft?: (members: readonly ServiceView[], all: readonly ServiceView[]) => ServerDraft;
+  /** Workloads that keep one key by default, because each key has its own leader. */
+  readonly singleKeyWorkloads?: readonly string[];
   /** The default of the system's `statusTimeoutMs`. */
   readonly statusTimeoutMs?: number;
   /** The name of the port, if a TLS connection to it starts with the handshake. */
