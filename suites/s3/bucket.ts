@@ -65,7 +65,10 @@ export class Bucket {
       const { Body, ETag = '' } = await this.#s3
         .getObject(request, { abortSignal })
         .catch(rethrowWithCode);
-      return { text: (await Body?.transformToString()) ?? '', etag: ETag };
+      const text = await Body?.transformToString().catch((cause) => {
+        throw new Error(`the download of ${request.Key} ended early`, { cause });
+      });
+      return { text: text ?? '', etag: ETag };
     } catch (error) {
       if (hasCode(error, 'NoSuchKey')) return null;
       throw error;

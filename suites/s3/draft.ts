@@ -5,6 +5,8 @@ import { isSeaweed } from './seaweedfs-service.ts';
 
 export function draft(members: readonly ServiceView[], all: readonly ServiceView[]): ServerDraft {
   const isWeed = members.some(isSeaweed);
+  // A minority of more than one node can exceed the parity or the number of copies.
+  const mayLoseDisk = members.length === 3 || members.length === 4;
   const resends = all.filter(
     ({ settings }) =>
       /\bproxy_pass\s+http/.test(settings) && !/\bproxy_next_upstream\s+off/.test(settings),
@@ -14,7 +16,7 @@ export function draft(members: readonly ServiceView[], all: readonly ServiceView
       {
         comment: isWeed
           ? 'An election of the masters takes 10 to 20 s, and the other servers then reconnect.'
-          : 'MinIO drops a silent peer after about 30 s, and its locks expire within two minutes.',
+          : 'MinIO waits for a silent peer, and the locks of a dead one can last two minutes.',
         values: {
           failoverWithin: isWeed ? '60s' : '45s',
           recoverWithin: isWeed ? '90s' : '150s',
@@ -27,9 +29,8 @@ export function draft(members: readonly ServiceView[], all: readonly ServiceView
         values: { load: { rate: 10, opTimeout: '10s' } },
       },
       {
-        comment:
-          'Power losses spare the files of the first start, as on a cluster that has run for a while.',
-        values: { disks: { syncFirstStart: true } },
+        comment: `Power losses spare the files of the first start.${mayLoseDisk ? ' One node may lose its disks.' : ''}`,
+        values: { disks: { syncFirstStart: true, ...(mayLoseDisk && { forgotten: 'minority' }) } },
       },
     ],
     notes: resends.map(
