@@ -45,7 +45,7 @@ export function clusterKey(key: string): string {
   return /[13579]$/.test(key) ? `${key}{ordeal}` : key;
 }
 
-/** Another key in the same slot. */
-export function siblingKey(key: string, suffix: string): string {
-  return /\{.+\}/.test(key) ? `${key}${suffix}` : `{${key}}${suffix}`;
+/** Another key in the same slot. `prefix` is that of `key`, and the result starts with it too. */
+export function siblingKey(key: string, suffix: string, prefix = ''): string {
+  return /\{.+\}/.test(key) ? `${key}${suffix}` : `${prefix}{${key}}${suffix}`;
 }

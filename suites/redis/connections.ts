@@ -33,6 +33,31 @@ export async function connect(
   }
 }
 
+/** Runs `work` on a new connection, which `signal` closes even if the server is paused. */
+export async function withServer<T>(
+  { address, options, tls }: ServerLinks,
+  node: NodeId,
+  signal: AbortSignal,
+  work: (client: Redis) => Promise<T>,
+): Promise<T> {
+  let client: Redis | undefined;
+  const abort = (): void => void client?.stream?.destroy();
+  signal.addEventListener('abort', abort);
+  try {
+    // A sentinel has no databases to select.
+    const links = { address, tls, options: { ...options, database: 0 } };
+    const connected = await connect(links, 'redis', node, (created) => {
+      signal.throwIfAborted();
+      client = created;
+    });
+    return await work(connected);
+  } finally {
+    signal.removeEventListener('abort', abort);
+    // After the end, `disconnect` would leave a timer behind.
+    if (client?.status !== 'end') client?.disconnect();
+  }
+}
+
 async function logIn(
   links: ServerLinks,
   port: string,
@@ -52,7 +77,7 @@ async function logIn(
     ...{ maxRetriesPerRequest: 0, autoResendUnfulfilledCommands: false },
     retryStrategy: () => null,
   });
-  // Why there is no connection is told here, and not by what `connect` rejects with.
+  // This event has the cause of a failed connection, which the rejection of `connect` lacks.
   let reason: Error | null = null;
   client.on('error', (error) => {
     reason = error;
@@ -105,7 +130,7 @@ export function infoField(reply: string, name: string): string | undefined {
   return new RegExp(`^${name}:(.*?)\\r?$`, 'm').exec(reply)?.[1];
 }
 
-/** The connections of one client, each made anew once it has broken. */
+/** The connections of one client, each of which is reopened after it breaks. */
 export class Connections {
   readonly #links: Links;
   readonly #open = new Map<string, Redis>();
@@ -196,8 +221,10 @@ export class Connections {
       const takesWrites = this.isClustered(client)
         ? infoField(await client.cluster('INFO'), 'cluster_state') === 'ok'
         : (await roleOf(client)) === 'master';
-      if (!takesWrites) throw new Error(`${node} takes no writes`);
-      return client;
+      if (takesWrites) return client;
+      // A single address may be a proxy, which selects a server only for a new connection.
+      if (this.nodes.length === 1) client.disconnect();
+      throw new Error(`${node} takes no writes`);
     });
     return Promise.any(asked).catch((cause) => {
       // The operation was not sent, so it fails as definitely as a refused connection.

@@ -3,8 +3,11 @@
 import type { Redis } from 'ioredis';
 import { fail, info, ok, type ServerDriver } from 'ordeal';
 import { siblingKey } from './cluster.ts';
-import { Connections, connect } from './connections.ts';
-import { Redirects } from './redirects.ts';
+import { Connections, withServer } from './connections.ts';
+import { accessProblem, logIn, whyNotReady } from './formation.ts';
+import { maintenance } from './maintenance.ts';
+import { readSettings } from './read-settings.ts';
+import { type Command, Redirects } from './redirects.ts';
 import { Redlock } from './redlock.ts';
 import { status } from './status.ts';
 
@@ -15,30 +18,42 @@ return 1`;
 
 export const driver = {
   status,
+  logIn,
+  whyNotReady,
+  accessProblem,
+  maintenance,
+  advice: readSettings,
   // An ACL forbids INFO, or the server is not Redis.
   withholdsRole: (error) =>
     error instanceof Error && ['ReplyError', 'ParserError'].includes(error.name),
-  async clock(node) {
-    const client = await connect(node, 'redis');
-    try {
-      // Sentinels know no TIME.
-      return Number(/^server_time_usec:(\d+)/m.exec(await client.info('server'))?.[1]) / 1_000;
-    } finally {
-      client.disconnect();
-    }
+  async clock(node, signal) {
+    // Sentinels do not support TIME.
+    const reply = await withServer(node, node.home, signal, (client) => client.info('server'));
+    return Number(/^server_time_usec:(\d+)/m.exec(reply)?.[1]) / 1_000;
   },
   client(links) {
     const connections = new Connections(links);
-    const { reads, wait, locks } = links.options;
-    /** What too few replicas have may be lost, or not. */
+    const { reads, wait, locks, deployment } = links.options;
+    const prefix = String(links.options['keyPrefix'] ?? '');
+    /** A write that too few replicas have confirmed may or may not survive. */
     const isConfirmed = async (primary: Redis, timeoutMs: number) =>
       Number(wait) === 0 || (await primary.wait(Number(wait), timeoutMs / 2)) >= Number(wait);
     const confirmed = async (primary: Redis, timeoutMs: number) =>
       (await isConfirmed(primary, timeoutMs)) ? ok() : info('unconfirmed');
-    const redirects = new Redirects(connections);
+    const redirects = new Redirects(connections, prefix);
     const primary = () => connections.primary();
     const home = () => connections.to('redis');
-    const readable = reads === 'replica' ? home : primary;
+    // A replica in a Redis Cluster redirects reads, except on a connection that has sent READONLY.
+    const copies = new Connections(links);
+    const copy = async (): Promise<Redis> => {
+      const server = await copies.to('redis');
+      await server.readonly();
+      return server;
+    };
+    const read = <T>(key: string, isLocal: boolean | undefined, command: Command<T>) =>
+      isLocal && deployment === 'cluster'
+        ? new Redirects(copies, prefix).run(key, copy, command)
+        : redirects.run(key, isLocal ? home : primary, command);
     return {
       set: {
         add: (set, element, { timeoutMs }) =>
@@ -47,17 +62,17 @@ export const driver = {
             return confirmed(server, timeoutMs);
           }),
         read: (set, { timeoutMs, onHome }) =>
-          redirects.run(set, onHome ? home : primary, async (server, name) => {
+          read<number[]>(set, onHome, async (server, name) => {
             const elements = (await server.smembers(name)).map(Number);
             if (onHome) return elements;
             // A replica that has this write has everything that was read.
-            if (Number(wait) > 0) await server.incr(siblingKey(name, 'reads'));
+            if (Number(wait) > 0) await server.incr(siblingKey(name, 'reads', prefix));
             return (await isConfirmed(server, timeoutMs)) ? elements : fail('unconfirmed');
           }),
       },
       register: {
         read: (key, call) =>
-          redirects.run(key, call?.onHome ? home : readable, async (server, name) => {
+          read(key, call?.onHome || reads === 'replica', async (server, name) => {
             const value = await server.get(name);
             return value === null ? null : Number(value);
           }),
@@ -73,7 +88,10 @@ export const driver = {
           }),
       },
       lock: new Redlock(connections, locks === 'trusted'),
-      close: () => connections.close(),
+      close() {
+        connections.close();
+        copies.close();
+      },
     };
   },
 } satisfies ServerDriver<'set' | 'register' | 'lock'>;

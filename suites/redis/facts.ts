@@ -1,6 +1,8 @@
 // The facts of Redis. This module loads no driver.
 
 import type { ServerFacts } from 'ordeal';
+import { advice } from './advice.ts';
+import { draft } from './draft.ts';
 import { services } from './services.ts';
 
 export const facts: ServerFacts = {
@@ -8,6 +10,7 @@ export const facts: ServerFacts = {
   title: 'Redis',
   ports: { redis: 6379, sentinel: 26_379 },
   services,
+  logs: { snapshotInstalled: /REPLICA sync: Finished with success/ },
   client: {
     // Not `lock`, because Redlock needs independent servers.
     workloads: ['set', 'register'],
@@ -21,6 +24,11 @@ export const facts: ServerFacts = {
     unrelatedPrimaries: 'only-first',
     settings: {
       database: { summary: 'the number of the database', isCount: true },
+      keyPrefix: { summary: 'the prefix of every key that the client uses' },
+      deployment: {
+        summary: 'the shape that the servers must have before the run starts',
+        choices: ['replicated', 'cluster'],
+      },
       reads: {
         summary: 'which nodes serve register reads',
         default: 'primary',
@@ -34,6 +42,12 @@ export const facts: ServerFacts = {
       sentinelUser: { summary: 'the user of sentinels that refuse the login of the servers' },
       sentinelPassword: { summary: 'the password of these sentinels', isSecret: true },
     },
+    maintenance: {
+      rewrite: { summary: 'rewrites the append-only file with BGREWRITEAOF' },
+      save: { summary: 'writes a snapshot with BGSAVE' },
+    },
+    advice,
+    draft,
     isLoginOptional: ({ addresses, home, options }) =>
       Object.keys(addresses[home] ?? {})[0] === 'sentinel' &&
       options['sentinelPassword'] === undefined,

@@ -1,12 +1,11 @@
 // Redis with Sentinel: a primary, its replicas, and beside each of them a sentinel that has another
 // one promoted when the primary seems to be gone.
 
-import { defineConfig, defineSystem, type NodeId } from 'ordeal';
+import { defineConfig, defineSystem, maintenanceCommands, type NodeId } from 'ordeal';
 import { driver } from './driver.ts';
+import { facts } from './facts.ts';
 import { findings } from './findings.ts';
-import { maintenance } from './maintenance.ts';
 import { FIRST_PORT, PROGRAM, server } from './server.ts';
-import { status } from './status.ts';
 import { programOf, upgrade } from './upgrade.ts';
 
 /** Sentinels say where the primary is by its address: each node has a port of its own. */
@@ -53,7 +52,7 @@ const redis = defineSystem({
       },
     };
   },
-  status,
+  status: driver.status,
   clock: driver.clock,
   ready: (statuses) =>
     statuses.some((status) => status?.role === 'primary') &&
@@ -97,7 +96,7 @@ const redis = defineSystem({
     },
   ],
   ...upgrade,
-  maintenance,
+  maintenance: maintenanceCommands({ facts, driver }),
   findings,
   workloads: ['set', 'register', 'lock'],
   client: driver.client,

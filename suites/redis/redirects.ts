@@ -12,14 +12,16 @@ const REDIRECT = /^(MOVED|ASK) \d+ (\S*)/;
 const DECLINED = /^(MOVED|ASK|CLUSTERDOWN|TRYAGAIN) /;
 
 /** `name` is the key's name on that server. */
-type Command<T> = (server: Redis, name: string) => Promise<T | Outcome<T>>;
+export type Command<T> = (server: Redis, name: string) => Promise<T | Outcome<T>>;
 
 export class Redirects {
   readonly #connections: Connections;
+  readonly #prefix: string;
   /** The last known owner of each key. An isolated primary gets requests until one fails. */
   readonly #owners = new Map<string, NodeId>();
 
-  constructor(connections: Connections) {
+  constructor(connections: Connections, prefix = '') {
+    this.#prefix = prefix;
     this.#connections = connections;
   }
 
@@ -41,7 +43,7 @@ export class Redirects {
     let server = await (owner === undefined ? first() : this.#connections.to('redis', owner));
     const isClustered = this.#connections.isClustered(server);
     if (isClustered) owner = this.#connections.nodeOf(server);
-    const name = isClustered ? clusterKey(key) : key;
+    const name = this.#prefix + (isClustered ? clusterKey(key) : key);
     for (let redirects = 0; ; redirects++) {
       try {
         const result = await command(this.#connections.use(server), name);

@@ -3,16 +3,10 @@
 import type { Redis } from 'ioredis';
 import type { Links, NodeId, StatusAnswer } from 'ordeal';
 import { membersOf, shardOf } from './cluster.ts';
-import { connect, infoField } from './connections.ts';
+import { infoField, withServer } from './connections.ts';
 
-export async function status({ address, options, home, tls }: Links): Promise<StatusAnswer> {
-  // A sentinel has no databases to select.
-  const client = await connect({ address, tls, options: { ...options, database: 0 } }, 'redis');
-  try {
-    return await statusOf(client, home);
-  } finally {
-    client.disconnect();
-  }
+export function status(links: Links, signal: AbortSignal): Promise<StatusAnswer> {
+  return withServer(links, links.home, signal, (client) => statusOf(client, links.home));
 }
 
 /** The detail `awaits` names what the node lacks before it can take part in a failover. */

@@ -1,6 +1,8 @@
 // The facts of ZooKeeper. This module loads no driver.
 
 import type { ServerFacts } from 'ordeal';
+import { advice } from './advice.ts';
+import { draft } from './draft.ts';
 import { services } from './services.ts';
 
 export const facts: ServerFacts = {
@@ -9,4 +11,32 @@ export const facts: ServerFacts = {
   ports: { zookeeper: 2181 },
   peers: [2888, 3888],
   services,
+  logs: { snapshotInstalled: /Getting a snapshot from leader/ },
+  client: {
+    workloads: ['set', 'register'],
+    packages: [],
+    roles: ['leader', 'follower', 'observer', 'looking'],
+    failsOver: true,
+    tlsPort: 'zookeeper',
+    // A JVM on a busy machine often misses the default.
+    statusTimeoutMs: 2_000,
+    settings: {
+      prefix: { summary: 'the znode below which the client writes', default: '/ordeal' },
+      reads: {
+        summary: 'what a client sends before a read: a write, a sync, or nothing',
+        default: 'written',
+        choices: ['written', 'synced', 'local'],
+      },
+    },
+    checkSettings({ prefix, user, password }) {
+      if (prefix !== undefined && !/^(\/(?!\.\.?(\/|$))[^/]+)+$/.test(String(prefix))) {
+        const message = `prefix: expected the path of a znode below the root, got "${prefix}"`;
+        return { message, hint: 'write a path such as /ordeal' };
+      }
+      if ((user === undefined) === (password === undefined)) return null;
+      return { message: 'a digest login needs a user and a password', hint: 'set both or neither' };
+    },
+    advice,
+    draft,
+  },
 };

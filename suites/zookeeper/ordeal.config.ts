@@ -1,19 +1,16 @@
-// ZooKeeper: a register is a znode, and a set is a znode's children. Each client uses its home node.
+// A ZooKeeper ensemble from Debian's packages.
 
-import { connect } from 'node:net';
-import { text } from 'node:stream/consumers';
 import {
-  attempt,
   command,
   debian,
   defineConfig,
   defineSystem,
   type FaultPlan,
   type Finding,
-  fail,
+  type Links,
   type PlannedFault,
 } from 'ordeal';
-import { Refusal, Session } from './session.ts';
+import { driver } from './driver.ts';
 
 const GUARANTEES =
   'https://zookeeper.apache.org/doc/r3.8.0/zookeeperProgrammers.html#ch_zkGuarantees';
@@ -75,6 +72,13 @@ const findings: readonly Finding[] = [
   },
 ];
 
+/** The suite has its own name for the port, and writes to the root, which needs no setup. */
+const adapt = <L extends Links>(links: L): L => ({
+  ...links,
+  address: (_port: string, node?: string) => links.address('client', node),
+  options: { ...links.options, prefix: '/' },
+});
+
 const zookeeper = defineSystem({
   name: 'zookeeper',
   summary: 'a coordination service: a tree of small files, replicated by Zab',
@@ -93,15 +97,9 @@ const zookeeper = defineSystem({
       ports: { client: 2181, peers: [2888, 3888] },
     };
   },
-  async status({ address }, signal) {
-    const { host, port } = address('client');
-    const socket = connect({ host, port, signal });
-    socket.write('srvr');
-    const said = await text(socket);
-    const [, mode] = /^Mode: (leader|follower|standalone)/m.exec(said) ?? [];
-    const role = mode === 'standalone' ? 'leader' : mode;
-    const [, version = ''] = /version: ([\d.]+)/.exec(said) ?? [];
-    return role === undefined ? null : { role, details: { version } };
+  async status(links, signal) {
+    const status = await driver.status(adapt(links), signal);
+    return status.role === 'looking' ? null : status;
   },
   ready: (statuses) => statuses.some((status) => status?.role === 'leader'),
   progress: 'A majority of nodes are up and connected.',
@@ -126,54 +124,7 @@ const zookeeper = defineSystem({
   ],
   findings,
   workloads: ['register', 'set'],
-  client({ address, options }) {
-    let last: Session | null = null;
-    const session = () => {
-      if (last === null || last.isOver) last = new Session(address('client'));
-      return last;
-    };
-    /** A node answers a client in order, and a write only once it has all that came before. */
-    const catchUp = async (): Promise<void> => {
-      if (options.reads === 'written') await session().set('/', '');
-      if (options.reads === 'synced') await session().sync('/');
-    };
-    const find = async (key: string) => {
-      await catchUp();
-      return session().find(`/${key}`);
-    };
-    const definite = (error: unknown) => error instanceof Refusal;
-    return {
-      register: {
-        async read(key, { signal }) {
-          const found = await find(key);
-          signal.throwIfAborted();
-          return found && Number(found.data);
-        },
-        write: (key, value) => attempt(() => session().put(`/${key}`, String(value)), { definite }),
-        cas: (key, [from, to]) =>
-          attempt(
-            async () => {
-              if (from === null) return session().create(`/${key}`, String(to));
-              const found = await find(key);
-              if (found === null || Number(found.data) !== from) return fail('precondition');
-              return session().set(`/${key}`, String(to), found.version);
-            },
-            { definite },
-          ),
-      },
-      set: {
-        add: (set, element) =>
-          attempt(() => session().addChild(`/${set}`, String(element)), { definite }),
-        async read(set, { signal }) {
-          await catchUp();
-          const children = await session().children(`/${set}`);
-          signal.throwIfAborted();
-          return children.map(Number);
-        },
-      },
-      close: () => last?.close(),
-    };
-  },
+  client: (links) => driver.client(adapt(links)),
 });
 
 export default defineConfig({ systems: [zookeeper] });

@@ -1,32 +1,36 @@
-// ZooKeeper's wire protocol, as far as znodes are created, read and written: a session that repeats
-// nothing by itself. Every message is a length and so many bytes; answers come in the order of the
-// requests, so that no number is needed to tell which is whose.
+// The part of ZooKeeper's wire protocol that creates, reads and writes znodes. The npm drivers either
+// need a native build or lack TLS. A session never reconnects or retries. Each message starts with its
+// length, and replies arrive in the order of the requests.
 
 import { connect, type Socket } from 'node:net';
-import type { Links } from 'ordeal';
-
-type Address = ReturnType<Links['address']>;
+import { connect as connectTls } from 'node:tls';
+import type { Links, NodeId } from 'ordeal';
 
 const OPERATIONS = { create: 1, getData: 4, setData: 5, getChildren: 8, sync: 9 } as const;
+/** The request id and the operation of a login. */
+const AUTH = [int(-4), int(100)];
 
-/** The server's word for why it did nothing. */
+/** The error codes that prove that a request had no effect. */
 const REFUSALS: Readonly<Record<number, string>> = {
   '-101': 'no-node',
+  '-102': 'no-auth',
   '-103': 'bad-version',
   '-110': 'node-exists',
+  '-115': 'auth-failed',
+  '-124': 'auth-required',
 };
 
-/** Nothing was done, and nothing will be. */
+/** The request had no effect, and never will. */
 export class Refusal extends Error {
   readonly code: string;
 
-  constructor(code: string) {
-    super(`ZooKeeper: ${code}`);
+  constructor(code: string, options?: ErrorOptions) {
+    super(`ZooKeeper: ${code}`, options);
     this.code = code;
   }
 }
 
-/** What a znode holds, and how often it was written. */
+/** The version counts the writes to a znode. */
 export interface Znode {
   readonly data: string;
   readonly version: number;
@@ -35,37 +39,46 @@ export interface Znode {
 const ANY_VERSION = -1;
 const SESSION_TIMEOUT_MS = 20_000;
 
-/** Everybody may do everything: permissions, scheme and name of one entry. */
+/** Each ACL has one entry: its permissions, scheme and name. */
 const OPEN_TO_ALL = [int(1), int(31), text('world'), text('anyone')];
+const OPEN_TO_CREATOR = [int(1), int(31), text('auth'), text('')];
+
+export function openSocket(links: Links, node: NodeId = links.home): Socket {
+  const { host, port } = links.address('zookeeper', node);
+  return links.tls ? connectTls({ host, port, ...links.tls(node) }) : connect(port, host);
+}
 
 export class Session {
   readonly #socket: Socket;
+  readonly #acl: readonly Buffer[];
   readonly #begun: Promise<void>;
-  /** Who waits for an answer, in the order in which they asked. */
+  /** The callbacks of unanswered requests, the oldest first. */
   readonly #waiting: ((answer: Buffer | Error) => void)[] = [];
   #received = Buffer.alloc(0);
 
-  constructor({ host, port }: Address) {
-    this.#socket = connect(port, host);
-    this.#socket.on('data', (bytes: Buffer) => this.#receive(bytes));
-    this.#socket.on('error', () => undefined);
-    this.#socket.on('close', () => {
-      for (const answer of this.#waiting.splice(0)) answer(new Error('the connection is closed'));
-    });
-    this.#begun = this.#begin();
-    this.#begun.catch(() => undefined);
+  /** With a `user` in the options, the session logs in, and only that user can access its znodes. */
+  constructor(socket: Socket, { user, password = '' }: Links['options']) {
+    const rejectAll = (error: Error): void => {
+      for (const answer of this.#waiting.splice(0)) answer(error);
+    };
+    this.#socket = socket;
+    this.#acl = user === undefined ? OPEN_TO_ALL : OPEN_TO_CREATOR;
+    socket.on('data', (bytes: Buffer) => this.#receive(bytes));
+    socket.on('error', rejectAll);
+    socket.on('close', () => rejectAll(new Error('the connection is closed')));
+    this.#begun = this.#begin(user === undefined ? null : `${user}:${password}`);
+    this.#begun.catch(() => this.close());
   }
 
-  /** Whether it is of no use any more. */
   get isOver(): boolean {
     return this.#socket.destroyed;
   }
 
-  async create(path: string, data: string): Promise<void> {
-    await this.#ask('create', text(path), text(data), ...OPEN_TO_ALL, int(0));
+  async create(path: string, data: string, { isEphemeral = false } = {}): Promise<void> {
+    await this.#ask('create', text(path), text(data), ...this.#acl, int(isEphemeral ? 1 : 0));
   }
 
-  /** Writes a znode, which is made where there is none. */
+  /** Writes a znode, and creates it if necessary. */
   async put(path: string, data: string): Promise<void> {
     try {
       await this.create(path, data);
@@ -102,12 +115,13 @@ export class Session {
     }
   }
 
-  /** Null where there is no such znode. */
+  /** Null if the znode does not exist. */
   async find(path: string): Promise<Znode | null> {
     try {
       const answer = await this.#ask('getData', text(path), Buffer.alloc(1));
-      const end = 4 + answer.readInt32BE(0);
-      // Behind two transaction ids and two times.
+      // The length of null data is -1.
+      const end = 4 + Math.max(0, answer.readInt32BE(0));
+      // The version follows two transaction ids and two times.
       return { data: answer.toString('utf8', 4, end), version: answer.readInt32BE(end + 32) };
     } catch (error) {
       throwUnless('no-node', error);
@@ -119,7 +133,7 @@ export class Session {
     await this.#ask('setData', text(path), text(data), int(version));
   }
 
-  /** Until the node has what the leader had when it was asked. */
+  /** Waits until the node has caught up with its leader. */
   async sync(path: string): Promise<void> {
     await this.#ask('sync', text(path));
   }
@@ -128,21 +142,26 @@ export class Session {
     this.#socket.destroy();
   }
 
-  /** A node that does not serve closes the connection, and nothing else was sent over it. */
-  async #begin(): Promise<void> {
+  /** A node that does not serve closes the connection, before any operation was sent. */
+  async #begin(digest: string | null): Promise<void> {
     const none = Buffer.alloc(8);
     const password = [int(16), Buffer.alloc(16)];
     try {
       await this.#exchange(int(0), none, int(SESSION_TIMEOUT_MS), none, ...password);
-    } catch {
-      throw new Refusal('not-serving');
+      if (digest !== null) await this.#request(...AUTH, int(0), text('digest'), text(digest));
+    } catch (cause) {
+      throw cause instanceof Refusal ? cause : new Refusal('not-serving', { cause });
     }
   }
 
   async #ask(operation: keyof typeof OPERATIONS, ...fields: readonly Buffer[]): Promise<Buffer> {
     await this.#begun;
-    const answer = await this.#exchange(int(1), int(OPERATIONS[operation]), ...fields);
-    // Behind the number of the request, and the last transaction that the node knows.
+    return this.#request(int(1), int(OPERATIONS[operation]), ...fields);
+  }
+
+  async #request(...fields: readonly Buffer[]): Promise<Buffer> {
+    const answer = await this.#exchange(...fields);
+    // The error code follows the request id and the node's last transaction id.
     const error = answer.readInt32BE(12);
     if (error === 0) return answer.subarray(16);
     const refusal = REFUSALS[error];
@@ -167,7 +186,7 @@ export class Session {
   }
 }
 
-function throwUnless(code: string, error: unknown): void {
+export function throwUnless(code: string, error: unknown): void {
   if (!(error instanceof Refusal) || error.code !== code) throw error;
 }
 

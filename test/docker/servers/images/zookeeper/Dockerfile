@@ -2,7 +2,7 @@
 ARG BASE
 FROM $BASE
 USER root
-COPY docker-entrypoint.sh zkServer.sh /usr/local/bin/
+COPY docker-entrypoint.sh zkCli.sh zkServer.sh /usr/local/bin/
 RUN echo zookeeper:x:1000:1000::/data:/bin/sh >> /etc/passwd && echo zookeeper:x:1000: >> /etc/group \
   && install -d -o zookeeper -g zookeeper /conf /data /datalog /logs
 VOLUME /data /datalog /logs

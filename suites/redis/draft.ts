@@ -1,0 +1,81 @@
+// What `ordeal init` writes for Redis.
+
+import type { ServerDraft, ServiceView } from 'ordeal';
+import { safestWait } from './advice.ts';
+
+type Services = readonly ServiceView[];
+
+const CLUSTER = /cluster[-_]enabled[\s='"]+yes|^(REDIS|VALKEY)_NODES=/im;
+/** Covers a restart and a full resynchronisation on a busy machine. */
+const MARGIN_MS = 20_000;
+/** A sentinel that was paused, or whose clock jumped, takes no action for this long. */
+const TILT_MS = 30_000;
+/** Every scenario may wait this long for a failover, so a higher limit deserves a note. */
+const SLOW_MS = 120_000;
+
+export function draft(members: Services, all: Services): ServerDraft {
+  const count = members.reduce((sum, { replicas }) => sum + replicas, 0);
+  const keyPrefix = 'ordeal:';
+  if (count < 2) return { client: { keyPrefix } };
+  const text = all.map(({ settings }) => settings).join('\n');
+  const isCluster =
+    /--cluster\s+create/.test(text) || members.some(({ settings }) => CLUSTER.test(settings));
+  const hasSentinels = !isCluster && all.some(isSentinel);
+  const replicas = isCluster ? largest(text, /cluster[-_]replicas[\s='"]+(\d+)/gi, 0) : count - 1;
+  const wait = safestWait(replicas);
+  const failsOver = isCluster ? replicas > 0 : hasSentinels;
+  const limitMs = isCluster ? clusterLimitMs(text) : hasSentinels ? sentinelLimitMs(text) : 0;
+  const timers = isCluster
+    ? 'cluster-node-timeout'
+    : 'down-after-milliseconds and failover-timeout';
+  const limit = (extraMs: number): string => `${Math.ceil((limitMs + extraMs) / 1_000)}s`;
+  const notes = [
+    wait > 0 &&
+      `The client sends WAIT ${wait} after each write. If your application does not, set wait: 0.`,
+    failsOver &&
+      'Redis documents that a failover can lose acknowledged writes, even with WAIT, so expect the finding lost-write.',
+    limitMs > SLOW_MS && `To shorten the scenarios, lower ${timers}, and the limits in the config.`,
+    replicas > 0 &&
+      'For snapshot scenarios, set repl-backlog-size 16kb and repl-timeout 5 with repl-ping-replica-period 1.',
+  ];
+  return {
+    client: { keyPrefix, deployment: isCluster ? 'cluster' : 'replicated', wait },
+    fields: [
+      {
+        comment: failsOver
+          ? `These limits follow from ${timers}, and allow for one split vote.`
+          : 'A node must serve again within this time after a fault.',
+        values: {
+          ...(failsOver && { failoverWithin: limit(MARGIN_MS) }),
+          recoverWithin: limit(MARGIN_MS + TILT_MS),
+        },
+      },
+      {
+        comment: 'Start scripts do not sync the config files that they create.',
+        values: { disks: { syncFirstStart: true } },
+      },
+    ],
+    notes: notes.filter((note) => note !== false),
+  };
+}
+
+function isSentinel({ image, settings }: ServiceView): boolean {
+  return /(redis|valkey|-)-sentinel\b|sentinel\s+monitor/.test(`${image} ${settings}`);
+}
+
+/** After a split vote, the sentinels wait for twice the failover timeout. */
+function sentinelLimitMs(text: string): number {
+  const downAfter = /(?:down-after-milliseconds\s+\S+\s+|DOWN_AFTER\w*=)(\d+)/g;
+  const timeout = /(?:failover-timeout\s+\S+\s+|SENTINEL_FAILOVER(?:_TIMEOUT)?=)(\d+)/g;
+  return largest(text, downAfter, 30_000) + 2 * largest(text, timeout, 180_000);
+}
+
+/** The detection takes up to two node timeouts, and a replica repeats a lost election after four. */
+function clusterLimitMs(text: string): number {
+  return 6 * largest(text, /cluster[-_]node[-_]timeout[\s='"]+(\d+)/gi, 15_000);
+}
+
+function largest(text: string, pattern: RegExp, serverDefault: number): number {
+  const values = [...text.matchAll(pattern)].map(([, value]) => Number(value));
+  return values.length === 0 ? serverDefault : Math.max(...values);
+}

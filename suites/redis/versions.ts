@@ -1,0 +1,3 @@
+// The versions on which the driver's tests have run.
+
+export const testedVersions: readonly string[] = ['Redis 7.0.15', 'Valkey 9.1.0'];

@@ -1,0 +1,73 @@
+// The driver of ZooKeeper. A register is a znode, and a set is a znode's children. Each client uses
+// only its home node.
+
+import { posix } from 'node:path';
+import { attempt, fail, type Outcome, type ServerDriver } from 'ordeal';
+import { accessProblem, prepare } from './prepare.ts';
+import { readSettings } from './read-settings.ts';
+import { openSocket, Refusal, Session, throwUnless } from './session.ts';
+import { status, whyNotReady } from './status.ts';
+
+export const driver = {
+  status,
+  whyNotReady,
+  prepare,
+  accessProblem,
+  advice: readSettings,
+  client(links) {
+    const { reads } = links.options;
+    const prefix = String(links.options['prefix']);
+    let last: Session | null = null;
+    /** An operation uses one session, so it sends nothing more after a timeout has closed that. */
+    const run = async <T>(
+      key: string,
+      signal: AbortSignal,
+      work: (session: Session, path: string) => Promise<T | Outcome<T>>,
+    ): Promise<T | Outcome<T>> => {
+      if (last === null || last.isOver) last = new Session(openSocket(links), links.options);
+      const session = last;
+      const close = (): void => session.close();
+      signal.addEventListener('abort', close);
+      return attempt<T>(() => work(session, posix.join(prefix, key)), {
+        definite: (error) => error instanceof Refusal,
+      }).finally(() => signal.removeEventListener('abort', close));
+    };
+    /** A node replies to a write, even a refused one, only after it has applied all earlier ones. */
+    const catchUp = async (session: Session): Promise<void> => {
+      if (reads === 'synced') await session.sync(prefix);
+      // If a fault has removed the prefix, the read must still take place, and show the loss.
+      if (reads === 'written')
+        await session.set(prefix, '').catch((error) => throwUnless('no-node', error));
+    };
+    return {
+      register: {
+        read: (key, { signal }) =>
+          run(key, signal, async (session, path) => {
+            await catchUp(session);
+            const found = await session.find(path);
+            return found && Number(found.data);
+          }),
+        write: (key, value, { signal }) =>
+          run(key, signal, (session, path) => session.put(path, String(value))),
+        cas: (key, [from, to], { signal }) =>
+          run<void>(key, signal, async (session, path) => {
+            if (from === null) return session.create(path, String(to));
+            await catchUp(session);
+            const found = await session.find(path);
+            if (found === null || Number(found.data) !== from) return fail('precondition');
+            return session.set(path, String(to), found.version);
+          }),
+      },
+      set: {
+        add: (set, element, { signal }) =>
+          run(set, signal, (session, path) => session.addChild(path, String(element))),
+        read: (set, { signal }) =>
+          run(set, signal, async (session, path) => {
+            await catchUp(session);
+            return (await session.children(path)).map(Number);
+          }),
+      },
+      close: () => last?.close(),
+    };
+  },
+} satisfies ServerDriver<'set' | 'register'>;

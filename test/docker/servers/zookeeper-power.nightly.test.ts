@@ -1,0 +1,5 @@
+// A power loss in ZooKeeper, with and without forceSync.
+
+import { describeContract } from './support/contract.ts';
+
+await describeContract('zookeeper', ['unsynced-log']);
