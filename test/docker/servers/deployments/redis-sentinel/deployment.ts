@@ -1,12 +1,11 @@
 // Redis with Sentinel.
 
+import { scenarioNamed } from '../../../../../nemeses/scenario/catalog.ts';
 import type { Deployment } from '../../support/deployment.ts';
 
 const TLS = `--port 0 --tls-replication yes --tls-auth-clients no --tls-ca-cert-file /certs/ca.crt \
 --tls-cert-file /certs/server.crt --tls-key-file /certs/server.key`;
 const system = { startWithin: '20s' };
-const writes = { await: 'writes' };
-const instant = { await: 'time', failovers: 0 };
 
 export default {
   client: 'redis',
@@ -15,20 +14,10 @@ export default {
     'unconfirmed-writes': { client: { wait: 0 } },
     'unsynced-writes': {
       env: { APPENDFSYNC: 'no' },
-      steps: [writes, { inject: 'power', on: 'all' }, instant],
+      steps: scenarioNamed('all-lose-power').steps,
     },
-    // Only the replica that has missed writes is left to promote.
-    'stale-promotion': {
-      steps: [
-        { inject: 'kill', on: 'minority' },
-        writes,
-        { inject: 'kill', on: 'leader' },
-        { inject: 'kill', on: 'others' },
-        { heal: 'minority' },
-        { await: 'time', failovers: 3 },
-      ],
-      params: { failoverMs: 10_000 },
-    },
+    // See docs/findings/redis-stale-promotion.md.
+    'stale-promotion': { steps: scenarioNamed('majority-loses-power').steps },
   },
   tls: {
     env: { SERVER_FLAGS: `${TLS} --tls-port 6379`, SENTINEL_FLAGS: `${TLS} --tls-port 26379` },
