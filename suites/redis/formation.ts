@@ -25,7 +25,7 @@ export async function logIn(links: Links, signal: AbortSignal): Promise<StatusAn
       const answer = await statusOf(client, links.home);
       if (answer.role !== 'sentinel') await requireRights(client, `${keyPrefix}probe`);
       const peers = peersIn(await client.info());
-      return { ...answer, details: { ...answer.details, ...peers, deployment, node: links.home } };
+      return { ...answer, details: { ...answer.details, ...peers, node: links.home } };
     });
   } catch (error) {
     throw isForbidden(error) ? new MissingRight(error.message) : error;
@@ -59,7 +59,6 @@ export function peersIn(info: string): { id: string; replicas: number; sentinels
 interface Member extends ReturnType<typeof peersIn> {
   readonly node: string;
   readonly role: string;
-  readonly deployment: string;
   readonly shard?: string;
   readonly awaits?: string;
 }
@@ -71,15 +70,19 @@ const LACKS: Readonly<Record<string, string>> = {
   cluster: 'reports cluster_state:fail',
 };
 
-export function whyNotReady(statuses: readonly (StatusAnswer | null)[]): string | null {
+export function whyNotReady(
+  statuses: readonly (StatusAnswer | null)[],
+  { deployment }: Links['options'],
+): string | null {
+  if (deployment === undefined) return null;
   const checked = statuses.flatMap((each) =>
-    each?.details?.['deployment'] ? ({ ...each, ...each.details } as unknown as Member) : [],
+    each ? ({ ...each, ...each.details } as unknown as Member) : [],
   );
   const members = [...new Map(checked.map((each) => [each.id, each])).values()];
-  if (members.length === 0) return null;
+  if (members.length === 0) return 'no server replies';
   const waiting = members.find(({ awaits }) => awaits !== undefined);
   if (waiting !== undefined) return `${waiting.node} ${LACKS[String(waiting.awaits)]}`;
-  if (members[0]?.deployment !== 'cluster') return whyNotReplicated(members);
+  if (deployment !== 'cluster') return whyNotReplicated(members);
   const outside = members.find(({ shard }) => shard === undefined);
   return outside === undefined ? null : `${outside.node} lacks cluster-enabled yes`;
 }

@@ -6,9 +6,9 @@ import { draft } from '../../../suites/redis/draft.ts';
 import { peersIn, whyNotReady } from '../../../suites/redis/formation.ts';
 import { selectAdvice } from '../../../suites/redis/read-settings.ts';
 
-const node = (name: string, role: string, info = '', deployment = 'replicated') => ({
+const node = (name: string, role: string, info = '') => ({
   role,
-  details: { ...peersIn(`run_id:${name}\r\n${info}`), node: name, deployment },
+  details: { ...peersIn(`run_id:${name}\r\n${info}`), node: name },
 });
 const primary = node('a', 'primary', 'connected_slaves:2');
 const sentinel = (name: string, known: string) => node(name, 'sentinel', `master0:name=m,${known}`);
@@ -17,8 +17,6 @@ it.each([
   [[primary, node('b', 'replica'), sentinel('s', 'slaves=2,sentinels=1')], null],
   // A proxy reports the id of its server.
   [[primary, primary], null],
-  // The config has no `deployment`.
-  [[{ role: 'primary' }, { role: 'primary' }], null],
   [[primary, node('b', 'primary')], 'expected one primary, found a, b'],
   [[node('a', 'primary'), null], 'the primary a has no replica'],
   [[primary, sentinel('s', 'slaves=1,sentinels=1')], 's knows 1 of 2 replicas'],
@@ -26,9 +24,14 @@ it.each([
     [primary, sentinel('s', 'slaves=2,sentinels=2'), sentinel('t', 'slaves=2,sentinels=1')],
     't knows 1 of 2 sentinels',
   ],
-  [[node('a', 'primary', '', 'cluster')], 'a lacks cluster-enabled yes'],
+  [[null], 'no server replies'],
 ])('checks that cluster %# has formed', (statuses, expected) => {
-  expect(whyNotReady(statuses)).toBe(expected);
+  expect(whyNotReady(statuses, { deployment: 'replicated' })).toBe(expected);
+  expect(whyNotReady(statuses, {})).toBeNull();
+});
+
+it('requires every server of a Redis Cluster to be a member', () => {
+  expect(whyNotReady([primary], { deployment: 'cluster' })).toBe('a lacks cluster-enabled yes');
 });
 
 it.each([
