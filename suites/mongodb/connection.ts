@@ -1,104 +1,75 @@
-// Connections to single members of a replica set, and a client's choice of the primary.
+// Direct connections to single servers, because clients may not reach the addresses that members advertise.
 
-import type { Db, MongoClient, MongoServerError } from 'mongodb';
-import { attempt, fail, type Links, type NodeId, type Outcome } from 'ordeal';
+import type { MongoClient, MongoClientOptions } from 'mongodb';
+import type { Links, NodeId } from 'ordeal';
 
-export const DATABASE = 'ordeal';
+/** Enough for a TLS handshake and a login on a busy machine. A refused connection fails at once. */
+export const CONNECT_TIMEOUT_MS = 2_000;
 
-const CONNECT_TIMEOUT_MS = 1_000;
-const NOT_WRITABLE_PRIMARY = 10_107;
-const DUPLICATE_KEY = 11_000;
+/** Connects with the login in the options, if there is one. */
+export function connect(links: Links, node: NodeId = links.home): Promise<MongoClient> {
+  const { user, password = '', authSource } = links.options;
+  if (!user) return open(links, node);
+  const auth = { username: String(user), password: String(password) };
+  return open(links, node, { auth, authSource: String(authSource) });
+}
 
-/** The connection is direct, because clients may not reach the addresses that members advertise. */
-export async function connect(links: Pick<Links, 'address'>, node?: NodeId): Promise<MongoClient> {
+export async function open(
+  links: Links,
+  node: NodeId,
+  login: MongoClientOptions = {},
+): Promise<MongoClient> {
   const { MongoClient } = await import('mongodb');
-  const { host, port } = links.address('mongo', node);
-  const url = `mongodb://${host}:${port}`;
+  const { host, port } = links.address('mongodb', node);
+  const url = `mongodb://${host.includes(':') ? `[${host}]` : host}:${port}`;
   // Older drivers lack this option, and reject unknown ones.
   const canPoll = 'serverMonitoringMode' in new MongoClient(url).options;
   const client = new MongoClient(url, {
+    ...login,
+    ...(links.tls && { tls: true, ...links.tls(node) }),
+    ...(canPoll && { serverMonitoringMode: 'poll' }),
     directConnection: true,
     retryReads: false,
     retryWrites: false,
-    ...(canPoll && { serverMonitoringMode: 'poll' }),
+    // Behind a proxy, a second connection could lead to another member.
+    maxPoolSize: 1,
     connectTimeoutMS: CONNECT_TIMEOUT_MS,
     serverSelectionTimeoutMS: CONNECT_TIMEOUT_MS,
   });
-  return client.connect();
-}
-
-/**
- * Whether the server rejected a write before applying it. A `MongoWriteConcernError` can have the
- * same code, but its write was applied and may survive.
- */
-export function isRejected(error: unknown): boolean {
-  const { name, code } = error as MongoServerError;
-  return name === 'MongoServerError' && (code === NOT_WRITABLE_PRIMARY || code === DUPLICATE_KEY);
-}
-
-/**
- * A client stays with its primary until an operation fails, even if that node is isolated from the
- * other members. The next operation uses the first member that reports being primary.
- */
-export class Primary {
-  readonly #links: Links;
-  readonly #members = new Map<NodeId, Promise<MongoClient>>();
-  #current: Db | null = null;
-
-  constructor(links: Links) {
-    this.#links = links;
-  }
-
-  async write<T>(
-    signal: AbortSignal,
-    work: (database: Db) => Promise<T | Outcome<T>>,
-  ): Promise<T | Outcome<T>> {
-    return attempt(() => this.#run(signal, work), { definite: isRejected });
-  }
-
-  async read<T>(signal: AbortSignal, work: (database: Db) => Promise<T>): Promise<T | Outcome<T>> {
-    return this.#run(signal, async (database) => {
-      // Over a direct connection, a member still serves reads after it has stepped down.
-      await requirePrimary(database, signal);
-      return work(database);
+  try {
+    return await new Promise((resolve, reject) => {
+      // The driver would repeat the handshake until its timeout.
+      client.once('serverHeartbeatFailed', ({ failure }) => reject(withSocketCode(failure)));
+      client.connect().then(resolve, reject);
     });
+  } catch (error) {
+    discard(client);
+    throw error;
   }
+}
 
-  close(): void {
-    void Promise.allSettled([...this.#members.values()].map(async (each) => (await each).close()));
-  }
+/** A server hangs up if only one side uses TLS. Ordeal probes for that after `ECONNRESET`. */
+function withSocketCode(error: Error): Error {
+  return error.message.endsWith(' closed') ? Object.assign(error, { code: 'ECONNRESET' }) : error;
+}
 
-  async #run<T>(
-    signal: AbortSignal,
-    work: (database: Db) => Promise<T | Outcome<T>>,
-  ): Promise<T | Outcome<T>> {
-    try {
-      this.#current ??= await Promise.any(
-        this.#links.nodes.map((node) => this.#asPrimary(node, signal)),
-      );
-    } catch (error) {
-      return fail('not-leader', (error as AggregateError).errors.join('; '));
-    }
+/** Closes a client without waiting for its server, which may be paused. */
+export function discard(client: MongoClient | Promise<MongoClient> | undefined): void {
+  void Promise.allSettled([Promise.resolve(client).then((each) => each?.close())]);
+}
+
+/** Runs `work` on a new connection to the home node, with the login. */
+export async function withLogin<T>(
+  links: Links,
+  signal: AbortSignal,
+  work: (client: MongoClient) => Promise<T>,
+): Promise<T> {
+  const client = await connect(links);
+  try {
     signal.throwIfAborted();
-    try {
-      return await unlessAborted(signal, work(this.#current));
-    } catch (error) {
-      this.#current = null;
-      throw error;
-    }
-  }
-
-  async #asPrimary(node: NodeId, signal: AbortSignal): Promise<Db> {
-    const connecting =
-      this.#members.get(node) ??
-      connect(this.#links, node).catch((error: unknown) => {
-        this.#members.delete(node);
-        throw error;
-      });
-    this.#members.set(node, connecting);
-    const database = (await connecting).db(DATABASE);
-    await requirePrimary(database, signal);
-    return database;
+    return await unlessAborted(signal, work(client));
+  } finally {
+    discard(client);
   }
 }
 
@@ -106,12 +77,8 @@ export class Primary {
 export function unlessAborted<T>(signal: AbortSignal, result: Promise<T>): Promise<T> {
   return new Promise((resolve, reject) => {
     const abort = (): void => reject(signal.reason);
+    if (signal.aborted) abort();
     signal.addEventListener('abort', abort);
     void result.then(resolve, reject).finally(() => signal.removeEventListener('abort', abort));
   });
-}
-
-async function requirePrimary(database: Db, signal: AbortSignal): Promise<void> {
-  const { isWritablePrimary } = await database.command({ hello: 1 }, { signal });
-  if (isWritablePrimary !== true) throw new Error('the member is not primary');
 }

@@ -1,11 +1,75 @@
 // The facts of MongoDB. This module loads no driver.
 
-import type { ServerFacts } from 'ordeal';
+import type { JsonObject, ServerFacts } from 'ordeal';
+import { advice } from './advice.ts';
+import { draft } from './draft.ts';
 import { services } from './services.ts';
+
+function checkSettings(settings: JsonObject): { message: string; hint: string } | null {
+  const { writeConcern = 'majority', journal = 'default' } = settings;
+  const { readConcern, readPreference = 'primary' } = settings;
+  if (!/^(majority|default|[1-9]\d?)$/.test(String(writeConcern))) {
+    return {
+      message: `writeConcern: expected majority, default or a number of members, got "${writeConcern}"`,
+      hint: 'Ordeal checks acknowledged writes, so the number must be at least 1',
+    };
+  }
+  if (writeConcern === 'default' && journal !== 'default') {
+    return {
+      message: 'journal does not apply to writeConcern: default',
+      hint: 'remove journal, or set writeConcern to majority or a number',
+    };
+  }
+  if (readConcern !== 'linearizable' || readPreference === 'primary') return null;
+  return {
+    message: `readConcern: linearizable needs readPreference: primary, got "${readPreference}"`,
+    hint: 'set readConcern to majority or local',
+  };
+}
 
 export const facts: ServerFacts = {
   name: 'mongodb',
   title: 'MongoDB',
   ports: { mongodb: 27_017 },
   services,
+  logs: { snapshotInstalled: /\bInitial sync done\b/ },
+  client: {
+    workloads: ['set', 'register', 'append', 'list-append'],
+    packages: ['mongodb'],
+    roles: ['primary', 'secondary', 'recovering', 'arbiter', 'router'],
+    tellsTime: true,
+    // A new connection takes two handshakes, one of them for the driver's monitor.
+    statusTimeoutMs: 2_000,
+    tlsPort: 'mongodb',
+    settings: {
+      authSource: { summary: 'the database in which the user is defined', default: 'admin' },
+      writeConcern: {
+        summary: "w: majority, a number of members, or default for the server's write concern",
+        default: 'majority',
+      },
+      journal: {
+        summary: 'j: whether a write waits until the journal is synced; default leaves it unset',
+        default: 'default',
+        choices: ['true', 'false', 'default'],
+      },
+      readConcern: {
+        summary:
+          'the read concern; the default becomes snapshot in transactions, and majority with another read preference',
+        default: 'linearizable',
+        choices: ['linearizable', 'snapshot', 'majority', 'local'],
+      },
+      readPreference: {
+        summary: 'the members that serve reads outside transactions',
+        default: 'primary',
+        choices: ['primary', 'primaryPreferred', 'secondary', 'secondaryPreferred', 'nearest'],
+      },
+    },
+    checkSettings,
+    maintenance: {
+      checkpoint: { summary: 'flushes all pending writes to disk, with fsync' },
+      compact: { summary: "compacts Ordeal's collection" },
+    },
+    advice,
+    draft,
+  },
 };

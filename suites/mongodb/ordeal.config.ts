@@ -1,47 +1,19 @@
 // MongoDB: a replica set, in which each set or register is one document.
 
-import type { Collection, Db, Document, ReadConcernLevel } from 'mongodb';
-import {
-  type Call,
-  command,
-  defineConfig,
-  defineSystem,
-  fail,
-  image,
-  type Links,
-  type MaintenanceHook,
-  ok,
-} from 'ordeal';
-import { withAdmin } from './admin.ts';
-import { connect, DATABASE, Primary } from './connection.ts';
+import { command, defineConfig, defineSystem, type HookLinks, image, type Links } from 'ordeal';
+import { driver } from './driver.ts';
 import { findings } from './findings.ts';
-import { COLLECTION, initiate, REPLICA_SET } from './replica-set.ts';
+import { initiate, REPLICA_SET } from './replica-set.ts';
 
 const PORT = 27_017;
-const UPSERT = { upsert: true };
 
-interface Stored {
-  readonly _id: string;
-  readonly value?: number;
-  readonly elements?: number[];
-}
-
-function collectionOf(database: Db, options: Links['options']): Collection<Stored> {
-  const { 'write-concern': w, 'read-concern': level, journal } = options;
-  return database.collection<Stored>(COLLECTION, {
-    writeConcern: { w: w === 'majority' ? w : Number(w), journal: journal === 'true' },
-    readConcern: { level: level as ReadConcernLevel },
-  });
-}
-
-function running(database: string, request: Document): MaintenanceHook {
-  return async (node, signal) => {
-    const client = await connect(node);
-    try {
-      await client.db(database).command(request, { signal });
-    } finally {
-      await client.close();
-    }
+/** Translates the names of the suite's port and options into the driver's. */
+function forDriver<L extends Links>(links: L): L {
+  const { 'write-concern': writeConcern, 'read-concern': readConcern } = links.options;
+  return {
+    ...links,
+    address: (_port: string, node?: string) => links.address('mongo', node),
+    options: { ...links.options, writeConcern, readConcern, readPreference: 'primary' },
   };
 }
 
@@ -69,20 +41,10 @@ const mongodb = defineSystem({
     env: { MEMBERS: nodes.map((node) => `${host(node)}:${PORT}`).join() },
     ports: { mongo: PORT, peers: PORT },
   }),
-  status: (node, signal) =>
-    withAdmin(node, async (admin) => {
-      const { isWritablePrimary, secondary } = await admin.command({ hello: 1 }, { signal });
-      const { version } = await admin.command({ buildInfo: 1 }, { signal });
-      if (isWritablePrimary) return { role: 'primary', leader: node.home, details: { version } };
-      return { role: secondary ? 'secondary' : 'recovering', details: { version } };
-    }),
+  status: (node, signal) => driver.status(forDriver(node), signal),
   statusTimeoutMs: 1_000,
-  clock: (node, signal) =>
-    withAdmin(node, async (admin) => {
-      const { localTime } = await admin.command({ hello: 1 }, { signal });
-      return localTime.getTime();
-    }),
-  setup: initiate,
+  clock: (node, signal) => driver.clock(forDriver(node), signal),
+  setup: (cluster, signal) => initiate(forDriver(cluster), signal),
   ready: (statuses) =>
     statuses.filter((status) => status?.role === 'primary').length === 1 &&
     statuses.every((status) => status !== null && status.role !== 'recovering'),
@@ -114,46 +76,13 @@ const mongodb = defineSystem({
       minimum: 500,
     },
   ],
-  maintenance: [
-    { name: 'checkpoint', run: running('admin', { fsync: 1 }) },
-    { name: 'compact', run: running(DATABASE, { compact: COLLECTION, force: true }) },
-  ],
+  maintenance: Object.entries(driver.maintenance).map(([name, run]) => ({
+    name,
+    run: (node: HookLinks, signal: AbortSignal) => run(forDriver(node), signal),
+  })),
   findings,
   workloads: ['set', 'register'],
-  client(links) {
-    const primary = new Primary(links);
-    const values = (database: Db) => collectionOf(database, links.options);
-    const read = <T>(_id: string, { signal, timeoutMs }: Call, field: (found?: Stored) => T) =>
-      primary.read(signal, async (database) => {
-        const found = await values(database).findOne({ _id }, { signal, maxTimeMS: timeoutMs });
-        return field(found ?? undefined);
-      });
-    return {
-      set: {
-        add: (_id, element, { signal }) =>
-          primary.write(signal, async (database) => {
-            await values(database).updateOne({ _id }, { $push: { elements: element } }, UPSERT);
-          }),
-        read: (set, call) => read(set, call, (found) => found?.elements ?? []),
-      },
-      register: {
-        read: (key, call) => read(key, call, (found) => found?.value ?? null),
-        write: (_id, value, { signal }) =>
-          primary.write(signal, async (database) => {
-            await values(database).updateOne({ _id }, { $set: { value } }, UPSERT);
-          }),
-        cas: (_id, [from, value], { signal }) =>
-          primary.write(signal, async (database) => {
-            const { upsertedCount, matchedCount } = await (from === null
-              ? values(database).updateOne({ _id }, { $setOnInsert: { value } }, UPSERT)
-              : values(database).updateOne({ _id, value: from }, { $set: { value } }));
-            const changed = from === null ? upsertedCount : matchedCount;
-            return changed === 1 ? ok() : fail('precondition');
-          }),
-      },
-      close: () => primary.close(),
-    };
-  },
+  client: (links) => driver.client(forDriver(links)),
 });
 
 export default defineConfig({ systems: [mongodb] });

@@ -1,12 +1,12 @@
-// Joins freshly started MongoDB servers into a replica set.
+// Joins the suite's own servers into a replica set. The driver never initiates a user's set.
 
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Db, MongoServerError } from 'mongodb';
 import type { HookLinks } from 'ordeal';
-import { connect, DATABASE } from './connection.ts';
+import { connect } from './connection.ts';
+import { COLLECTION, DATABASE } from './documents.ts';
 
 export const REPLICA_SET = 'ordeal';
-export const COLLECTION = 'values';
 
 /** MongoDB's defaults have this ratio: a heartbeat every 2 s, and an election after 10 s. */
 const HEARTBEATS_PER_TIMEOUT = 5;

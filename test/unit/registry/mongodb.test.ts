@@ -2,7 +2,8 @@
 
 import { MongoNetworkError, MongoServerError, MongoWriteConcernError } from 'mongodb';
 import { expect, it } from 'vitest';
-import { isRejected, unlessAborted } from '../../../suites/mongodb/connection.ts';
+import { unlessAborted } from '../../../suites/mongodb/connection.ts';
+import { isRejected } from '../../../suites/mongodb/errors.ts';
 
 const notPrimary = { code: 10_107, errmsg: 'not primary' };
 
