@@ -4,14 +4,20 @@
 
 import type { MongoClient } from 'mongodb';
 import type { Links } from 'ordeal';
-import { discard, open, unlessAborted } from './connection.ts';
+import { CONNECT_TIMEOUT_MS, discard, open, unlessAborted } from './connection.ts';
 
 /** Hooks are not notified of the end of a run, so an unused connection closes itself. */
 const IDLE_MS = 1_500;
 
-const idle = new Map<string, { readonly client: MongoClient; readonly timer: NodeJS.Timeout }>();
+interface Shared {
+  readonly client: Promise<MongoClient>;
+  users: number;
+  timer?: NodeJS.Timeout;
+}
 
-/** Runs `work` on the home node. */
+const connections = new Map<string, Shared>();
+
+/** Runs `work` on the home node. Concurrent calls share the connection. */
 export async function withoutLogin<T>(
   links: Links,
   signal: AbortSignal,
@@ -19,28 +25,27 @@ export async function withoutLogin<T>(
 ): Promise<T> {
   // Another run may have the same address, and other TLS settings.
   const key = JSON.stringify([links.options['session'], links.address('mongodb', links.home)]);
-  const client = take(key) ?? (await open(links, links.home));
-  // After a slow handshake, the next call still gets the connection.
-  if (signal.aborted) keep(key, client);
-  signal.throwIfAborted();
+  const shared = connections.get(key) ?? { client: open(links, links.home), users: 0 };
+  const forget = (): void => {
+    if (connections.get(key) === shared) connections.delete(key);
+  };
+  connections.set(key, shared);
+  clearTimeout(shared.timer);
+  shared.users++;
   try {
-    const result = await unlessAborted(signal, work(client));
-    keep(key, client);
-    return result;
+    // A call that outlasts its signal here still leaves the connection for the next one.
+    const client = await shared.client;
+    const limit = signal.aborted ? AbortSignal.timeout(CONNECT_TIMEOUT_MS) : signal;
+    return await unlessAborted(limit, work(client));
   } catch (error) {
-    discard(client);
+    forget();
     throw error;
+  } finally {
+    if (--shared.users === 0) {
+      shared.timer = setTimeout(() => {
+        forget();
+        discard(shared.client);
+      }, IDLE_MS);
+    }
   }
-}
-
-function keep(key: string, client: MongoClient): void {
-  discard(take(key));
-  idle.set(key, { client, timer: setTimeout(() => discard(take(key)), IDLE_MS) });
-}
-
-function take(key: string): MongoClient | undefined {
-  const entry = idle.get(key);
-  idle.delete(key);
-  clearTimeout(entry?.timer);
-  return entry?.client;
 }

@@ -82,7 +82,8 @@ const mongodb = defineSystem({
   })),
   findings,
   workloads: ['set', 'register'],
-  client: (links) => driver.client(forDriver(links)),
+  // Without `routedTo`, final reads use the primary. A clock fault can stall a member for minutes.
+  client: ({ routedTo: _, ...links }) => driver.client(forDriver(links)),
 });
 
 export default defineConfig({ systems: [mongodb] });
