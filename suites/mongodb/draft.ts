@@ -28,8 +28,13 @@ const WITH_FAILOVER: Field = {
   values: { progress: 'majority', failoverWithin: '90s' },
 };
 
+const WITH_ARBITER: Field = {
+  comment: 'A majority that includes an arbiter may be unable to acknowledge writes.',
+  values: { progress: 'all', failoverWithin: '90s' },
+};
+
 const WITHOUT_FAILOVER: Field = {
-  comment: 'In this set, w: majority needs every data node, so writes stop while one is away.',
+  comment: 'Without its first primary, this set cannot acknowledge writes with w: majority.',
   values: { progress: 'all', automaticFailover: false },
 };
 
@@ -41,16 +46,26 @@ const SHARD_LOGIN =
   "Maintenance is off, because shards refuse the routers' login. To turn it on, create the same user on each shard.";
 
 export function draft(members: Services, all: Services): ServerDraft {
-  const { voters = members, witnesses = [] } = services.group?.(members, all) ?? {};
+  const {
+    voters = members,
+    witnesses = [],
+    automaticFailover,
+  } = services.group?.(members, all) ?? {};
   const arbiters = voters.filter(
     (each) => witnesses.includes(each) || services.describe?.(each).kind === 'witness',
   );
-  const survivesLoss = count(voters) - count(arbiters) - 1 > count(voters) / 2;
+  const keepsMajority = count(voters) - count(arbiters) - 1 > count(voters) / 2;
+  const failover = arbiters.length > 0 ? WITH_ARBITER : WITH_FAILOVER;
   const has = (pattern: RegExp): boolean => members.some(({ settings }) => pattern.test(settings));
   const refusesLogin = has(/shardsvr/) && has(/keyFile|clusterAuthMode|REPLICA_SET_KEY/);
   return {
     ...(refusesLogin && { client: { maintenance: false } }),
-    fields: [GUARANTEE, survivesLoss ? WITH_FAILOVER : WITHOUT_FAILOVER, TIMEOUTS, FIRST_START],
+    fields: [
+      GUARANTEE,
+      keepsMajority && automaticFailover !== false ? failover : WITHOUT_FAILOVER,
+      TIMEOUTS,
+      FIRST_START,
+    ],
     notes: [SNAPSHOTS, arbiters.length > 0 ? ARBITER : [], refusesLogin ? SHARD_LOGIN : []].flat(),
   };
 }

@@ -28,7 +28,7 @@ export const driver = {
         const { configsvr } = await helloOf(client);
         const request = client.db(DATABASE).command({ compact: COLLECTION, force: true });
         // A config server has the collection only if it is also a shard.
-        await (configsvr ? request.catch(ignoring(CODES.namespaceNotFound)) : request);
+        return configsvr ? request.catch(ignoring(CODES.namespaceNotFound)) : request;
       }),
   },
   client(links) {

@@ -38,6 +38,8 @@ export const facts: ServerFacts = {
     packages: ['mongodb'],
     roles: ['primary', 'secondary', 'recovering', 'arbiter', 'router'],
     tellsTime: true,
+    // Its journal flusher and most other background threads do.
+    waitsOnWallClock: true,
     // A new connection takes two handshakes, one of them for the driver's monitor.
     statusTimeoutMs: 2_000,
     tlsPort: 'mongodb',

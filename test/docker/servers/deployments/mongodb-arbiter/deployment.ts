@@ -8,9 +8,10 @@ export default {
   images,
   // The new primary cannot acknowledge a majority write until the old one is back.
   failover: {
+    params: { failoverMs: 12_000 },
     steps: [
       { inject: 'isolate', on: 'leader' },
-      { await: 'time', failovers: 8 },
+      { await: 'time', failovers: 2 },
     ],
   },
   unsafe: { 'write-concern': { client: { writeConcern: 'default', readConcern: 'local' } } },

@@ -14,7 +14,7 @@ export default {
     'write-concern': { client: { writeConcern: 1, readConcern: 'local' } },
     'majority-journal': {
       env: { MAJORITY_JOURNAL: 'false' },
-      steps: [writes, { inject: 'power', on: 'all' }, { await: 'time', failovers: 0.1 }],
+      steps: [writes, { inject: 'power', on: 'all' }, { await: 'time', failovers: 0.01 }],
     },
     'stale-reads': {
       client: { readPreference: 'nearest' },

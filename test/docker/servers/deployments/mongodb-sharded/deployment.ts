@@ -6,5 +6,4 @@ import type { Deployment } from '../../support/deployment.ts';
 export default {
   client: 'mongodb',
   images,
-  failover: { flags: '--workload list-append' },
 } satisfies Deployment;

@@ -1,0 +1,5 @@
+// An arbiter lowers MongoDB's default write concern.
+
+import { describeContract } from './support/contract.ts';
+
+await describeContract('mongodb-arbiter');
