@@ -1,11 +1,55 @@
 // The facts of MySQL and MariaDB. This module loads no driver.
 
 import type { ServerFacts } from 'ordeal';
+import { advice } from './advice.ts';
+import { draft } from './draft.ts';
 import { services } from './services.ts';
 
 export const facts: ServerFacts = {
   name: 'mysql',
   title: 'MySQL and MariaDB',
   ports: { mysql: 3306 },
+  peers: [4567, 4568, 4444, 33_061],
   services,
+  client: {
+    workloads: ['append', 'set', 'register', 'list-append', 'rw-register'],
+    packages: ['mysql2'],
+    roles: ['synced', 'primary', 'secondary', 'replica', 'recovering', 'apart'],
+    tellsTime: true,
+    // A status takes a login and two queries.
+    statusTimeoutMs: 1_000,
+    settings: {
+      database: { summary: "the database for Ordeal's tables", default: 'ordeal' },
+      isolation: {
+        summary: 'the isolation level of transactions',
+        default: 'serializable',
+        choices: ['serializable', 'repeatable-read', 'read-committed'],
+      },
+      syncWait: {
+        summary: "the session's wsrep_sync_wait, if it differs from the server's",
+        isCount: true,
+      },
+      groupConsistency: {
+        summary: "the session's group_replication_consistency, if it differs from the server's",
+        choices: ['EVENTUAL', 'BEFORE_ON_PRIMARY_FAILOVER', 'BEFORE', 'AFTER', 'BEFORE_AND_AFTER'],
+      },
+      allowPublicKeyRetrieval: {
+        summary: 'whether a login to MySQL without TLS may trust the key that the server sends',
+        default: 'false',
+        choices: ['true', 'false'],
+      },
+      bootstrap: {
+        summary: "the operator's procedure to perform after a lost quorum",
+        choices: ['galera', 'group-replication'],
+      },
+    },
+    maintenance: {
+      'flush-tables': { summary: "writes Ordeal's tables to disk" },
+      'flush-logs': { summary: "rotates a server's logs" },
+      optimize: { summary: "rebuilds Ordeal's tables" },
+    },
+    needsOperator: ({ bootstrap }) => bootstrap !== undefined,
+    advice,
+    draft,
+  },
 };

@@ -1,20 +1,15 @@
 // MariaDB: several nodes are a Galera Cluster, in which clients read and write at every node.
 
-import type { Connection, QueryError, ResultSetHeader, RowDataPacket } from 'mysql2/promise';
 import {
-  type Append,
   command,
   debian,
   defineConfig,
   defineSystem,
   type Finding,
-  fail,
-  type Links,
-  type MaintenanceHook,
-  ok,
-  type Read,
-  type Write,
+  maintenanceCommands,
 } from 'ordeal';
+import { driver } from './driver.ts';
+import { facts } from './facts.ts';
 
 const JEPSEN = 'https://jepsen.io/blog/2026-03-16-mariadb-galera-cluster-12.1.2';
 
@@ -109,103 +104,6 @@ const findings: readonly Finding[] = [
   },
 ];
 
-async function connect({ address }: Pick<Links, 'address'>, database?: string) {
-  const { createConnection } = await import('mysql2/promise');
-  const options = { ...address('sql'), user: 'ordeal', connectTimeout: 1_000 };
-  const connection = await createConnection(database ? { ...options, database } : options);
-  // A connection that breaks while nothing is asked of it is noticed by the next query.
-  connection.on('error', () => undefined);
-  return connection;
-}
-
-function running(statement: string): MaintenanceHook {
-  return async (node) => {
-    const connection = await connect(node, 'ordeal');
-    try {
-      await connection.query(statement);
-    } finally {
-      connection.destroy();
-    }
-  };
-}
-
-const APPEND = `INSERT INTO lists VALUES (?, ?)
-  ON DUPLICATE KEY UPDATE value = CONCAT(lists.value, ',', VALUES(value))`;
-const WRITE = 'INSERT INTO registers VALUES (?, ?) ON DUPLICATE KEY UPDATE value = VALUES(value)';
-
-const numbers = (list: string) => list.split(',').map(Number);
-
-/** Performs transactions over a connection that is made anew once it has broken. */
-class Session {
-  readonly #links: Links;
-  #connected: Connection | null = null;
-  #isClosed = false;
-
-  constructor(links: Links) {
-    this.#links = links;
-  }
-
-  /** Reads from a table, and changes it by `change`, in the order of the operations. */
-  perform<Value, Change extends Append | Write>(
-    operations: readonly (Read | Change)[],
-    table: string,
-    change: string,
-    parse: (stored: string) => Value,
-  ) {
-    return this.transaction(async (connection) => {
-      const done: (readonly ['r', key: string, value: Value | null] | Change)[] = [];
-      for (const operation of operations) {
-        const [f, key, value] = operation;
-        if (f === 'r') {
-          const query = `SELECT value FROM ${table} WHERE name = ?`;
-          const [[row]] = await connection.query<RowDataPacket[]>(query, [key]);
-          done.push([f, key, row === undefined ? null : parse(row['value'])]);
-        } else {
-          await connection.query(change, [key, value]);
-          done.push(operation as Change);
-        }
-      }
-      return done;
-    });
-  }
-
-  /** Until it is asked to commit, a transaction that breaks off has certainly done nothing. */
-  async transaction<T>(work: (connection: Connection) => Promise<T>) {
-    const level = String(this.#links.options['isolation']).replace('-', ' ');
-    let isCommitting = false;
-    try {
-      this.#connected ??= await connect(this.#links, 'ordeal');
-      const connection = this.#connected;
-      if (this.#isClosed) throw new Error('the time was up before there was a connection');
-      await connection.query(`SET TRANSACTION ISOLATION LEVEL ${level}`);
-      await connection.query('START TRANSACTION');
-      const result = await work(connection);
-      isCommitting = true;
-      await connection.query('COMMIT');
-      // mysql2's destroy() only half-closes the socket, so a reply can arrive after the timeout.
-      if (this.#isClosed) throw new Error('the commit was acknowledged after the timeout');
-      return ok(result);
-    } catch (error) {
-      const { code = 'disconnected', message } = error as Partial<QueryError> & Error;
-      // It was rolled back; the connection is as good as before.
-      const isRefused = code === 'ER_LOCK_DEADLOCK';
-      if (!isRefused) this.#drop();
-      if (isCommitting && !isRefused) throw error;
-      return fail(code, message);
-    }
-  }
-
-  close(): void {
-    this.#isClosed = true;
-    this.#drop();
-  }
-
-  #drop(): void {
-    this.#connected?.destroy();
-    this.#connected = null;
-  }
-}
-
 const mariadb = defineSystem({
   name: 'mariadb',
   summary: 'a relational database; multiple nodes form a Galera Cluster',
@@ -233,32 +131,11 @@ const mariadb = defineSystem({
       ports: { sql: 3306, peers: [4567, 4568, 4444] },
     };
   },
-  async status(node) {
-    const connection = await connect(node);
-    try {
-      const query = `SELECT version() AS version, (SELECT variable_value
-        FROM information_schema.global_status WHERE variable_name = 'wsrep_local_state_comment') AS state`;
-      const [rows] = await connection.query<RowDataPacket[]>(query);
-      const { version, state } = rows[0] as RowDataPacket;
-      const isAlone = node.nodes.length === 1;
-      const role = isAlone || state === 'Synced' ? 'synced' : 'apart';
-      return { role, details: { version, state } };
-    } finally {
-      connection.destroy();
-    }
+  async status(node, signal) {
+    const { role, details } = await driver.status(node, signal);
+    return { role: node.nodes.length === 1 || role === 'synced' ? 'synced' : 'apart', details };
   },
-  async setup(cluster) {
-    const connection = await connect(cluster);
-    await connection.query('CREATE DATABASE IF NOT EXISTS ordeal');
-    for (const table of [
-      'lists (name VARCHAR(20) PRIMARY KEY, value TEXT NOT NULL)',
-      'registers (name VARCHAR(20) PRIMARY KEY, value INT NOT NULL)',
-      'elements (name VARCHAR(20), value INT, PRIMARY KEY (name, value))',
-    ]) {
-      await connection.query(`CREATE TABLE IF NOT EXISTS ordeal.${table}`);
-    }
-    connection.destroy();
-  },
+  setup: driver.prepare,
   ready: (statuses) => statuses.every((status) => status?.role === 'synced'),
   progress: 'A majority of nodes are up and connected.',
   progressCore: 'majority',
@@ -282,66 +159,10 @@ const mariadb = defineSystem({
       choices: ['off', 'synced'],
     },
   ],
-  maintenance: [
-    { name: 'flush-tables', run: running('FLUSH TABLES lists, registers, elements FOR EXPORT') },
-    { name: 'flush-logs', run: running('FLUSH LOCAL LOGS') },
-    { name: 'optimize', run: running('OPTIMIZE TABLE lists, registers, elements') },
-  ],
+  maintenance: maintenanceCommands({ facts, driver }),
   findings,
-  workloads: ['list-append', 'rw-register', 'register', 'set'],
-  client(links) {
-    const session = new Session(links);
-    return {
-      'list-append': {
-        txn: (operations) =>
-          session.perform<number[], Append>(operations, 'lists', APPEND, numbers),
-      },
-      'rw-register': {
-        txn: (operations) => session.perform<number, Write>(operations, 'registers', WRITE, Number),
-      },
-      register: {
-        read: (key) =>
-          session.transaction(async (connection) => {
-            const query = 'SELECT value FROM registers WHERE name = ?';
-            const [rows] = await connection.query<RowDataPacket[]>(query, [key]);
-            return rows[0] === undefined ? null : Number(rows[0]['value']);
-          }),
-        write: (key, value) =>
-          session.transaction(async (connection) => {
-            await connection.query(WRITE, [key, value]);
-          }),
-        cas: async (key, [from, to]) => {
-          const change =
-            from === null
-              ? 'INSERT IGNORE INTO registers (value, name) VALUES (?, ?)'
-              : 'UPDATE registers SET value = ? WHERE name = ? AND value = ?';
-          const outcome = await session.transaction(async (connection) => {
-            const [{ affectedRows }] = await connection.query<ResultSetHeader>(change, [
-              to,
-              key,
-              from,
-            ]);
-            return affectedRows;
-          });
-          if (outcome.type !== 'ok') return outcome;
-          return outcome.value === 0 ? fail('precondition') : ok();
-        },
-      },
-      set: {
-        add: (set, element) =>
-          session.transaction(async (connection) => {
-            await connection.query('INSERT INTO elements VALUES (?, ?)', [set, element]);
-          }),
-        read: (set) =>
-          session.transaction(async (connection) => {
-            const query = 'SELECT value FROM elements WHERE name = ?';
-            const [rows] = await connection.query<RowDataPacket[]>(query, [set]);
-            return rows.map((row) => Number(row['value']));
-          }),
-      },
-      close: () => session.close(),
-    };
-  },
+  workloads: ['list-append', 'rw-register', 'register', 'set', 'append'],
+  client: driver.client,
 });
 
 export default defineConfig({ systems: [mariadb] });

@@ -1,0 +1,110 @@
+// What `ordeal init` writes for Galera, for Group Replication, and for a primary with replicas.
+
+import type { ServerDraft, ServiceView } from 'ordeal';
+
+type Field = NonNullable<ServerDraft['fields']>[number];
+
+const GALERA = /wsrep[-_](cluster[-_]address|new[-_]cluster)|gcomm:|galera|xtradb-cluster/i;
+const GROUP = /group[-_]replication|createCluster|create[-_]cluster|innodb[-_]cluster/i;
+const MULTI_PRIMARY = /single[-_]primary[-_]mode\W+(off|0|false)|multiPrimary\W+true/i;
+const FAILOVER_MANAGER = /auto_failover\W+(true|on|yes|1)|orchestrator|replication-manager/i;
+
+const COMMON: readonly Field[] = [
+  {
+    comment: 'A commit waits for the disk, and a reconnecting client may try several servers.',
+    values: { load: { opTimeout: '5s' } },
+  },
+  {
+    comment: 'The first start does not sync all system tables.',
+    values: { disks: { syncFirstStart: true } },
+  },
+];
+const CERTIFICATION: Field = {
+  comment: 'Members detect only write conflicts, so transactions are not serializable.',
+  values: { topology: 'leaderless', consistency: 'strong-snapshot-isolation' },
+};
+
+function mentions(services: readonly ServiceView[], pattern: RegExp): boolean {
+  return services.some(({ image, settings }) =>
+    pattern.test(`${image}\n${settings.replace(/^\s*#.*/gm, '')}`),
+  );
+}
+
+export function draft(members: readonly ServiceView[], all: readonly ServiceView[]): ServerDraft {
+  const kind = mentions(members, GALERA) ? galera : mentions(all, GROUP) ? group : withReplicas;
+  const { client, fields = [], notes = [] } = kind(members, all);
+  const isMariadb = members.every(({ image }) => image.includes('mariadb'));
+  return {
+    client: { ...client, ...(!isMariadb && { allowPublicKeyRetrieval: true }) },
+    fields: [...fields, ...COMMON],
+    notes,
+  };
+}
+
+function galera(members: readonly ServiceView[]): ServerDraft {
+  const notes = [
+    'A node gets a full state transfer only after its donor has overwritten gcache.size, so keep that small.',
+  ];
+  for (const { name, words } of members) {
+    if (words.some((word) => /^--wsrep.(new.cluster|cluster.address=gcomm:\/\/)$/.test(word)))
+      notes.push(
+        `If ${name} bootstraps a cluster at every start, it cannot rejoin after a crash. Bootstrap only while grastate.dat is absent.`,
+      );
+  }
+  if (!mentions(members, /wsrep[-_]recover|galera_recovery|d[-_]safe|pc\.recovery|xtradb-cluster/))
+    notes.push(
+      'The mariadb image does not recover its position after a crash, so a restart of all nodes can lose writes. Start with the position from --wsrep-recover, or set pc.recovery=false.',
+    );
+  return {
+    client: { isolation: 'repeatable-read', bootstrap: 'galera' },
+    fields: [
+      CERTIFICATION,
+      {
+        comment: 'Galera evicts a silent node after 5 to 15 s. A rejoin may copy all data.',
+        values: { automaticFailover: true, failoverWithin: '45s', recoverWithin: '90s' },
+      },
+    ],
+    notes,
+  };
+}
+
+function group(_members: readonly ServiceView[], all: readonly ServiceView[]): ServerDraft {
+  const isMultiPrimary = mentions(all, MULTI_PRIMARY);
+  const staysOut =
+    mentions(all, /start[-_]on[-_]boot\W+(off|0|false)/i) &&
+    !mentions(all, /start[-_]on[-_]boot\W+(on|1|true)|create[-_]?cluster/i);
+  return {
+    client: {
+      ...(isMultiPrimary && { isolation: 'repeatable-read' }),
+      bootstrap: 'group-replication',
+    },
+    fields: [
+      ...(isMultiPrimary ? [CERTIFICATION] : []),
+      {
+        comment: 'The group expels a silent member after 10 s or more. A join may take 60 s.',
+        values: { automaticFailover: true, failoverWithin: '60s', recoverWithin: '2m' },
+      },
+    ],
+    notes: [
+      'A member gets a snapshot only with the clone plugin and a low group_replication_clone_threshold.',
+      ...(staysOut
+        ? ['With group_replication_start_on_boot=OFF, a restarted member does not rejoin.']
+        : []),
+    ],
+  };
+}
+
+function withReplicas(_members: readonly ServiceView[], all: readonly ServiceView[]): ServerDraft {
+  return {
+    fields: [
+      {
+        comment: 'Only a failover manager, such as MaxScale, promotes a replica.',
+        values: { automaticFailover: mentions(all, FAILOVER_MANAGER) },
+      },
+      {
+        comment: 'By default, a replica notices a lost primary after 60 s, and retries every 60 s.',
+        values: { recoverWithin: '150s' },
+      },
+    ],
+  };
+}
