@@ -1,13 +1,11 @@
 // What `ordeal init` writes for Galera, for Group Replication, and for a primary with replicas.
 
 import type { ServerDraft, ServiceView } from 'ordeal';
+import { services } from './services.ts';
 
 type Field = NonNullable<ServerDraft['fields']>[number];
 
-const GALERA = /wsrep[-_](cluster[-_]address|new[-_]cluster)|gcomm:|galera|xtradb-cluster/i;
-const GROUP = /group[-_]replication|createCluster|create[-_]cluster|innodb[-_]cluster/i;
-const MULTI_PRIMARY = /single[-_]primary[-_]mode\W+(off|0|false)|multiPrimary\W+true/i;
-const FAILOVER_MANAGER = /auto_failover\W+(true|on|yes|1)|orchestrator|replication-manager/i;
+const GROUP = /group.replication|\bdba\.create_?cluster|MYSQL_INNODB_\w*MEMBERS/i;
 
 const COMMON: readonly Field[] = [
   {
@@ -19,20 +17,35 @@ const COMMON: readonly Field[] = [
     values: { disks: { syncFirstStart: true } },
   },
 ];
-const CERTIFICATION: Field = {
-  comment: 'Members detect only write conflicts, so transactions are not serializable.',
-  values: { topology: 'leaderless', consistency: 'strong-snapshot-isolation' },
+const LEADERLESS: readonly Field[] = [
+  {
+    comment: 'Members detect only write conflicts, so transactions are not serializable.',
+    values: { consistency: 'strong-snapshot-isolation' },
+  },
+];
+const WITH_REPLICAS: ServerDraft = {
+  fields: [
+    {
+      comment: 'By default, a replica notices a lost primary after 60 s, and retries every 60 s.',
+      values: { recoverWithin: '150s' },
+    },
+  ],
 };
 
-function mentions(services: readonly ServiceView[], pattern: RegExp): boolean {
-  return services.some(({ image, settings }) =>
+function mentions(views: readonly ServiceView[], pattern: RegExp): boolean {
+  return views.some(({ image, settings }) =>
     pattern.test(`${image}\n${settings.replace(/^\s*#.*/gm, '')}`),
   );
 }
 
 export function draft(members: readonly ServiceView[], all: readonly ServiceView[]): ServerDraft {
-  const kind = mentions(members, GALERA) ? galera : mentions(all, GROUP) ? group : withReplicas;
-  const { client, fields = [], notes = [] } = kind(members, all);
+  const isLeaderless = services.group?.(members, all).topology === 'leaderless';
+  const other = isLeaderless ? galera(members) : WITH_REPLICAS;
+  const {
+    client,
+    fields = [],
+    notes = [],
+  } = mentions(all, GROUP) ? group(all, isLeaderless) : other;
   const isMariadb = members.every(({ image }) => image.includes('mariadb'));
   return {
     client: { ...client, ...(!isMariadb && { allowPublicKeyRetrieval: true }) },
@@ -58,7 +71,7 @@ function galera(members: readonly ServiceView[]): ServerDraft {
   return {
     client: { isolation: 'repeatable-read', bootstrap: 'galera' },
     fields: [
-      CERTIFICATION,
+      ...LEADERLESS,
       {
         comment: 'Galera evicts a silent node after 5 to 15 s. A rejoin may copy all data.',
         values: { automaticFailover: true, failoverWithin: '45s', recoverWithin: '90s' },
@@ -68,8 +81,7 @@ function galera(members: readonly ServiceView[]): ServerDraft {
   };
 }
 
-function group(_members: readonly ServiceView[], all: readonly ServiceView[]): ServerDraft {
-  const isMultiPrimary = mentions(all, MULTI_PRIMARY);
+function group(all: readonly ServiceView[], isMultiPrimary: boolean): ServerDraft {
   const staysOut =
     mentions(all, /start[-_]on[-_]boot\W+(off|0|false)/i) &&
     !mentions(all, /start[-_]on[-_]boot\W+(on|1|true)|create[-_]?cluster/i);
@@ -79,7 +91,7 @@ function group(_members: readonly ServiceView[], all: readonly ServiceView[]): S
       bootstrap: 'group-replication',
     },
     fields: [
-      ...(isMultiPrimary ? [CERTIFICATION] : []),
+      ...(isMultiPrimary ? LEADERLESS : []),
       {
         comment: 'The group expels a silent member after 10 s or more. A join may take 60 s.',
         values: { automaticFailover: true, failoverWithin: '60s', recoverWithin: '2m' },
@@ -90,21 +102,6 @@ function group(_members: readonly ServiceView[], all: readonly ServiceView[]): S
       ...(staysOut
         ? ['With group_replication_start_on_boot=OFF, a restarted member does not rejoin.']
         : []),
-    ],
-  };
-}
-
-function withReplicas(_members: readonly ServiceView[], all: readonly ServiceView[]): ServerDraft {
-  return {
-    fields: [
-      {
-        comment: 'Only a failover manager, such as MaxScale, promotes a replica.',
-        values: { automaticFailover: mentions(all, FAILOVER_MANAGER) },
-      },
-      {
-        comment: 'By default, a replica notices a lost primary after 60 s, and retries every 60 s.',
-        values: { recoverWithin: '150s' },
-      },
     ],
   };
 }

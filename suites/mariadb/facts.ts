@@ -11,6 +11,7 @@ export const facts: ServerFacts = {
   ports: { mysql: 3306 },
   peers: [4567, 4568, 4444, 33_061],
   services,
+  logs: { snapshotInstalled: /WSREP: Installed new state from SST/ },
   client: {
     workloads: ['append', 'set', 'register', 'list-append', 'rw-register'],
     packages: ['mysql2'],

@@ -8,7 +8,10 @@ const writes = { await: 'writes' };
 export default {
   client: 'mysql',
   images: [mariadb],
-  failover: { steps: [{ inject: 'isolate', on: 'minority' }, writes, { await: 'reads' }] },
+  failover: {
+    steps: [{ inject: 'isolate', on: 'minority' }, writes, { await: 'reads' }],
+    params: { failoverMs: 8_000 },
+  },
   unsafe: {
     // Stale reads need a read right after a commit on another node.
     'sync-wait': { env: { SYNC_WAIT: '0' }, flags: '--rate 300 --keys 2' },

@@ -9,6 +9,7 @@ export default {
   client: 'mysql',
   images: [mariadb],
   failover: {
+    params: { failoverMs: 5_000 },
     steps: [
       { await: 'writes' },
       { inject: 'power', on: 'leader' },
