@@ -1,6 +1,8 @@
 // The facts of NATS. This module loads no driver.
 
 import type { ServerFacts } from 'ordeal';
+import { advice } from './advice.ts';
+import { draft } from './draft.ts';
 import { services } from './services.ts';
 
 export const facts: ServerFacts = {
@@ -9,4 +11,36 @@ export const facts: ServerFacts = {
   ports: { nats: 4222 },
   peers: [6222],
   services,
+  logs: { snapshotInstalled: /^Catchup for stream \* complete$/ },
+  client: {
+    workloads: ['set'],
+    packages: ['nats'],
+    roles: ['leader', 'follower'],
+    // A connection, and then the wait for the leader in status.ts.
+    statusTimeoutMs: 1_500,
+    settings: {
+      token: { summary: 'the token, instead of a user and a password', isSecret: true },
+      replicas: {
+        summary: 'the number of replicas of the stream; default: one on each server, up to 5',
+        isCount: true,
+      },
+      storage: {
+        summary: 'where the stream stores messages',
+        default: 'file',
+        choices: ['file', 'memory'],
+      },
+      reads: {
+        summary: 'which replicas of the stream serve reads',
+        default: 'leader',
+        choices: ['leader', 'any'],
+      },
+    },
+    maintenance: {
+      purge: { summary: 'publishes a message that belongs to no set, and purges it' },
+      backup: { summary: 'downloads a snapshot of the stream' },
+      'step-down': { summary: "makes the stream's leader step down" },
+    },
+    advice,
+    draft,
+  },
 };

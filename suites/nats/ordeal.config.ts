@@ -1,32 +1,19 @@
 // NATS with JetStream: sets are the messages of one subject in a stream, which stay there.
 
 import { setTimeout as delay } from 'node:timers/promises';
-import type { JetStreamManager, NatsConnection, NatsError } from 'nats';
-import {
-  attempt,
-  command,
-  debian,
-  defineConfig,
-  defineNemesis,
-  defineSystem,
-  info,
-  type MaintenanceDefinition,
-  ok,
-} from 'ordeal';
-import { readBatch } from './batch.ts';
-import { connect, hasNoResponders } from './connect.ts';
+import { command, debian, defineConfig, defineNemesis, defineSystem } from 'ordeal';
+import { connect, Session } from './connect.ts';
 import { findings } from './findings.ts';
-import { ErrorCode } from './streams/api.ts';
+import { onStream, purge } from './maintenance.ts';
+import { prepareStream } from './prepare.ts';
+import { RETRY_MS, setClient } from './sets.ts';
 import { streamsClient } from './streams/client.ts';
 import { streamMaintenance } from './streams/maintenance.ts';
 import { streams } from './streams/workload.ts';
 
-/** How long an acknowledgement is waited for, and then the next try, where there is one. */
-const PATIENCE_MS = 200;
-
 const STREAM = 'sets';
 
-/** What is used of a server's account of itself. */
+/** The part of the reply to `/jsz` that the status uses. */
 interface Account {
   readonly meta_cluster?: { readonly leader?: string };
   readonly account_details?: readonly {
@@ -36,51 +23,6 @@ interface Account {
       readonly state: { readonly messages: number; readonly last_seq: number };
     }[];
   }[];
-}
-
-/**
- * Reads all messages of a subject with a temporary consumer. Rejects if the consumer's replica is
- * behind the leader, or does not deliver all of its messages.
- */
-async function readAll(manager: JetStreamManager, connection: NatsConnection, subject: string) {
-  const { AckPolicy, JSONCodec } = await import('nats');
-  const { name, num_pending: count } = await manager.consumers.add(STREAM, {
-    ...{ ack_policy: AckPolicy.None, filter_subject: subject },
-    ...{ mem_storage: true, num_replicas: 1, inactive_threshold: 5_000_000_000 },
-  });
-  const { state } = await manager.streams.info(STREAM, { subjects_filter: subject });
-  if (count < (state.subjects?.[subject] ?? 0)) throw new Error('the replica is behind');
-  const inbox = `reads.${connection.info?.client_id}.${name}`;
-  const request = JSONCodec().encode({ batch: count, no_wait: true });
-  let elements: number[] = [];
-  if (count > 0) {
-    const replies = connection.subscribe(inbox, { max: count });
-    connection.publish(`$JS.API.CONSUMER.MSG.NEXT.${STREAM}.${name}`, request, { reply: inbox });
-    elements = await readBatch(replies, count);
-  }
-  await manager.consumers.delete(STREAM, name);
-  return elements;
-}
-
-/** Reads all messages of a subject one by one, with a request that only the leader answers. */
-async function readFromLeader(
-  manager: JetStreamManager,
-  subject: string,
-  signal: AbortSignal,
-): Promise<number[]> {
-  const elements: number[] = [];
-  const request = { seq: 1, next_by_subj: subject };
-  try {
-    for (;;) {
-      signal.throwIfAborted();
-      const message = await manager.streams.getMessage(STREAM, request);
-      elements.push(Number(message.string()));
-      request.seq = message.seq + 1;
-    }
-  } catch (error) {
-    if ((error as NatsError).api_error?.err_code === ErrorCode.noMessage) return elements;
-    throw error;
-  }
 }
 
 /** A leader that steps down chooses its successor, so this repeats until the target leads. */
@@ -97,29 +39,13 @@ const transferLeader = defineNemesis({
         const leader = stream?.cluster?.leader;
         if (leader === node.home) return;
         if (leader) await connection.request(`$JS.API.STREAM.LEADER.STEPDOWN.${STREAM}`);
-        await delay(PATIENCE_MS, undefined, { signal });
+        await delay(RETRY_MS, undefined, { signal });
       }
     } finally {
       await connection.close();
     }
   },
 });
-
-/** Removes a message that belongs to no set from the files that hold the sets. */
-const purge: MaintenanceDefinition = {
-  name: 'purge',
-  async run(node) {
-    const connection = await connect(node);
-    try {
-      const filter = `${STREAM}.purged`;
-      await connection.jetstream().publish(filter, 'unused');
-      const manager = await connection.jetstreamManager({ checkAPI: false });
-      await manager.streams.purge(STREAM, { filter });
-    } finally {
-      await connection.close();
-    }
-  },
-};
 
 const nats = defineSystem({
   name: 'nats',
@@ -142,6 +68,7 @@ const nats = defineSystem({
     ],
     ports: { client: 4222, monitor: 8222, peers: 6222 },
   }),
+  // Unlike the driver's status, the monitoring port shows the metadata leader and each replica.
   async status({ url, home, nodes, options }, signal) {
     const ask = async (path: string) =>
       (await fetch(`${url('monitor')}/${path}`, { signal })).json();
@@ -155,28 +82,16 @@ const nats = defineSystem({
     return { role, details: { version, messages, last } };
   },
   async setup(cluster, signal) {
-    const { StorageType } = await import('nats');
-    const { storage, window } = cluster.options;
     const replicas = Math.min(Number(cluster.options['replicas']), cluster.nodes.length);
-    const add = async () => {
-      const connection = await connect(cluster);
-      try {
-        const manager = await connection.jetstreamManager();
-        await manager.streams.add({
-          ...{ name: STREAM, subjects: [`${STREAM}.*`], num_replicas: replicas },
-          storage: storage === 'memory' ? StorageType.Memory : StorageType.File,
-          duplicate_window: Number(window) * 1_000_000,
-        });
-        return true;
-      } finally {
-        await connection.close();
-      }
-    };
-    // Until the nodes have found each other, there is nobody to ask.
-    while (!(await add().catch(() => false))) {
-      signal.throwIfAborted();
-      await delay(PATIENCE_MS);
-    }
+    const links = { ...cluster, options: { ...cluster.options, replicas } };
+    // The request fails until the nodes have elected a leader.
+    while (
+      !(await prepareStream(STREAM, links, signal).then(
+        () => true,
+        () => false,
+      ))
+    )
+      await delay(RETRY_MS, undefined, { signal });
   },
   ready: (statuses) => statuses.some((status) => status?.role === 'leader'),
   progress: 'A majority of nodes are up and connected.',
@@ -217,49 +132,15 @@ const nats = defineSystem({
   // The findings concern the messages of a stream that has long been on disk.
   disks: { damaged: 'minority', files: ['*.blk'], syncFirstStart: true },
   nemeses: [transferLeader],
-  maintenance: [purge, ...streamMaintenance],
+  maintenance: [{ name: 'purge', run: onStream(STREAM, purge) }, ...streamMaintenance],
   findings,
   workloads: ['set', 'streams'],
   client(links) {
-    const { options } = links;
-    let last: NatsConnection | null = null;
-    const connected = async () => {
-      if (last === null || last.isClosed()) last = await connect(links);
-      return last;
-    };
+    const session = new Session(links);
     return {
-      set: {
-        async add(set, element, { signal, timeoutMs }) {
-          const publish = async (timeout: number) => {
-            const stream = (await connected()).jetstream();
-            const msgID = `${set}/${element}`;
-            await stream.publish(`${STREAM}.${set}`, String(element), { msgID, timeout });
-          };
-          if (options.publish === 'once') {
-            return attempt(() => publish(timeoutMs), { definite: hasNoResponders });
-          }
-          while (!signal.aborted) {
-            const isDone = await publish(PATIENCE_MS).then(
-              () => true,
-              () => false,
-            );
-            if (isDone) return ok();
-            await delay(PATIENCE_MS);
-          }
-          return info('unacknowledged');
-        },
-        async read(set, { signal }) {
-          const connection = await connected();
-          const manager = await connection.jetstreamManager({ checkAPI: false });
-          const subject = `${STREAM}.${set}`;
-          if (options['reads'] === 'leader') return readFromLeader(manager, subject, signal);
-          const elements = await readAll(manager, connection, subject);
-          signal.throwIfAborted();
-          return elements;
-        },
-      },
-      streams: streamsClient(links, connected),
-      close: () => void last?.close(),
+      set: setClient(STREAM, links, session),
+      streams: streamsClient(links, () => session.connection()),
+      close: () => session.close(),
     };
   },
 });

@@ -1,6 +1,8 @@
 // The facts of RabbitMQ. This module loads no driver.
 
 import type { ServerFacts } from 'ordeal';
+import { advice } from './advice.ts';
+import { draft } from './draft.ts';
 import { services } from './services.ts';
 
 export const facts: ServerFacts = {
@@ -9,4 +11,42 @@ export const facts: ServerFacts = {
   ports: { amqp: 5672 },
   peers: [4369, 25_672],
   services,
+  client: {
+    workloads: ['total-queue', 'set'],
+    singleKeyWorkloads: ['total-queue'],
+    packages: ['amqplib'],
+    roles: ['leader', 'follower', 'running'],
+    // A connection, and then the wait for the leader in status.ts.
+    statusTimeoutMs: 3_000,
+    settings: {
+      vhost: { summary: 'the virtual host', default: '/' },
+      queueType: {
+        summary: 'the type of the queues',
+        default: 'quorum',
+        choices: ['quorum', 'classic'],
+      },
+      replicas: {
+        summary: 'the number of replicas of a quorum queue; default: one on each node',
+        isCount: true,
+      },
+      confirms: {
+        summary: 'whether a publisher waits for the confirmation',
+        default: 'on',
+        choices: ['on', 'off'],
+      },
+      acks: {
+        summary: 'how a consumer acknowledges a message',
+        default: 'manual',
+        choices: ['manual', 'auto'],
+      },
+    },
+    maintenance: {
+      'roll-wal': {
+        summary: 'moves messages from the write-ahead log to segment files, with rabbitmqctl',
+      },
+      'churn-queue': { summary: 'declares and deletes an unused queue' },
+    },
+    advice,
+    draft,
+  },
 };

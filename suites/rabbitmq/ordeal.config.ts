@@ -1,15 +1,8 @@
 // RabbitMQ: queues that are mirrored in the classic way, or replicated by Raft.
 
-import type { ChannelModel, ConfirmChannel } from 'amqplib';
-import {
-  command,
-  debian,
-  defineConfig,
-  defineSystem,
-  type Finding,
-  fail,
-  type Links,
-} from 'ordeal';
+import { command, debian, defineConfig, defineSystem, type Finding, type Links } from 'ordeal';
+import { withChannel } from './connect.ts';
+import { driver } from './driver.ts';
 
 const PROGRAMS = '/usr/lib/rabbitmq/lib/rabbitmq_server-*/sbin';
 
@@ -60,53 +53,10 @@ const findings: readonly Finding[] = [
   },
 ];
 
-async function connect({ address }: Pick<Links, 'address'>): Promise<ChannelModel> {
-  const amqp = await import('amqplib');
-  const { host: hostname, port } = address('amqp');
-  const login = { username: 'ordeal', password: 'ordeal' };
-  const connection = await amqp.connect({ hostname, port, ...login }, { timeout: 1_000 });
-  connection.on('error', () => undefined);
-  return connection;
-}
-
-/** A channel that is made anew once it has broken, and the queues that were declared over it. */
-class Queues {
-  readonly #links: Links;
-  #connection: ChannelModel | null = null;
-  #channel: ConfirmChannel | null = null;
-  readonly #declared = new Set<string>();
-
-  constructor(links: Links) {
-    this.#links = links;
-  }
-
-  /** The channel, once it has the queue. */
-  async with(queue: string): Promise<ConfirmChannel> {
-    const channel = this.#channel ?? (await this.#open());
-    if (!this.#declared.has(queue)) {
-      const isMirrored = this.#links.options['queues'] === 'mirrored';
-      const type = isMirrored ? 'classic' : 'quorum';
-      await channel.assertQueue(queue, { arguments: { 'x-queue-type': type } });
-      this.#declared.add(queue);
-    }
-    return channel;
-  }
-
-  async #open(): Promise<ConfirmChannel> {
-    this.#connection = await connect(this.#links);
-    const channel = await this.#connection.createConfirmChannel();
-    channel.on('error', () => undefined);
-    channel.on('close', () => this.close());
-    this.#channel = channel;
-    return channel;
-  }
-
-  close(): void {
-    void this.#connection?.close().catch(() => undefined);
-    this.#connection = null;
-    this.#channel = null;
-    this.#declared.clear();
-  }
+/** With automatic acknowledgements, no message is delivered twice. */
+function withSettings<L extends Links>(links: L): L {
+  const queueType = links.options['queues'] === 'mirrored' ? 'classic' : 'quorum';
+  return { ...links, options: { user: 'ordeal', password: 'ordeal', acks: 'auto', queueType } };
 }
 
 const rabbitmq = defineSystem({
@@ -144,12 +94,12 @@ const rabbitmq = defineSystem({
       ports: { amqp: 5672, peers: [4369, 25_672] },
     };
   },
-  async status(node) {
-    const connection = await connect(node);
-    const { version } = connection.connection.serverProperties;
-    await connection.close();
-    return { role: 'running', details: { version } };
-  },
+  // Each of the suite's queues has another leader, so a node has no single role.
+  status: (node, signal) =>
+    withChannel(withSettings(node), signal, async (_, version) => ({
+      role: 'running',
+      details: { version },
+    })),
   progress: 'A majority of nodes are up and connected.',
   progressCore: 'majority',
   options: [
@@ -170,30 +120,7 @@ const rabbitmq = defineSystem({
   ],
   findings,
   workloads: ['total-queue'],
-  client(links) {
-    const queues = new Queues(links);
-    return {
-      'total-queue': {
-        async enqueue(key, element) {
-          let channel: ConfirmChannel;
-          try {
-            channel = await queues.with(key);
-          } catch (error) {
-            queues.close();
-            return fail('not-sent', String(error));
-          }
-          channel.sendToQueue(key, Buffer.from(String(element)), { persistent: true });
-          await channel.waitForConfirms();
-        },
-        async dequeue(key) {
-          const channel = await queues.with(key);
-          const message = await channel.get(key, { noAck: true });
-          return message === false ? null : Number(message.content.toString());
-        },
-      },
-      close: () => queues.close(),
-    };
-  },
+  client: (links) => driver.client(withSettings(links)),
 });
 
 export default defineConfig({ systems: [rabbitmq] });

@@ -4,7 +4,7 @@ import type { NatsConnection, StreamInfo } from 'nats';
 import type { Links } from 'ordeal';
 import type { Message } from './types.ts';
 
-export const ErrorCode = { noMessage: 10_037, noStream: 10_059 } as const;
+export const ErrorCode = { noMessage: 10_037, otherConfig: 10_058, noStream: 10_059 } as const;
 
 /** A server drops API requests if too many are pending. */
 export const PENDING_READS = 50;

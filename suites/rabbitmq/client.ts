@@ -1,0 +1,151 @@
+// The workloads: `total-queue` has a queue for each key, and `set` has a stream for each set.
+
+import { randomUUID } from 'node:crypto';
+import type { ConfirmChannel } from 'amqplib';
+import { type Call, type ClientDefinition, type ClientLinks, fail, type Outcome, ok } from 'ordeal';
+import { Connection, isMissingQueue } from './connect.ts';
+import { declare, queueOf } from './declare.ts';
+
+/** The state that the clients of a run share. */
+interface Queues {
+  /** A run declares a queue only once, because a second declaration would hide its loss. */
+  readonly declared: Set<string>;
+  /** The queues in which a failed dequeue may have left an unacknowledged message. */
+  readonly interrupted: Set<string>;
+}
+
+const runs = new WeakMap<object, Queues>();
+
+/**
+ * A dequeue gives up after this share of its timeout. It has not acknowledged a message, so it can
+ * report `fail`. As `info`, each one would excuse a lost message.
+ */
+const DEQUEUE_SHARE = 0.8;
+/** A stream requires a prefetch count. This one covers a set of the default size. */
+const PREFETCH = 500;
+
+export function client(links: ClientLinks): ClientDefinition<'total-queue' | 'set'> {
+  const { options, run } = links;
+  const queues = runs.get(run) ?? { declared: new Set(), interrupted: new Set() };
+  runs.set(run, queues);
+  let connection: Connection | undefined;
+
+  /** An error before `work` is definite. */
+  async function onQueue<T>(
+    queue: string,
+    signal: AbortSignal,
+    work: (channel: ConfirmChannel) => Promise<T>,
+    type?: string,
+  ): Promise<T | Outcome<never>> {
+    if (connection === undefined || connection.isClosed) connection = new Connection(links);
+    let isSent = false;
+    try {
+      return await connection.use(signal, async (channel) => {
+        if (!queues.declared.has(queue)) await declare(channel, queue, links, type);
+        queues.declared.add(queue);
+        isSent = true;
+        return work(channel);
+      });
+    } catch (error) {
+      if (isSent) throw error;
+      return fail('not-sent', String(error));
+    }
+  }
+
+  function send(queue: string, element: number, { signal }: Call, type?: string): Promise<Outcome> {
+    const work = async (channel: ConfirmChannel): Promise<Outcome> => {
+      const routing = publish(channel, queue, String(element));
+      if (options['confirms'] !== 'off')
+        return (await routing) ? ok() : fail('no-queue', `${queue} does not exist`);
+      routing.catch(() => undefined);
+      return ok();
+    };
+    return onQueue(queue, signal, work, type);
+  }
+
+  async function dequeue(
+    key: string,
+    { signal, timeoutMs }: Call,
+  ): Promise<number | null | Outcome<never>> {
+    const queue = queueOf(key);
+    const noAck = options['acks'] === 'auto';
+    const limit = noAck ? signal : AbortSignal.timeout(Math.ceil(timeoutMs * DEQUEUE_SHARE));
+    try {
+      return await onQueue(queue, limit, async (channel) => {
+        const message = await channel.get(queue, { noAck });
+        signal.throwIfAborted();
+        if (message !== false) {
+          if (!noAck) channel.ack(message);
+          return Number(message.content.toString());
+        }
+        if (!queues.interrupted.has(queue)) return null;
+        // A quorum queue counts a channel with an unacknowledged message as a consumer.
+        const { messageCount, consumerCount } = await channel.checkQueue(queue);
+        return messageCount + consumerCount === 0
+          ? null
+          : fail('not-empty', 'a message is in transit');
+      });
+    } catch (error) {
+      // A queue that no longer exists has lost all its messages.
+      if (isMissingQueue(error)) return null;
+      if (noAck) throw error;
+      queues.interrupted.add(queue);
+      return fail('unavailable', String(error));
+    }
+  }
+
+  const streamOf = (set: string): string => `ordeal-set-${set}`;
+  return {
+    'total-queue': { enqueue: (key, element, call) => send(queueOf(key), element, call), dequeue },
+    set: {
+      add: (set, element, call) => send(streamOf(set), element, call, 'stream'),
+      read: (set, { signal }) =>
+        onQueue(streamOf(set), signal, (channel) => readStream(channel, streamOf(set)), 'stream'),
+    },
+    close: () => connection?.close(),
+  };
+}
+
+/** Resolves to false if the queue does not exist. The server returns such a message, and confirms it too. */
+function publish(channel: ConfirmChannel, queue: string, text: string): Promise<boolean> {
+  let isRouted = true;
+  channel.removeAllListeners('return').once('return', () => {
+    isRouted = false;
+  });
+  return new Promise((resolve, reject) => {
+    channel.sendToQueue(queue, Buffer.from(text), { persistent: true, mandatory: true }, (error) =>
+      error ? reject(error) : resolve(isRouted),
+    );
+  });
+}
+
+/** A stream does not report its end, so this appends a marker and reads the node's replica up to it. */
+async function readStream(channel: ConfirmChannel, stream: string): Promise<readonly number[]> {
+  const marker = `end-${randomUUID()}`;
+  if (!(await publish(channel, stream, marker))) return [];
+  await channel.prefetch(PREFETCH);
+  const texts: string[] = [];
+  await new Promise<void>((resolve, reject) => {
+    const interrupt = (): void =>
+      reject(new Error('the consumer ended before the end of the stream'));
+    const options = { consumerTag: marker, arguments: { 'x-stream-offset': 'first' } };
+    channel.once('close', interrupt);
+    channel
+      .consume(
+        stream,
+        (message) => {
+          if (message === null) return interrupt();
+          texts.push(message.content.toString());
+          if (texts.length % PREFETCH === 0) channel.ackAll();
+          if (texts.at(-1) !== marker) return;
+          channel.off('close', interrupt);
+          resolve();
+        },
+        options,
+      )
+      .catch(reject);
+  });
+  await channel.cancel(marker);
+  channel.ackAll();
+  return texts.filter((text) => !text.startsWith('end-')).map(Number);
+}

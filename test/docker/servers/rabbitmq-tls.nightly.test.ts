@@ -1,0 +1,5 @@
+// The RabbitMQ client over TLS.
+
+import { describeContract } from './support/contract.ts';
+
+await describeContract('rabbitmq', ['tls']);
