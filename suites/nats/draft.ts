@@ -4,9 +4,6 @@ import type { ServerDraft, ServiceView } from 'ordeal';
 
 export function draft(members: readonly ServiceView[]): ServerDraft {
   const count = members.reduce((sum, { replicas }) => sum + replicas, 0);
-  const syncs = members.every(({ settings }) =>
-    /^[^#\n]*\bsync(_interval)?\W+always/im.test(settings),
-  );
   const failover = {
     comment: 'An election takes 4 to 9 s, but a former leader can need a minute to repair its log.',
     values: { progress: 'majority', failoverWithin: '90s' },
@@ -23,8 +20,8 @@ export function draft(members: readonly ServiceView[]): ServerDraft {
         values: { disks: { syncFirstStart: true } },
       },
     ],
-    notes: syncs
-      ? []
-      : ['Without `sync_interval: always`, JetStream loses acknowledged messages in a power loss.'],
+    notes: [
+      'JetStream keeps acknowledged messages in a power loss only with `sync_interval: always`.',
+    ],
   };
 }

@@ -8,7 +8,7 @@ import { declare, queueOf } from './declare.ts';
 
 /** The state that the clients of a run share. */
 interface Queues {
-  /** A run declares a queue only once, because a second declaration would hide its loss. */
+  /** A run declares a queue once on each node, because a later declaration would hide its loss. */
   readonly declared: Set<string>;
   /** The queues in which a failed dequeue may have left an unacknowledged message. */
   readonly interrupted: Set<string>;
@@ -41,8 +41,9 @@ export function client(links: ClientLinks): ClientDefinition<'total-queue' | 'se
     let isSent = false;
     try {
       return await connection.use(signal, async (channel) => {
-        if (!queues.declared.has(queue)) await declare(channel, queue, links, type);
-        queues.declared.add(queue);
+        const id = `${links.home} ${queue}`;
+        if (!queues.declared.has(id)) await declare(channel, queue, links, type);
+        queues.declared.add(id);
         isSent = true;
         return work(channel);
       });

@@ -25,6 +25,7 @@ export function draft(members: readonly ServiceView[]): ServerDraft {
       },
     ],
     notes: [
+      'Some failovers wait for `net_ticktime` (default: 60 s). A lower value in rabbitmq.conf shortens the gate.',
       'A quorum queue takes a snapshot only after thousands of messages, so expect the snapshot scenarios to be listed as not reached.',
       "In RabbitMQ 3, finding the queue's leader needs the management plugin on port 15672.",
     ],

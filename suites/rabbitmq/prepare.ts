@@ -1,11 +1,17 @@
 // Checks that the nodes are one cluster, and then creates the main queue.
 
 import { randomUUID } from 'node:crypto';
+import { setTimeout as delay } from 'node:timers/promises';
 import type { Links } from 'ordeal';
 import { isMissingQueue, withChannel } from './connect.ts';
 import { declare, MAIN_QUEUE } from './declare.ts';
 
 const RESOURCE_LOCKED = 405;
+/**
+ * Raft's failure detector polls every 5 s, and reports only a node that an earlier poll found alive.
+ * The loss of a node that has just joined goes unnoticed until Erlang's own timeout, a minute later.
+ */
+const DETECTOR_MS = 6_000;
 
 export function prepare(cluster: Links, signal: AbortSignal): Promise<void> {
   return withChannel(cluster, signal, async (channel) => {
@@ -35,5 +41,6 @@ export function prepare(cluster: Links, signal: AbortSignal): Promise<void> {
     // An attached cluster may have the messages and the settings of an earlier run.
     await channel.deleteQueue(MAIN_QUEUE);
     await declare(channel, MAIN_QUEUE, cluster);
+    if (cluster.nodes.length > 1) await delay(DETECTOR_MS, undefined, { signal });
   });
 }
