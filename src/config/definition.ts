@@ -346,6 +346,8 @@ export interface DisksDefinition {
   readonly model?: 'ext4' | 'posix';
   /** Servers only: treats everything that they write before the main phase as synced. */
   readonly syncFirstStart?: boolean;
+  /** Compose only: by service, the data directories that get a volume if they have none. */
+  readonly directories?: Readonly<Record<string, readonly string[]>>;
   /** Servers only: glob patterns of the files to damage. Default: those written during the run. */
   readonly files?: readonly string[];
 }

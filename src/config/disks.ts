@@ -28,6 +28,11 @@ export const disksSchema: JsonObject = {
       type: 'boolean',
       description: 'treats everything that servers write before the main phase as synced',
     },
+    directories: {
+      type: 'object',
+      description: 'by Compose service, the data directories that get a volume if they have none',
+      additionalProperties: names,
+    },
     files: {
       ...names,
       minItems: 1,

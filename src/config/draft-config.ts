@@ -8,7 +8,8 @@ import { LIMITS } from '../base/input/limits.ts';
 import { readHead, readText } from '../base/input/read-file.ts';
 import { serverNamed } from '../registry/servers.ts';
 import { draftServices } from './compose/choose-services.ts';
-import { draftClient, draftLeadership, withoutOverridden } from './compose/draft-client.ts';
+import { draftDirectories } from './compose/data-directories.ts';
+import { draftClient, draftLeadership, withGroupSettings } from './compose/draft-client.ts';
 import { draftGroups, type GroupDraft } from './compose/draft-groups.ts';
 import { explainChoice } from './compose/explain-choice.ts';
 import { exposedBy } from './compose/exposed-ports.ts';
@@ -98,7 +99,7 @@ function forCompose(folder: string, compose: string, without: readonly string[])
   const project = openProject(path, { without });
   const choice = draftServices(project);
   const cluster = findCluster(project, choice);
-  const { nodes } = choice;
+  const nodes = choice.nodes.filter((node) => !cluster?.loadGenerators?.includes(node));
   const { client, clientServices, hasApplication } = cluster ?? choice;
   const groups = cluster ? draftGroups(project, cluster, nodes) : new Map<string, GroupDraft>();
   const name = systemNameOf(project.name ?? folder);
@@ -109,13 +110,15 @@ function forCompose(folder: string, compose: string, without: readonly string[])
   const { fields = [], notes = [] } = server
     ? draftClient(server, members, all, cluster?.port)
     : {};
+  const drafted = withGroupSettings(groups, fields);
   const leadership = cluster && groups.size === 0 ? draftLeadership(cluster) : [];
+  const stores = hasApplication ? [] : all.filter((each) => nodes.includes(each.name));
   const lines = [
     `compose: ./${compose}`,
     ...(without.length === 0 ? [] : [`without: ${yamlList(without)}`]),
     '# The services to inject faults into.',
     `nodes: ${yamlList(nodes)}`,
-    ...groupLines(withoutOverridden(groups, fields), client !== null),
+    ...groupLines(drafted.groups, client !== null),
     ...(clientServices.length === 0
       ? [
           '# Set clientServices to the service that receives client requests. It must declare a port.',
@@ -125,7 +128,7 @@ function forCompose(folder: string, compose: string, without: readonly string[])
           `clientServices: ${yamlList(clientServices)}`,
         ]),
     ...(hasApplication && groups.size > 0 ? ['application: true'] : []),
-    ...fieldLines([...leadership, ...fields]),
+    ...fieldLines([...leadership, ...drafted.fields, ...draftDirectories(stores)]),
   ];
   const isApplication = client === null && hasApplication;
   const clusterAdvice = `${groups.size === 0 ? CLUSTER : ''}${RECOVERY}`;

@@ -9,6 +9,7 @@ import { usualNodes } from '../system/node-names.ts';
 import type { System, SystemSource } from '../system/system.ts';
 import { attachedNodes } from './attach/attached-nodes.ts';
 import { attachedSystem } from './attach/attached-system.ts';
+import { problemsOf } from './changes/check-changes.ts';
 import { withJoiningEnv } from './changes/membership.ts';
 import { withVersions } from './changes/versions.ts';
 import { composedNodes } from './compose/composed-nodes.ts';
@@ -41,6 +42,14 @@ export function systemIn(
   checkNode: CheckNode = unchecked,
 ): System {
   const { path, text } = file;
+  if (definition.disks?.directories !== undefined && !('compose' in definition.node)) {
+    const hint = 'remove it; the directories of data() already have volumes';
+    throw problemsOf(file, definition.name)(
+      ['disks', 'directories'],
+      'directories needs a Compose file',
+      hint,
+    );
+  }
   const own = withHttpAccess({
     definition,
     file,

@@ -53,8 +53,8 @@ export const WEB_SERVERS: readonly string[] = ['nginx', 'httpd', 'caddy'];
 /** Further tools that run beside clusters. Only `ordeal init` uses them. */
 export const CLUSTER_TOOL: RegExp = new RegExp(
   `^${anyOf(`
-  pmm-(server|client) cloudbeaver dbgate netshoot curl telegraf dozzle autoheal toxiproxy
-  .*[-_]exporter .*-(web)?ui`)}$`,
+  pmm-(server|client) cloudbeaver dbgate netshoot curl telegraf dozzle autoheal toxiproxy aws-cli
+  ${STORES}.*[-_](exporter|(web)?ui|web|backup|monitor)`)}$`,
 );
 
 const withEditions = new WeakMap<RegExp, RegExp>();

@@ -149,6 +149,8 @@ export interface ServerNode {
   readonly processes: readonly ServerProcess[];
   /** Where clients go, by name; the first is asked whether the node is up. */
   readonly ports: Readonly<Record<string, number>>;
+  /** Paths in its container that each get a volume, like those of `data()`. */
+  readonly dataDirectories?: readonly string[];
   /** What the others call it, besides its id; absent: nothing. */
   readonly aliases?: readonly string[];
   /** What it calls itself; absent: its id. */

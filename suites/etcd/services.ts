@@ -40,7 +40,9 @@ export const services: ServiceFacts = {
   },
   group: (members) => ({ automaticFailover: failsOver(members) }),
   login(service, all) {
-    const [ofJob] = all.flatMap(({ script }) => ADD_ROOT.exec(script)?.[1] ?? []);
+    const [ofJob] = all
+      .filter(({ script }) => script.includes('auth enable'))
+      .flatMap(({ script }) => ADD_ROOT.exec(script)?.[1] ?? []);
     const password = service.variable('ETCD_ROOT_PASSWORD') ?? ofJob;
     return password === undefined ? {} : { user: 'root', password };
   },

@@ -39,7 +39,10 @@ function describe(service: ServiceView): ServicePart {
     ? `/bitnami/${image.split('-')[0]}`
     : '/var/lib/mysql';
   return {
-    isClustered: runsGalera(service) || GROUP_REPLICATION.test(settings),
+    isClustered:
+      runsGalera(service) ||
+      GROUP_REPLICATION.test(settings) ||
+      /\b(log.(slave|replica).updates|relay.log)\b/.test(settings),
     ports: [
       option(service, 'port') ??
         service.variable('MYSQL_TCP_PORT', 'MARIADB_PORT_NUMBER', 'MYSQL_PORT_NUMBER'),
@@ -76,7 +79,7 @@ export const services: ServiceFacts = {
   images: /^(mysql|maria|percona|galera|pxc)$/,
   programs: /^((mysqld|mariadbd)([-_]safe)?|garbd)$/,
   tools:
-    /^(mysql(sh|admin|dump|-shell.*)?|mariadb(-admin|-dump)?|sysbench|percona-(toolkit|xtrabackup))$/,
+    /^(mysql(sh|admin|dump|-shell.*)?|mariadb(-admin|-dump)?|sysbench|orchestrator|percona-(toolkit|xtrabackup))$/,
   proxies: /^(proxysql|maxscale|mysql-?router|community-router)$/,
   proxyPorts: [3306, ...Object.values(PROXY_PORTS)],
   otherPorts: [4444, 4567, 4568, 9104, 9200, 33_060, 33_061],

@@ -10,6 +10,10 @@ const ROUTER = /(^|[\s/])mongos\s+-|SHARDING_MODE=mongos/;
 /** A role in a sharded cluster changes the default port. */
 const ROLE_PORTS: Readonly<Record<string, number>> = { shardsvr: 27_018, configsvr: 27_019 };
 
+function isArbiter({ name, env }: ServiceView): boolean {
+  return env['MONGODB_REPLICA_SET_MODE'] === 'arbiter' || /arbiter|(^|[-_])arb\d*$/.test(name);
+}
+
 function describe(service: ServiceView): ServicePart {
   const { settings, publisher } = service;
   const [, role = ''] = /(?:--|clusterRole: *["']?)(shardsvr|configsvr)\b/.exec(settings) ?? [];
@@ -21,7 +25,7 @@ function describe(service: ServiceView): ServicePart {
   const usual = role === 'configsvr' ? '/data/configdb' : '/data/db';
   const directory = service.flag('--dbpath') ?? /\bdbPath: *["']?([^\s"']+)/.exec(settings)?.[1];
   return {
-    kind: service.variable('MONGODB_REPLICA_SET_MODE') === 'arbiter' ? 'witness' : undefined,
+    kind: isArbiter(service) ? 'witness' : undefined,
     cluster: REPLICA_SET.exec(settings)?.[1],
     isClustered: 'MONGODB_REPLICA_SET_MODE' in service.env,
     ports: [port ?? ROLE_PORTS[role]],
@@ -38,16 +42,19 @@ function group(members: Services, all: Services): GroupTraits {
       .flatMap((entry) => entry.split(/[^\w.-]+/));
     return members.filter(({ hosts }) => hosts.some((host) => words.includes(host)));
   };
-  const witnesses = having(/^addArb|arbiterOnly\W+true/);
+  const added = having(/^addArb|arbiterOnly\W+true/);
+  const witnesses = members.filter((each) => added.includes(each) || isArbiter(each));
   const [silent, passive] = [having(/\bvotes\W+0/), having(/\bpriority\W+0(?!\.)/)];
   const voters = members.filter((each) => !silent.includes(each));
   const electable = members.filter((each) => !passive.includes(each) && !witnesses.includes(each));
   const count = (some: Services): number => some.reduce((sum, { replicas }) => sum + replicas, 0);
+  // A new primary serves only if a majority of the voters can still acknowledge a write.
+  const keepsMajority = count(voters) - count(witnesses) - 1 > count(voters) / 2;
   return {
     witnesses,
     voters,
     isMetadata: members.some(({ settings }) => /(--|MODE=|Role: *["']?)configsvr\b/.test(settings)),
-    automaticFailover: count(members) > 1 ? count(voters) > 2 && count(electable) > 1 : undefined,
+    automaticFailover: count(members) > 1 ? keepsMajority && count(electable) > 1 : undefined,
   };
 }
 

@@ -21,9 +21,11 @@ function declaresPatroni({ program, image, env, words }: ServiceView): boolean {
 function runsPatroni(service: ServiceView): boolean {
   return (
     declaresPatroni(service) ||
-    /patroni|spilo/.test(`${service.image} ${service.program}`) ||
+    /patroni|spilo/.test(
+      `${service.image} ${service.program} ${service.isBuilt ? service.name : ''}`,
+    ) ||
     PATRONI_COMMAND.test(service.script) ||
-    /^(PATRONI|SPILO)_\w+=|\bexec .{0,80}\bpatroni\s/m.test(service.settings)
+    /^(PATRONI|SPILO)_\w+=|^restapi:|\bexec .{0,80}\bpatroni\s/m.test(service.settings)
   );
 }
 
@@ -60,7 +62,11 @@ function describePatroni(service: ServiceView): ServicePart {
 function describe(service: ServiceView): ServicePart {
   const { image, program, publisher, script, settings } = service;
   const isBitnami = publisher.startsWith('bitnami');
-  if (/pgbouncer|pgpool|pgcat|odyssey/.test(`${image} ${program} ${service.name}`)) {
+  if (
+    /pgbouncer|pgpool|pgcat|odyssey/.test(
+      `${image} ${program} ${STOCK_IMAGES.includes(image) ? '' : service.name}`,
+    )
+  ) {
     const [, usualPort = isBitnami ? 6432 : undefined] =
       Object.entries(POOLER_PORTS).find(([name]) => image === name) ?? [];
     const port = service.variable('PGBOUNCER_PORT', 'LISTEN_PORT', 'PGPOOL_PORT_NUMBER');
@@ -73,11 +79,8 @@ function describe(service: ServiceView): ServicePart {
     kind: service.variable('REPMGR_NODE_TYPE') === 'witness' ? 'witness' : undefined,
     isClustered: /repmgr|pg_basebackup|pg_autoctl/i.test(`${service.name} ${image} ${settings}`),
     ports: [port ?? service.variable('POSTGRESQL_PORT_NUMBER', 'PGPORT')],
-    dataDirectories: [
-      isBitnami
-        ? '/bitnami/postgresql'
-        : (service.variable('PGDATA') ?? '/var/lib/postgresql/data'),
-    ],
+    // The official image has a volume at its default, which depends on the version.
+    dataDirectories: [isBitnami ? '/bitnami/postgresql' : (service.variable('PGDATA') ?? '')],
   };
 }
 
@@ -88,7 +91,9 @@ function failover(
 ): boolean | undefined {
   const managed = servers.filter(isManaged).reduce((sum, { replicas }) => sum + replicas, 0);
   if (managed > 0) return managed > 1 || undefined;
-  const isPlain = servers.length > 0 && servers.every(({ image }) => STOCK_IMAGES.includes(image));
+  const isPlain =
+    servers.length > 0 &&
+    servers.every(({ image, isBuilt }) => STOCK_IMAGES.includes(image) && !isBuilt);
   return isPlain ? false : undefined;
 }
 
@@ -138,7 +143,7 @@ export const services: ServiceFacts = {
   programs: /^(postgres|patroni(\.py)?|repmgrd|pg_autoctl)$/,
   variables: /^(PATRONI_(NAME|POSTGRESQL_DATA_DIR)|SPILO_\w+|REPMGR_NODE_NAME)$/,
   tools:
-    /^(psql|patronictl|pgbench|pg_dump(all)?|pgbackrest|barman|pghero|pgwatch2?|postgres-backup.*)$/,
+    /^(psql|patronictl|pgbench|pg_dump(all)?|pgbackrest|barman|pgbadger|pghero|pgwatch2?|postgres-backup.*)$/,
   proxies: /^(pgbouncer|pgpool2?|pgcat|odyssey)$/,
   // PostgreSQL's own, and those of Patroni's HAProxy, PgBouncer and Pgpool-II.
   proxyPorts: [5432, 5000, 6432, 9999],

@@ -12,8 +12,10 @@ function startsSentinel({ words }: Pick<ServiceView, 'words'>): boolean {
   return words.some((word) => SENTINEL_COMMAND.test(word));
 }
 
-function isSentinel({ name, image, script, ports }: ServiceView): boolean {
-  const isNamed = /sentinel/.test(name) && !/(master|primary|replica|slave)[-_]?\d*$/.test(name);
+function isSentinel({ name, image, script, settings, ports }: ServiceView): boolean {
+  const isConfigured = !STOCK_IMAGES.includes(image) || /sentinel/i.test(settings);
+  const isNamed =
+    isConfigured && /sentinel/.test(name) && !/(master|primary|replica|slave)[-_]?\d*$/.test(name);
   const starts = /(redis|valkey)-sentinel +["']?[\w.-]*[/.$]|--sentinel/.test(script);
   return isNamed || starts || image.includes('sentinel') || ports.includes(SENTINEL_PORT);
 }
@@ -47,10 +49,18 @@ function describe(service: ServiceView): ServicePart {
     const part = { kind: 'sentinel', variant: 'sentinel', isClustered: 'always' } as const;
     return { ...part, ports: ports('SENTINEL_'), usualPort: SENTINEL_PORT };
   }
+  // Bitnami's creator exits unless it is one of the nodes.
+  const nodes =
+    variable(service, 'CLUSTER_CREATOR') === 'yes' ? variable(service, 'NODES') : undefined;
+  if (
+    nodes?.split(/[\s,;:]+/).every((node) => !service.hosts.includes(node) && !node.includes('.'))
+  )
+    return { kind: 'tool' };
   const isBitnami = service.publisher.startsWith('bitnami');
   const usual = isBitnami ? `/bitnami/${service.image.split('-')[0]}/data` : '/data';
   return {
     isClustered: isSharded(service) || service.name.includes('redis-cluster'),
+    isSharded: isSharded(service),
     ports: ports(''),
     dataDirectories: [directive(service, 'dir') ?? usual],
   };

@@ -5,4 +5,5 @@ import './house/layers.ts';
 import './house/quorums.ts';
 import './house/reads.ts';
 import './house/reason-codes.ts';
+import './house/server-names.ts';
 import './house/tidy.ts';

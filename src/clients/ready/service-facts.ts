@@ -80,6 +80,8 @@ export interface ServicePart {
    * `always` is for servers of which a project rarely has several independent ones.
    */
   readonly isClustered?: boolean | 'always' | undefined;
+  /** Whether all such services are one group, which a run splits into its shards. */
+  readonly isSharded?: boolean | undefined;
   /** The clients' ports that its settings state, the main one first. Invalid values are skipped. */
   readonly ports?: readonly (number | string | undefined)[] | undefined;
   /** Its port if the settings state none; null if it serves no client. Default: the server's. */

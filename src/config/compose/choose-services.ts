@@ -29,14 +29,17 @@ export function draftServices(project: ComposeProject): ServiceChoice {
     isTool: isAnyTool,
   });
   if (choice.hasApplication || choice.client !== null) return choice;
-  const named = choice.clientServices.length > 0 ? choice.clientServices : choice.nodes;
-  const services = named.flatMap((name) => project.services.get(name) ?? []);
-  const server = services
-    .map((each) => identify(each))
-    .find((each) => each?.kind === 'data')?.server;
+  const nodes = choice.nodes.flatMap((name) => project.services.get(name) ?? []);
+  const chosen = nodes.filter(({ name }) => choice.clientServices.includes(name));
+  const [first] = chosen.length > 0 ? chosen : nodes.filter(isAnyStore);
+  const server = first && identify(first)?.server;
   if (server?.client === undefined) return choice;
-  const clientServices = services.flatMap((each) => (runsServer(server, each) ? each.name : []));
-  return { ...choice, clientServices, client: server.name };
+  const own = nodes.filter((each) => identify(each)?.server === server);
+  const gateways = own.filter(
+    (each) => identify(each)?.kind === 'proxy' && identify(each)?.usualPort,
+  );
+  const served = gateways.length > 0 ? gateways : own.filter((each) => runsServer(server, each));
+  return { ...choice, clientServices: served.map(({ name }) => name), client: server.name };
 }
 
 interface Recognition {

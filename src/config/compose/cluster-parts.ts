@@ -11,7 +11,8 @@ import type { ComposeService } from './types.ts';
 
 const GATEWAY_PROGRAM = /^(haproxy|keepalived)($|[-_\d])/;
 const GATEWAY_NAME = /(^|[-_.])(router|lb|(load-?)?balancer)($|[-_.\d])|^gateway[-_]?\d*$/;
-const TOOL_NAME = /(^|[-_.])(exporter|(web)?ui|dashboard|shell|cli)[-_]?\d*$/;
+const TOOL_NAME =
+  /(^|[-_.])(exporter|(web)?ui|dashboard|shell|cli|pgadmin|grafana|prometheus)[-_]?\d*$/;
 const WITNESS_NAME = /arbiter|arbitrator|witness/;
 /** A container that only waits for `docker exec`. */
 const IDLE = /^(\S*sh -c )?(sleep \w+|tail -[fF] \S+|(\/bin\/)?(ba)?sh)$/;

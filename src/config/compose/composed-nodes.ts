@@ -1,6 +1,7 @@
 // A Compose file as the nodes of a system: which of its services are nodes, what each of them runs,
 // and what runs beside them.
 
+import { posix } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { assert, InputError, UsageError } from '../../base/errors.ts';
 import { hintFor } from '../../base/suggest.ts';
@@ -21,6 +22,7 @@ import { CLUSTER, type ReadDefinition } from '../groups/declared.ts';
 import type { OwnNodes } from '../own.ts';
 import { type FoundFile, placeOfField } from '../place-in.ts';
 import { checkSpares, checkVersion } from './changing-services.ts';
+import { unmounted } from './data-directories.ts';
 import { isOptional } from './dependencies.ts';
 import { type Lifetime, lifetimeOf, longRunning } from './jobs.ts';
 import { hasStockImage, imageNameOf, stockServer } from './known-images.ts';
@@ -59,6 +61,14 @@ export function composedNodes(
   const nodeServices = [...chosen, ...spares.map(serviceNamed)];
   checkSpares(project, spares);
   for (const [name, other] of upgrades) checkVersion(name, [project, other], nodeServices, problem);
+  const directories = new Map(
+    Object.entries(definition.disks?.directories ?? {}).map(([name, paths]) => {
+      const wrong = paths.find((path) => !posix.isAbsolute(path) || posix.resolve(path) === '/');
+      if (wrong === undefined) return [name, unmounted(serviceNamed(name), paths)];
+      const text = `expected the absolute path of a data directory, got "${wrong}"`;
+      throw problem(['disks', 'directories', name], text, 'write it as /var/lib/data');
+    }),
+  );
   const served = clientServices ?? nodeServices.map(({ name }) => name);
   const members = instancesIn(project, peers, spares, (service, id) =>
     portsOf(service, id, definition, served.includes(service.name)),
@@ -80,7 +90,12 @@ export function composedNodes(
   const nodeIn = (id: NodeId, version = ''): ServerNode => {
     const { at, node } = memberOf(id);
     const upgraded = upgrades.get(version)?.services.get(at.key);
-    return upgraded === undefined ? node : { ...node, processes: [upgraded.process] };
+    const dataDirectories = directories.get(at.key);
+    return {
+      ...node,
+      ...(upgraded && { processes: [upgraded.process] }),
+      ...(dataDirectories && { dataDirectories }),
+    };
   };
   return {
     implementation: {
@@ -95,8 +110,11 @@ export function composedNodes(
       ...jobsIn(project, nodeServices),
       ...healthIn(project, nodeServices),
       stockServers: nodeServices.filter(hasStockImage).flatMap(instancesOf),
-      withoutVolumes: [...members].flatMap(([id, { node }]) =>
-        node.processes[0]?.container?.mounts.some(({ isReadOnly }) => !isReadOnly) ? [] : id,
+      withoutVolumes: [...members].flatMap(([id, { at, node }]) =>
+        directories.has(at.key) ||
+        node.processes[0]?.container?.mounts.some(({ isReadOnly }) => !isReadOnly)
+          ? []
+          : id,
       ),
       restartPolicies: restartPoliciesIn(project, nodeServices, definition.restartPolicy),
       ...(subnets === undefined ? {} : { subnets }),

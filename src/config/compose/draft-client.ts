@@ -50,19 +50,23 @@ export function draftLeadership({ groups: [main], client }: FoundCluster): Draft
   return [{ comment, values: { automaticFailover } }];
 }
 
-/** A system's `topology` and `automaticFailover` describe its main group, so the two must agree. */
-export function withoutOverridden(
+/** Moves the `topology` and `automaticFailover` of the fields into the main group, which they describe. */
+export function withGroupSettings(
   groups: ReadonlyMap<string, GroupDraft>,
   fields: DraftFields,
-): ReadonlyMap<string, GroupDraft> {
+): { readonly groups: ReadonlyMap<string, GroupDraft>; readonly fields: DraftFields } {
   const [main, ...others] = groups;
-  if (main === undefined) return groups;
-  const [name, { topology, automaticFailover, ...group }] = main;
-  const isOpen = (key: string): boolean => fields.every(({ values }) => !(key in values));
-  const kept = {
-    ...group,
-    ...(topology !== undefined && isOpen('topology') && { topology }),
-    ...(automaticFailover !== undefined && isOpen('automaticFailover') && { automaticFailover }),
+  if (main === undefined) return { groups, fields };
+  const isOfGroup = ([key]: readonly [string, unknown]): boolean =>
+    key === 'topology' || key === 'automaticFailover';
+  const moved = fields.flatMap(({ values }) => Object.entries(values).filter(isOfGroup));
+  return {
+    groups: new Map([[main[0], { ...main[1], ...Object.fromEntries(moved) }], ...others]),
+    fields: fields.flatMap(({ comment, values }) => {
+      const kept = Object.entries(values).filter((entry) => !isOfGroup(entry));
+      return kept.length === 0 && Object.keys(values).length > 0
+        ? []
+        : { comment, values: Object.fromEntries(kept) };
+    }),
   };
-  return new Map([[name, kept], ...others]);
 }

@@ -15,7 +15,7 @@ export function explainChoice(
   const all = [...services.values()];
   const choiceFor = (service: ComposeService): string => {
     if (!nodes.includes(service.name))
-      return `no faults or requests: ${whyNotDrafted(service, all)}`;
+      return `no faults or requests: ${whyNotDrafted(service, all) ?? 'it has no port, and looks like a client'}`;
     const part = partOf(service.name, groups);
     if (clientServices.includes(service.name) && groups.size > 0 && isGateway(service))
       return 'faults and requests: it is a gateway';

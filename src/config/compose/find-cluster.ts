@@ -5,6 +5,7 @@ import type { ServiceChoice } from './choose-services.ts';
 import { isGateway, isWitness, mayBeMember, productOf } from './cluster-parts.ts';
 import { dependsOnAny, type FoundGroup, findGroups, haveSameImage } from './find-groups.ts';
 import { identify } from './identify.ts';
+import { READ_ONLY } from './proxy-listeners.ts';
 import { isRouter, proxyPort, serverPorts } from './server-ports.ts';
 import { viewOf } from './service-view.ts';
 import type { ComposeProject, ComposeService } from './types.ts';
@@ -19,6 +20,8 @@ export interface FoundCluster {
   readonly client: string | null;
   /** That client's port, if the gateway lists another one first, such as a statistics page. */
   readonly port?: number | undefined;
+  /** Custom programs without ports beside a bundled client. They may exit, so they are not nodes. */
+  readonly loadGenerators?: readonly string[];
   /** Whether the requests go to an application that uses the cluster. */
   readonly hasApplication: boolean;
 }
@@ -35,8 +38,9 @@ export function findCluster(
   const members = groups.flatMap(withElectors);
   const outside = nodes.filter((each) => !members.includes(each));
   const applications = outside.filter((each) => mayBeMember(each) && productOf(each) === null);
-  // Beside a custom store, a program without ports is more likely a load generator than a worker.
-  if (applications.some((each) => main.product !== null || hasPort(each))) {
+  const server = main.server?.client && main.server;
+  // Without a port, a program takes no requests, and is more likely a load generator than a worker.
+  if (applications.some((each) => (main.product !== null && !server) || hasPort(each))) {
     const chosen = applications.filter(({ name }) => choice.clientServices.includes(name));
     const entries = chosen.length > 0 ? chosen : firstWithCopies(applications);
     return { groups, clientServices: namesOf(entries), client: null, hasApplication: true };
@@ -49,7 +53,6 @@ export function findCluster(
     dependsOnAny(each, main.members);
   if (outside.some((each) => isUser(each) && choice.clientServices.includes(each.name)))
     return null;
-  const server = main.server?.client && main.server;
   const isReachable = (each: ComposeService): boolean =>
     (server ? serverPorts(server, each) : each.ports).length > 0;
   const gateways = firstWithCopies(
@@ -68,6 +71,7 @@ export function findCluster(
     clientServices: namesOf(served),
     client: server && served.length > 0 ? server.name : null,
     port: port === gateways[0]?.ports[0] ? undefined : port,
+    loadGenerators: server ? namesOf(applications) : [],
     hasApplication: false,
   };
 }
@@ -92,6 +96,7 @@ function leadsTo(gateway: ComposeService, members: Services, nodes: Services): b
 
 /** Some drivers need the members themselves. */
 function suits(gateway: ComposeService, server: ServerFacts | undefined): boolean {
+  if (server !== undefined && READ_ONLY.test(gateway.name)) return false;
   if (server === undefined || proxyPort(server, gateway) !== undefined) return true;
   return identify(gateway)?.server === server && isRouter(identify(gateway));
 }

@@ -86,22 +86,24 @@ function storeGroups(
     if (productOf(a) !== productOf(b) || labelFor(a) !== labelFor(b)) return false;
     return !needsEvidence || labelFor(a) !== undefined || showsReplication(a, b, stores);
   };
-  const groups = connected(stores, areReplicas).flatMap((members): FoundGroup[] => {
-    const [first] = members;
-    if (first === undefined) return [];
-    const isScaledOnly = members.length === 1 && first.replicas > 1 && !areReplicas(first, first);
-    const server = identify(first)?.server;
-    const traits = server?.services?.group?.(members.map(viewOf), all.map(viewOf));
-    return [
-      {
-        server,
-        traits,
-        product: productOf(first),
-        label: labelFor(first),
-        members: isScaledOnly ? [] : members,
-      },
-    ];
-  });
+  const groups = connected(stores, areReplicas)
+    .flatMap(splitSites)
+    .flatMap((members): FoundGroup[] => {
+      const [first] = members;
+      if (first === undefined) return [];
+      const isScaledOnly = members.length === 1 && first.replicas > 1 && !areReplicas(first, first);
+      const server = identify(first)?.server;
+      const traits = server?.services?.group?.(members.map(viewOf), all.map(viewOf));
+      return [
+        {
+          server,
+          traits,
+          product: productOf(first),
+          label: labelFor(first),
+          members: isScaledOnly ? [] : members,
+        },
+      ];
+    });
   return groups.map((group) => ({
     ...group,
     elector: groups.find(
@@ -109,6 +111,18 @@ function storeGroups(
         product !== group.product && group.traits?.electedBy?.includes(product ?? ''),
     ),
   }));
+}
+
+/** Separates clusters such as east1 to east3 and west1 to west3, which refer only to their own members. */
+function splitSites(members: Services): readonly Services[] {
+  const sites = connected(members, (a, b) => stemOf(a) === stemOf(b));
+  // Three members are the fewest that tolerate a fault.
+  if (sites.length < 2 || sites.some((site) => site.length < 3)) return [members];
+  if (members.some((each) => identify(each)?.cluster !== undefined || identify(each)?.isSharded))
+    return [members];
+  const linked = connected(members, (a, b) => dependsOnAny(a, [b]) || namesPeer(a, [b]));
+  const isSite = (some: Services): boolean => new Set(some.map(stemOf)).size === 1;
+  return linked.length === sites.length && linked.every(isSite) ? sites : [members];
 }
 
 function showsReplication(a: ComposeService, b: ComposeService, stores: Services): boolean {

@@ -9,7 +9,7 @@ import type {
   ServiceView,
 } from '../../clients/ready/service-facts.ts';
 import { isImageOf, isToolImage, PROXY_IMAGE, WEB_PORTS } from '../../registry/images.ts';
-import { servers } from '../../registry/servers.ts';
+import { portName, servers } from '../../registry/servers.ts';
 import { perService, viewOf, writtenView } from './service-view.ts';
 import type { ComposeService } from './types.ts';
 
@@ -67,7 +67,7 @@ function identifyAmong(
       [each, each.replace(/[-_\d].*/, '')].some((word) => proxies?.test(word)),
     );
   const isDashboard = ({ tools, images }: ServiceFacts): boolean =>
-    tools?.test(image) === true && !isImageOf(images, image);
+    [image, name].some((each) => tools?.test(each) && !isImageOf(images, each));
   // `shop-postgres` is a store, but `spring-mongo` on port 8080 only uses one.
   const isDerived = ({ images }: ServiceFacts, server: ServerFacts): boolean => {
     const parts = image.split(/[-_]/);
@@ -83,11 +83,28 @@ function identifyAmong(
     (facts) => facts.programs?.test(program),
     (facts) => isProxy(facts) || isDashboard(facts),
     (facts) => facts.defaults?.runs?.(written),
+    (facts) => isBuilt && isImageOf(facts.images, name),
     (facts) => isImageOf(facts.images, image) && starts(facts.programs),
     (facts) => facts.programs?.test(programs.findLast(Boolean) ?? ''),
     (facts) => isImageOf(facts.images, image),
     isDerived,
-    (facts) => isBuilt && isImageOf(facts.images, name),
+    // An unknown image needs two hints, of which one is the port or the image's name.
+    ({ images }, server) => {
+      const hints = (text: string): boolean =>
+        text
+          .toLowerCase()
+          .split(/[-_.]/)
+          .some((part) => isImageOf(images, part));
+      const [port = 0] = Object.values(server.ports);
+      if (ports.length === 0)
+        return hints(image) && hints(name.replace(/-.*/, '')) && /\d$/.test(name);
+      const hasOwnPort = ports.includes(port) && portName(port) !== `port-${port}`;
+      return (
+        hasOwnPort &&
+        !/proxy|pool|balanc|\blb\b/.test(`${name} ${image}`) &&
+        [name, ...Object.keys(env)].some(hints)
+      );
+    },
     // An application may share an environment file with its servers.
     (facts) =>
       service.at.field('env_file') === null &&

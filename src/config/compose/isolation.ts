@@ -4,8 +4,10 @@
 import { isIP } from 'node:net';
 import type { ComposeValue } from './compose-value.ts';
 import { definedValues, readPairs } from './environment.ts';
+import { identify } from './identify.ts';
 import { longForm } from './merge.ts';
-import type { ComposeContext } from './types.ts';
+import { viewOf } from './service-view.ts';
+import type { ComposeContext, ComposeService } from './types.ts';
 
 export const HOST_NETWORK = "it uses the host's network, where its links cannot be cut";
 export const ENGINE_SOCKET =
@@ -51,8 +53,6 @@ function sharesNamespace(what: string): Check {
 }
 
 const CHECKS: Readonly<Record<string, Check>> = {
-  privileged: (at) =>
-    at.flag() ? 'it is privileged, so it could undo faults and change the host' : null,
   network_mode(at) {
     if (['', 'bridge', 'default'].includes(at.text())) return null;
     if (at.text() === 'host') return HOST_NETWORK;
@@ -79,6 +79,21 @@ export function checkIsolation(service: ComposeValue, { findings }: ComposeConte
     const reason = findings.attempt(() => check(at)) ?? null;
     if (reason !== null) findings.refuse(service.key, at.atKey, reason);
   }
+}
+
+/** No service is ever privileged. A known server needs no privileges, unless systemd starts it. */
+export function checkPrivileged(service: ComposeService, { findings }: ComposeContext): void {
+  const at = service.at.field('privileged');
+  if (at === null || !findings.attempt(() => at.flag())) return;
+  const server = findings.attempt(() => identify(service))?.server;
+  if (server !== undefined && !/^(init|systemd)$/.test(viewOf(service).program))
+    findings.note(at.atKey, 'privileged is ignored: a known server runs without privileges');
+  else
+    findings.refuse(
+      service.name,
+      at.atKey,
+      'it is privileged, so it could undo faults and change the host',
+    );
 }
 
 export function readCapabilities(

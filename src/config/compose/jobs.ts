@@ -68,7 +68,7 @@ function isServer(service: ComposeService): boolean {
   return ports.length > 0 && (listsPorts(service) || wordsOf(service).length === 0);
 }
 
-function listsPorts({ at }: ComposeService): boolean {
+export function listsPorts({ at }: ComposeService): boolean {
   return (at.field('ports') ?? at.field('expose')) !== null;
 }
 

@@ -4,7 +4,7 @@ import type { ServerFacts } from '../../clients/ready/server-facts.ts';
 import type { ServiceLogin, ServiceView } from '../../clients/ready/service-facts.ts';
 import { serverNamed } from '../../registry/servers.ts';
 import { identify } from './identify.ts';
-import { databaseOf, declaredServer, defaultsOf } from './known-images.ts';
+import { databaseOf, declaredServer, defaultsOf, writtenKind } from './known-images.ts';
 import { viewOf, writtenView } from './service-view.ts';
 import type { ComposeService } from './types.ts';
 
@@ -45,9 +45,10 @@ export function inferLogin(
   const data = ofKind('data');
   const { status } = defaultsOf(server);
   // With the defaults, one service decides, even if it has no password.
+  const ordered = [...data, ...services.filter((each) => data.length === 0 && !writtenKind(each))];
   const decisive =
-    data.find((each) => declaredServer(each) === server) ??
-    data.find((each) => databaseOf(each) === server.name);
+    ordered.find((each) => declaredServer(each) === server) ??
+    ordered.find((each) => databaseOf(each) === server.name);
   const candidates = decisive ? [decisive] : [...data, ...(status ? [] : ofKind('proxy'))];
   const logins = candidates.map((each) =>
     loginOf(server, viewOf(each), services.map(viewOf), user),

@@ -9,6 +9,7 @@ import { withGuessedPorts } from './exposed-ports.ts';
 import { checkKeys } from './fields.ts';
 import { Findings } from './findings.ts';
 import { withImplicitNames } from './implicit-names.ts';
+import { checkPrivileged } from './isolation.ts';
 import { withClosedJobInput } from './job-input.ts';
 import { withSharedCopies } from './mounts.ts';
 import { withNetworkSettings } from './network-settings.ts';
@@ -89,7 +90,9 @@ function projectOf(
   });
   const read = findings.each(enabled, (at) => [readService(at, context)]);
   checkDependencies(read, [...enabled.map(({ key }) => key), ...without], context);
-  const started = withBuiltImages(read).filter(({ replicas }) => replicas > 0);
+  const built = withBuiltImages(read);
+  for (const service of built) checkPrivileged(service, context);
+  const started = built.filter(({ replicas }) => replicas > 0);
   if (started.length === 0 && read.length === enabled.length) {
     throw tree.problem(
       'no service of the file would be started',

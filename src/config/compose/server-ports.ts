@@ -2,18 +2,17 @@
 
 import type { ServerFacts } from '../../clients/ready/server-facts.ts';
 import { type Identity, identify, isServerNode } from './identify.ts';
+import { listsPorts } from './jobs.ts';
 import { defaultsOf } from './known-images.ts';
+import { listenersIn } from './proxy-listeners.ts';
 import { viewOf } from './service-view.ts';
 import type { ComposeService } from './types.ts';
-
-/** The syntax of HAProxy and nginx. */
-const LISTENER = /^[ \t]*(?:bind|listen)[ \t]+(?:\S*:)?(\d+)\b/gm;
 
 /** The driver uses the server's usual port if the result has it, and otherwise the first. */
 export function serverPorts(server: ServerFacts, service: ComposeService): readonly number[] {
   const identity = identify(service, server);
   if (identity?.server === server && (isServerNode(identity) || isRouter(identity)))
-    return withOwnPorts(identity, service.ports);
+    return withOwnPorts(identity, service);
   const port = proxyPort(server, service);
   return port === undefined ? service.ports : [...new Set([...service.ports, port])];
 }
@@ -29,8 +28,9 @@ export function isRouter(identity: Identity | null): boolean {
 
 function withOwnPorts(
   { server, ports: stated, usualPort }: Identity,
-  listed: readonly number[],
+  service: ComposeService,
 ): readonly number[] {
+  const listed = service.ports;
   const [main] = Object.values(server.ports);
   if (usualPort === null || main === undefined) return listed;
   const { otherPorts = [], proxyPorts = [] } = server.services ?? {};
@@ -46,7 +46,7 @@ function withOwnPorts(
   }
   // Existing configs rely on the listed ports: one may belong to a pooler in the same container, or
   // come from a setting that was not found.
-  if (isOwn(main) && listed.includes(main)) return listed;
+  if (listed.includes(main) && (listed.some(isOwn) || listsPorts(service))) return listed;
   const first = possible.find(
     (port) => isOwn(port) || (port !== main && (stated.length === 0 || proxyPorts.includes(port))),
   );
@@ -60,7 +60,16 @@ export function proxyPort(server: ServerFacts, service: ComposeService): number 
   if (proxyPorts === undefined) return undefined;
   const identity = identify(service, server);
   const own = identity?.server === server && identity.kind === 'proxy' ? identity : undefined;
-  const bound = [...viewOf(service).settings.matchAll(LISTENER)].map(([, port]) => Number(port));
-  const usual = [...service.ports, ...bound].find((port) => proxyPorts.includes(port));
+  const listeners = listenersIn(Object.values(viewOf(service).files).join('\n'));
+  const [main = 0] = Object.values(server.ports);
+  const writable = [...service.ports, ...listeners.map(({ port }) => port)].filter(
+    (port) => !listeners.some((each) => each.port === port && each.isReadOnly),
+  );
+  const leadsToServer = (port: number): boolean =>
+    listeners.some((each) => each.port === port && each.targets.includes(main));
+  const usual =
+    writable.find(leadsToServer) ??
+    writable.find((port) => proxyPorts.includes(port)) ??
+    listeners.find(({ isPrimary }) => isPrimary)?.port;
   return own?.ports[0] ?? usual ?? own?.usualPort ?? undefined;
 }

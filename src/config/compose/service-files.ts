@@ -18,6 +18,8 @@ const SETTINGS_FILE =
   /\.(conf(ig)?|cnf|cfg|ini|ya?ml|toml|hcl|properties|json|js|sql|(ba)?sh|te?mpl(ate)?)$|\/[\w-]+$/;
 /** An image reads the files in such a directory, although no command names them. */
 const IMPLICIT_DIRECTORY = /(^|\/)(etc|conf(ig)?)(\/|$)|\.d$/;
+/** An operator often runs these by hand, to form the cluster. */
+const SETUP_SCRIPT = /\/(scripts?|init|setup)\/[^/]+\.(js|sql)$/;
 
 interface ServiceFile {
   readonly target: string;
@@ -81,7 +83,7 @@ export function filesOf(
     const { directory, target } = file;
     const isImplicit =
       directory === null || (IMPLICIT_DIRECTORY.test(directory) && !chosenFrom.has(directory));
-    if (isImplicit && posix.extname(target) !== '') add(file);
+    if ((isImplicit || SETUP_SCRIPT.test(target)) && posix.extname(target) !== '') add(file);
   }
   return Object.fromEntries([...found].map(([{ target }, text]) => [target, text]));
 }

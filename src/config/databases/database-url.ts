@@ -26,6 +26,7 @@ const DRIVERS: ReadonlyMap<string, string> = new Map(
     valkeys: 'redis',
   }),
 );
+const TLS_SCHEMES = ['rediss', 'valkeys'];
 
 /** `URL` cannot parse several hosts. */
 const PARTS =
@@ -94,7 +95,7 @@ export function parseDatabaseUrl(text: string): DatabaseUrl {
     driver,
     hosts: addresses,
     login: { ...Object.fromEntries(written), ...fieldsIn(parameters, LOGIN_FIELDS) },
-    tls: tlsIn(parameters, scheme === 'rediss' || scheme === 'valkeys'),
+    tls: tlsIn(parameters, TLS_SCHEMES.includes(scheme)),
   };
 }
 

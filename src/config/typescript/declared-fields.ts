@@ -1,6 +1,8 @@
 // The fields of a TypeScript definition that are written as in `ordeal.yaml`. This module is small,
 // so that a simulated run can tell whether it must load their readers.
 
+import type { ReadyClientMaker } from '../../clients/ready/ready-client.ts';
+
 type Fields = Readonly<Record<string, unknown>>;
 
 /** They have the same name and the same schema in both forms. */
@@ -21,7 +23,10 @@ export function declaredFields(system: unknown): Fields {
 
 export function needsReading(system: unknown): boolean {
   const { node, versions, client, workloads } = Object(system) as Fields;
+  const { facts } = Object(client) as Partial<ReadyClientMaker>;
   return (
+    // See `inferringServer`.
+    (facts !== undefined && facts.services?.defaults?.status === undefined) ||
     Object.keys(declaredFields(system)).length > 0 ||
     (client !== undefined && workloads === undefined) ||
     isComposeContent(Object(node).compose) ||

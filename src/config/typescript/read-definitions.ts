@@ -94,6 +94,8 @@ function readDefinition(
     ...(rules === null ? without(read, ['application', 'usualNemeses', ...replaced]) : read),
     ...without(written, Object.keys(declaredFields(written))),
     ...('compose' in node && { node: { ...node, ...(read.node as ComposeDefinition) } }),
+    // The reader may have added the login of the Compose file.
+    ...(client && rules === null && { client: read.client }),
     ...(hasBoth && { status: whenReady(read, written) }),
     ...(groups && { status: read.status }),
     versions: readVersions(at, file, folder)?.map((each, index) => ({

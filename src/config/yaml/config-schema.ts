@@ -210,7 +210,7 @@ const group: JsonObject = {
     electedBy: text("the group or node that elects the leader; default: the group's own voters"),
     status: {
       description: "default: the system's status, or the bundled status of the group's server",
-      oneOf: [text('etcd, postgresql, redis, or none for a port check'), status],
+      oneOf: [text('the name of a bundled client, or none for a port check'), status],
     },
     topology: recoverySchemas['topology'] as JsonObject,
     leaderRole: recoverySchemas['leaderRole'] as JsonObject,

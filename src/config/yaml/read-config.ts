@@ -51,9 +51,11 @@ import { readNode, readProgram } from './read-node.ts';
 import {
   type ClientServices,
   failoverOfClient,
+  inferringServer,
   readReadyClient,
   readyClientName,
   statusOfClient,
+  withInferredLogin,
 } from './read-ready-client.ts';
 
 const COMPOSE_FIELDS = ['compose', 'without', 'nodes', 'peers'];
@@ -415,7 +417,7 @@ function statusFields(
 
 /** The services of a ready-made client's database. An application beside them is not a node. */
 function nodesFor(client: unknown, { services }: ComposeProject): readonly string[] | undefined {
-  const server = serverNamed(readyClientName(client));
+  const server = serverNamed(readyClientName(client)) ?? inferringServer(client);
   const found = server === undefined ? [] : defaultNodes(server, [...services.values()]);
   return found.length === 0 ? undefined : found.map(({ name }) => name);
 }
@@ -426,7 +428,7 @@ function clientOf(
   folder: string,
 ): ClientMaker | null {
   const { client } = system.value as YamlSystem;
-  if (typeof client === 'function') return client as ClientMaker;
+  if (typeof client === 'function') return withInferredLogin(client as ClientMaker, services);
   const at = system.field('client');
   if (client === undefined || at === null) return null;
   if (typeof client === 'string' || 'name' in client) return readReadyClient(at, services, folder);

@@ -9,6 +9,7 @@ import {
   readyClients,
   readyClientWith,
 } from '../../clients/ready/ready-client.ts';
+import type { ServerFacts } from '../../clients/ready/server-facts.ts';
 import { checkSettings } from '../../clients/ready/settings.ts';
 import { fillKnown } from '../../clients/template.ts';
 import type { TlsSetting } from '../../clients/tls/settings.ts';
@@ -75,6 +76,28 @@ function readSetting(at: LocatedValue, variables: ConfigVariables): Json {
     );
   variables.use(at.text(), at.place);
   return fillKnown(at.text(), variables.scope);
+}
+
+/**
+ * The server of a client from `readyClient`, if the Compose file supplies its nodes and its login.
+ * Existing TypeScript configs use the servers that have a default status without that inference.
+ */
+export function inferringServer(client: unknown): ServerFacts | undefined {
+  const server = typeof client === 'function' ? factsOfClient(client) : undefined;
+  return defaultsOf(server).status === undefined ? server : undefined;
+}
+
+export function withInferredLogin(
+  client: ClientMaker,
+  services: readonly ComposeService[],
+): ClientMaker {
+  const server = inferringServer(client);
+  if (server === undefined || services.length === 0) return client;
+  return (
+    (client as Partial<ReadyClientMaker>).withLogin?.(
+      (user) => inferLogin(server, services, user).settings,
+    ) ?? client
+  );
 }
 
 /** Both are empty for a system without a Compose file. */

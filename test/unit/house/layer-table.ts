@@ -434,6 +434,7 @@ export const layers: readonly Layer[] = [
       'src/faults/plan/changes.ts',
       'src/faults/plan/rules.ts',
       'src/faults/plan/schema.ts',
+      'src/registry/images.ts',
       'src/registry/named.ts',
       'src/registry/registry.ts',
       'src/registry/servers.ts',

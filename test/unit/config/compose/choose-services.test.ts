@@ -89,6 +89,7 @@ it.each([
     { shard: { image: 'mongo' }, router: { image: 'mongo', command: 'mongos --configdb c' } },
     ['shard', 'router'],
     ['router'],
+    'mongodb',
   ],
   [
     'a database and its admin page',
@@ -100,7 +101,7 @@ it.each([
 ])('init: %s', async (_, services, nodes, clientServices, client = undefined) => {
   const { text } = await draftConfig(project(services), null);
   const { stack } = parse(text).systems;
-  expect([stack.nodes, stack.clientServices, stack.client]).toEqual([
+  expect([stack.nodes, stack.clientServices, stack.client?.name]).toEqual([
     nodes,
     clientServices,
     client,

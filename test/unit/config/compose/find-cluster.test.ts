@@ -60,10 +60,14 @@ it.each([
   ['a custom store with a coordinator', { etcd, ...withVolumes }, undefined],
 ])('a cluster: %s', async (_, services, client, served = NAMES) => {
   const { system, ...written } = await draft(services);
-  expect([written.clientServices, written.client]).toEqual([served, client]);
+  const settings = typeof client === 'string' ? { name: client } : client;
+  expect([written.clientServices, written.client?.port]).toEqual([served, settings?.port]);
+  expect(written.client).toEqual(
+    settings && expect.objectContaining({ ...settings, maintenance: true }),
+  );
   expect(written.nodes).toEqual(Object.keys(services));
   expect([system.recovery.isApplication, system.usualNemeses]).toEqual([false, undefined]);
-  expect(system.workloads).toContain('register');
+  expect(system.workloads).toContain(client ? 'set' : 'register');
 });
 
 it.each([
@@ -148,9 +152,14 @@ it.each([
       front: { image: 'mongo', command: 'mongos --configdb cfg/e1' },
     },
     {
-      rs1: { nodes: ['n1', 'n2', 'arbiter'], witnesses: ['arbiter'] },
-      rs2: { nodes: ['second'] },
-      cfg: { nodes: OTHERS },
+      rs1: {
+        nodes: ['n1', 'n2', 'arbiter'],
+        witnesses: ['arbiter'],
+        status: 'mongodb',
+        automaticFailover: false,
+      },
+      rs2: { nodes: ['second'], ...elected('mongodb') },
+      cfg: { nodes: OTHERS, ...elected('mongodb') },
     },
     ['front'],
   ],
@@ -160,7 +169,7 @@ it.each([
       ...three({ image: 'mariadb', command: '--wsrep-on' }),
       sql: { image: 'proxysql', expose: [6033] },
     },
-    { mysql: { nodes: NAMES, topology: 'leaderless' } },
+    { mysql: { nodes: NAMES, topology: 'leaderless', automaticFailover: true } },
     ['sql'],
   ],
   [
