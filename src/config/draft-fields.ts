@@ -2,7 +2,9 @@
 
 import { Document, isScalar, visit } from 'yaml';
 import type { Json } from '../base/json.ts';
-import type { DraftFields } from './compose/draft-client.ts';
+import type { ServerDraft } from '../clients/ready/server-facts.ts';
+
+export type DraftFields = NonNullable<ServerDraft['fields']>;
 
 /** With the indentation of a system's fields, a comment has at most 120 columns. */
 const COMMENT_LINE = /\S.{0,113}(?=\s|$)|\S+/g;

@@ -9,6 +9,7 @@ import {
   CLUSTER,
   type DeclaredCluster,
   type DeclaredGroup,
+  HAS_CLIENT_STATUS,
   MEMBER_STATUS,
   type ReadDefinition,
 } from './groups/declared.ts';
@@ -27,6 +28,7 @@ export function guardSystem(definition: ReadDefinition, guard: Guard): ReadDefin
     ...('speaks' in node && { node: guardSpeaker(node, guard) }),
     ...(ready && { ready: guardReady(ready, guard.at('ready')) }),
     ...(status && { status: guardStatus(status, guard.at('status')) }),
+    [HAS_CLIENT_STATUS]: status === Object(definition.client).status,
     ...(memberStatus && { [MEMBER_STATUS]: guardStatus(memberStatus, guard.at('status')) }),
     ...(cluster && { [CLUSTER]: guardGroups(cluster, guard) }),
     ...(clock && { clock: guardClock(clock, guard.at('clock')) }),

@@ -14,7 +14,9 @@ function portsOf(service: ServiceView): readonly (string | undefined)[] {
   const plain =
     service.variable('RABBITMQ_NODE_PORT', 'RABBITMQ_NODE_PORT_NUMBER') ?? listener('tcp');
   const hasManagement =
-    service.tag.includes('management') || service.publisher.startsWith('bitnami');
+    service.isBuilt ||
+    `${service.tag} ${service.settings}`.includes('management') ||
+    service.publisher.startsWith('bitnami');
   return [plain ?? '5672', listener('ssl'), hasManagement ? '15672' : undefined];
 }
 

@@ -18,7 +18,7 @@ import type {
 import { problemsOf } from '../changes/check-changes.ts';
 import { withJoiningEnv } from '../changes/membership.ts';
 import type { ComposeDefinition, SystemDefinition } from '../definition.ts';
-import { CLUSTER, type ReadDefinition } from '../groups/declared.ts';
+import { CLUSTER, HAS_CLIENT_STATUS, type ReadDefinition } from '../groups/declared.ts';
 import type { OwnNodes } from '../own.ts';
 import { type FoundFile, placeOfField } from '../place-in.ts';
 import { checkSpares, checkVersion } from './changing-services.ts';
@@ -157,7 +157,7 @@ function portsOf(
   // A request of the config uses the first declared port, so that one stays first.
   const hasRequest =
     group?.status?.path.at(-1) === 'status' ||
-    (definition.status !== undefined && definition.status !== Object(definition.client).status);
+    (definition.status !== undefined && !definition[HAS_CLIENT_STATUS]);
   return hasRequest ? [...new Set([...service.ports, ...ports])] : ports;
 }
 

@@ -2,7 +2,7 @@
 // where storage faults cannot reach it.
 
 import { posix } from 'node:path';
-import type { DraftFields } from './draft-client.ts';
+import type { DraftFields } from '../draft-fields.ts';
 import { identify } from './identify.ts';
 import { contains } from './project-file.ts';
 import type { ComposeService } from './types.ts';

@@ -1,7 +1,8 @@
 // The client that `ordeal init` writes for a known server, with the fields that its facts propose.
 
 import type { JsonObject } from '../../base/json.ts';
-import type { ServerDraft, ServerFacts } from '../../clients/ready/server-facts.ts';
+import type { ServerFacts } from '../../clients/ready/server-facts.ts';
+import type { DraftFields } from '../draft-fields.ts';
 import { type GroupDraft, leadershipOf } from './draft-groups.ts';
 import type { FoundCluster } from './find-cluster.ts';
 import { inferLogin } from './logins.ts';
@@ -9,8 +10,6 @@ import { viewOf } from './service-view.ts';
 import type { ComposeService } from './types.ts';
 
 type Services = readonly ComposeService[];
-
-export type DraftFields = NonNullable<ServerDraft['fields']>;
 
 /** `members` are those of the main group. The result contains no secret. */
 export function draftClient(

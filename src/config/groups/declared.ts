@@ -41,12 +41,15 @@ export interface DeclaredCluster {
 /** The readers add their results under symbols, which a config cannot set. */
 export const CLUSTER: unique symbol = Symbol('cluster');
 export const MEMBER_STATUS: unique symbol = Symbol('member status');
+export const HAS_CLIENT_STATUS: unique symbol = Symbol('has client status');
 
 export type ReadDefinition = SystemDefinition & {
   /** If it is set, `status` is only the `ready` request of the nodes that take clients. */
   readonly [CLUSTER]?: DeclaredCluster | undefined;
   /** The request for a role, without `ready`. Null if there is none. Default: `status`. */
   readonly [MEMBER_STATUS]?: StatusHook | null | undefined;
+  /** Whether `status` is the client's own. A guard wraps it, so the functions cannot be compared. */
+  readonly [HAS_CLIENT_STATUS]?: boolean;
 };
 
 export function groupStatuses(definition: ReadDefinition): readonly GroupStatus[] {

@@ -500,6 +500,13 @@ export const layers: readonly Layer[] = [
     builtins: 'all',
   },
   {
+    files: 'src/registry/images.ts',
+    values: ['src/registry/servers.ts'],
+    types: [],
+    packages: [],
+    builtins: [],
+  },
+  {
     files: 'src/registry/servers.ts',
     values: [...base, 'suites/'],
     types: ['src/clients/ready/'],
