@@ -37,7 +37,7 @@ export function inferLogin(
   services: readonly ComposeService[],
   user?: string,
 ): InferredLogin {
-  const none = { settings: {}, source: null };
+  const none: InferredLogin = { settings: {}, source: null };
   if (server?.services?.login === undefined) return none;
   const own = services.filter((each) => identify(each, server)?.server === server);
   const ofKind = (kind: string): readonly ComposeService[] =>

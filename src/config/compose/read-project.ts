@@ -88,11 +88,13 @@ function projectOf(
     findings.note(at.atKey, `${at.key} is excluded, as requested by "without"`);
     return [];
   });
-  const read = findings.each(enabled, (at) => [readService(at, context)]);
+  const read = findings.each(enabled, (at) => {
+    const service = readService(at, context);
+    checkPrivileged(service, context);
+    return [service];
+  });
   checkDependencies(read, [...enabled.map(({ key }) => key), ...without], context);
-  const built = withBuiltImages(read);
-  for (const service of built) checkPrivileged(service, context);
-  const started = built.filter(({ replicas }) => replicas > 0);
+  const started = withBuiltImages(read).filter(({ replicas }) => replicas > 0);
   if (started.length === 0 && read.length === enabled.length) {
     throw tree.problem(
       'no service of the file would be started',
