@@ -1,37 +1,51 @@
 // Connections for the `status` and `clock` hooks. They are reused, because on a busy machine the
 // driver's handshakes can exceed the time limit of `status`, and the primary then counts as down.
+// They have no login: `hello` needs none, and arbiters and shards lack the cluster's users.
 
-import type { Db, MongoClient } from 'mongodb';
+import type { MongoClient } from 'mongodb';
 import type { Links } from 'ordeal';
-import { connect } from './connection.ts';
+import { CONNECT_TIMEOUT_MS, discard, open, unlessAborted } from './connection.ts';
 
 /** Hooks are not notified of the end of a run, so an unused connection closes itself. */
 const IDLE_MS = 1_500;
 
-const idle = new Map<string, { readonly client: MongoClient; readonly timer: NodeJS.Timeout }>();
+interface Shared {
+  readonly client: Promise<MongoClient>;
+  users: number;
+  timer?: NodeJS.Timeout;
+}
 
-/** Runs `work` on the `admin` database of the home node. */
-export async function withAdmin<T>(links: Links, work: (admin: Db) => Promise<T>): Promise<T> {
-  const url = links.url('mongo');
-  const client = take(url) ?? (await connect(links));
+const connections = new Map<string, Shared>();
+
+/** Runs `work` on the home node. Concurrent calls share the connection. */
+export async function withoutLogin<T>(
+  links: Links,
+  signal: AbortSignal,
+  work: (client: MongoClient) => Promise<T>,
+): Promise<T> {
+  // Another run may have the same address, and other TLS settings.
+  const key = JSON.stringify([links.options['session'], links.address('mongodb', links.home)]);
+  const shared = connections.get(key) ?? { client: open(links, links.home), users: 0 };
+  const forget = (): void => {
+    if (connections.get(key) === shared) connections.delete(key);
+  };
+  connections.set(key, shared);
+  clearTimeout(shared.timer);
+  shared.users++;
   try {
-    const result = await work(client.db('admin'));
-    closeIdle(url);
-    idle.set(url, { client, timer: setTimeout(closeIdle, IDLE_MS, url) });
-    return result;
+    // A call that outlasts its signal here still leaves the connection for the next one.
+    const client = await shared.client;
+    const limit = signal.aborted ? AbortSignal.timeout(CONNECT_TIMEOUT_MS) : signal;
+    return await unlessAborted(limit, work(client));
   } catch (error) {
-    await client.close();
+    forget();
     throw error;
+  } finally {
+    if (--shared.users === 0) {
+      shared.timer = setTimeout(() => {
+        forget();
+        discard(shared.client);
+      }, IDLE_MS);
+    }
   }
-}
-
-function take(url: string): MongoClient | undefined {
-  const entry = idle.get(url);
-  idle.delete(url);
-  clearTimeout(entry?.timer);
-  return entry?.client;
-}
-
-function closeIdle(url: string): void {
-  void Promise.allSettled([take(url)?.close()]);
 }

@@ -1,6 +1,7 @@
 // A Compose file as the nodes of a system: which of its services are nodes, what each of them runs,
 // and what runs beside them.
 
+import { posix } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { assert, InputError, UsageError } from '../../base/errors.ts';
 import { hintFor } from '../../base/suggest.ts';
@@ -17,10 +18,11 @@ import type {
 import { problemsOf } from '../changes/check-changes.ts';
 import { withJoiningEnv } from '../changes/membership.ts';
 import type { ComposeDefinition, SystemDefinition } from '../definition.ts';
-import { CLUSTER, type ReadDefinition } from '../groups/declared.ts';
+import { CLUSTER, HAS_CLIENT_STATUS, type ReadDefinition } from '../groups/declared.ts';
 import type { OwnNodes } from '../own.ts';
 import { type FoundFile, placeOfField } from '../place-in.ts';
 import { checkSpares, checkVersion } from './changing-services.ts';
+import { unmounted } from './data-directories.ts';
 import { isOptional } from './dependencies.ts';
 import { type Lifetime, lifetimeOf, longRunning } from './jobs.ts';
 import { hasStockImage, imageNameOf, stockServer } from './known-images.ts';
@@ -59,6 +61,14 @@ export function composedNodes(
   const nodeServices = [...chosen, ...spares.map(serviceNamed)];
   checkSpares(project, spares);
   for (const [name, other] of upgrades) checkVersion(name, [project, other], nodeServices, problem);
+  const directories = new Map(
+    Object.entries(definition.disks?.directories ?? {}).map(([name, paths]) => {
+      const wrong = paths.find((path) => !posix.isAbsolute(path) || posix.resolve(path) === '/');
+      if (wrong === undefined) return [name, unmounted(serviceNamed(name), paths)];
+      const text = `expected the absolute path of a data directory, got "${wrong}"`;
+      throw problem(['disks', 'directories', name], text, 'write it as /var/lib/data');
+    }),
+  );
   const served = clientServices ?? nodeServices.map(({ name }) => name);
   const members = instancesIn(project, peers, spares, (service, id) =>
     portsOf(service, id, definition, served.includes(service.name)),
@@ -80,7 +90,12 @@ export function composedNodes(
   const nodeIn = (id: NodeId, version = ''): ServerNode => {
     const { at, node } = memberOf(id);
     const upgraded = upgrades.get(version)?.services.get(at.key);
-    return upgraded === undefined ? node : { ...node, processes: [upgraded.process] };
+    const dataDirectories = directories.get(at.key);
+    return {
+      ...node,
+      ...(upgraded && { processes: [upgraded.process] }),
+      ...(dataDirectories && { dataDirectories }),
+    };
   };
   return {
     implementation: {
@@ -95,8 +110,11 @@ export function composedNodes(
       ...jobsIn(project, nodeServices),
       ...healthIn(project, nodeServices),
       stockServers: nodeServices.filter(hasStockImage).flatMap(instancesOf),
-      withoutVolumes: [...members].flatMap(([id, { node }]) =>
-        node.processes[0]?.container?.mounts.some(({ isReadOnly }) => !isReadOnly) ? [] : id,
+      withoutVolumes: [...members].flatMap(([id, { at, node }]) =>
+        directories.has(at.key) ||
+        node.processes[0]?.container?.mounts.some(({ isReadOnly }) => !isReadOnly)
+          ? []
+          : id,
       ),
       restartPolicies: restartPoliciesIn(project, nodeServices, definition.restartPolicy),
       ...(subnets === undefined ? {} : { subnets }),
@@ -139,7 +157,7 @@ function portsOf(
   // A request of the config uses the first declared port, so that one stays first.
   const hasRequest =
     group?.status?.path.at(-1) === 'status' ||
-    (definition.status !== undefined && definition.status !== Object(definition.client).status);
+    (definition.status !== undefined && !definition[HAS_CLIENT_STATUS]);
   return hasRequest ? [...new Set([...service.ports, ...ports])] : ports;
 }
 
