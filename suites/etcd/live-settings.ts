@@ -4,8 +4,8 @@ import type { Links } from 'ordeal';
 import { metricIn } from './status.ts';
 import { send, textOf } from './transport.ts';
 
-/** etcd syncs a new log once, before it applies `--unsafe-no-fsync`. */
-const SYNCS_AT_CREATION = 1;
+/** etcd syncs a new log and its directory before it applies `--unsafe-no-fsync`. */
+const SYNCS_AT_CREATION = 2;
 
 export async function applicableAdvice(
   node: Links,

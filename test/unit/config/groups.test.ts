@@ -174,7 +174,8 @@ describe('Compose', () => {
       port: (name === 'port-5000' ? chosen : other).port,
     });
     await system.setup?.({ ...accessTo(system, 'etcd-1'), endpoint }, signal);
-    expect(chosen.paths).toEqual(['/v3/kv/range']);
+    // One login precedes the check that the cluster has formed, and one follows it.
+    expect(chosen.paths).toEqual(['/v3/kv/range', '/v3/kv/range']);
   });
 });
 
