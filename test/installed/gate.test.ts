@@ -39,7 +39,7 @@ describeWithEngine("the gate of a user's etcd", { timeout: 700_000 }, () => {
     write('compose.yaml', compose);
     await ordeal('init', 0);
     config = read('ordeal.yaml');
-    expect(config).toMatch(/^ +client: etcd/m);
+    expect(config).toMatch(/^ +client: { name: etcd, maintenance: true/m);
   });
 
   it('passes with the config that init wrote', async () => {
@@ -55,22 +55,17 @@ describeWithEngine("the gate of a user's etcd", { timeout: 700_000 }, () => {
   });
 
   it('fails for a change to serializable reads', async () => {
-    write(
-      'ordeal.yaml',
-      config.replace('client: etcd', 'client: { name: etcd, reads: serializable }'),
-    );
+    write('ordeal.yaml', config.replace('name: etcd', 'name: etcd, reads: serializable'));
     const { results } = await json(`${GATE} --bail`, 1);
     // A few stale reads may fit a lost write too.
     const ids = results.violations.map((violation) => violation.id.replace('lost-write-or-', ''));
     expect(ids).toContain('stale-read');
+    expect(results.violations[ids.indexOf('stale-read')].advice.join()).toContain('serializable');
   });
 
   it('shrinks the finding', async () => {
     // That gate can end on a stale read that rarely recurs. Without fsync, every run loses writes.
-    write(
-      'ordeal.yaml',
-      config.replace(/^( +)client: etcd/m, '$1disks: { syncFirstStart: true }\n$&'),
-    );
+    write('ordeal.yaml', config);
     write('compose.yaml', compose.replace('  ETCD_DATA_DIR', '  ETCD_UNSAFE_NO_FSYNC: "true"\n$&'));
     write('plan.json', JSON.stringify([POWER_LOSS]));
     ({ directory: failing } = await json(

@@ -84,6 +84,8 @@ export const layers: readonly Layer[] = [
       'node:https',
       'node:net',
       'node:crypto',
+      'node:path',
+      'node:stream',
       'node:tls',
       'node:stream/consumers',
       'node:timers/promises',
