@@ -23,7 +23,7 @@ function option({ words, files }: ServiceView, name: string): string | undefined
   );
   return (
     new RegExp(`--${name}[= ](\\S+)`).exec(words.join(' '))?.[1] ??
-    new RegExp(`^${name}[ \\t]*=[ \\t]*(\\S+)`, 'm').exec(sections.join('\n'))?.[1]
+    new RegExp(`^${name}[ \\t]*=[ \\t"']*([^\\s"']+)`, 'm').exec(sections.join('\n'))?.[1]
   );
 }
 

@@ -20,7 +20,9 @@ function describe(service: ServiceView): ServicePart {
   // In a script, `--port` may belong to the shell.
   const [, flag] = /(?:^(?=-)|\bmongo[ds] )[^\n;&]*?--port[ ="']+(\d+)/.exec(service.script) ?? [];
   const port =
-    flag ?? service.variable('MONGODB_PORT_NUMBER') ?? /^ *port *[:=] *(\d+)/m.exec(settings)?.[1];
+    flag ??
+    service.variable('MONGODB_PORT_NUMBER') ??
+    /^ *port *[:=][ "']*(\d+)/m.exec(settings)?.[1];
   if (ROUTER.test(settings)) return { kind: 'proxy', ports: [port], usualPort: 27_017 };
   const usual = role === 'configsvr' ? '/data/configdb' : '/data/db';
   const directory = service.flag('--dbpath') ?? /\bdbPath: *["']?([^\s"']+)/.exec(settings)?.[1];

@@ -32,7 +32,13 @@ function configOf({ files }: ServiceView): string {
   return Object.values(files).join('\n');
 }
 
+/** NATS Streaming embeds a server, unless it is given the address of one. */
+function isStreamingClient({ image, settings }: ServiceView): boolean {
+  return image.includes('streaming') && /nats_server|-ns\b/.test(settings);
+}
+
 function describe(service: ServiceView): ServicePart {
+  if (isStreamingClient(service)) return { variant: 'streaming', usualPort: null };
   const config = configOf(service);
   const cluster = splitBlocks(config, 'cluster').inside;
   const listen = valueIn(splitBlocks(config, '\\w+').outside, 'port|listen', service)
@@ -89,7 +95,10 @@ export const services: ServiceFacts = {
   proxyPorts: [4222],
   otherPorts: [1883, 7222, 7422, 8080, 8222],
   describe,
-  group: () => ({ automaticFailover: true }),
+  group: (members) =>
+    members.some(isStreamingClient)
+      ? { isMetadata: true, hasStatus: false }
+      : { automaticFailover: true },
   login,
   defaults: { images: ['nats'], portNames: { nats: 4222 } },
 };

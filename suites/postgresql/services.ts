@@ -12,7 +12,8 @@ const POOLER_PORTS = { pgcat: 6432, odyssey: 6432, pgpool: 5432 };
 
 /** Patroni has no official image, and the image of its demo also runs etcd and HAProxy. */
 function declaresPatroni({ program, image, env, words }: ServiceView): boolean {
-  if (/^(etcd|haproxy|patronictl)$/.test(program)) return false;
+  if (/^(etcd|haproxy|patronictl)$/.test(program) || /\bexec etcd\b/.test(words.join(' ')))
+    return false;
   return (
     PATRONI_IMAGE.test(image) || 'PATRONI_NAME' in env || PATRONI_COMMAND.test(words.join(' '))
   );

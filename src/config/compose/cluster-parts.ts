@@ -3,7 +3,7 @@
 
 import { CLUSTER_TOOL } from '../../registry/images.ts';
 import { instancesOf } from './composed-nodes.ts';
-import { identify, isServerNode } from './identify.ts';
+import { IDLE, identify, isServerNode } from './identify.ts';
 import { imageNameOf } from './known-images.ts';
 import { isProxy, isStore, isTool } from './service-kinds.ts';
 import { viewOf, writtenView } from './service-view.ts';
@@ -14,8 +14,6 @@ const GATEWAY_NAME = /(^|[-_.])(router|lb|(load-?)?balancer)($|[-_.\d])|^gateway
 const TOOL_NAME =
   /(^|[-_.])(exporter|(web)?ui|dashboard|shell|cli|pgadmin|grafana|prometheus)[-_]?\d*$/;
 const WITNESS_NAME = /arbiter|arbitrator|witness/;
-/** A container that only waits for `docker exec`. */
-const IDLE = /^(\S*sh -c )?(sleep \w+|tail -[fF] \S+|(\/bin\/)?(ba)?sh)$/;
 
 export function isAnyTool(service: ComposeService): boolean {
   return isTool(service) || identify(service)?.kind === 'tool';

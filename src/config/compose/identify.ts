@@ -24,9 +24,13 @@ export interface Identity extends ServicePart {
 /** These words precede the program of a shell command. */
 const PREFIX =
   /^(-.*|\w+=.*|[!{]|\d+|if|then|else|do|until|while|exec|env|nohup|timeout|(ba|a|da)?sh|tini|dumb-init)$/;
+const SUBSTITUTION = /\$\([^()]*\)/g;
 const SWITCH_USER = /\b(gosu|su-exec|(runuser|sudo) -u|su( -)?) +[\w:]+/g;
 /** The scripts with which images start their server. */
 const ENTRY_POINT = /^((docker-)?entrypoint\.(sh|py)|run(\.sh)?|\$@)$/;
+/** A container that only waits for `docker exec`. */
+export const IDLE: RegExp =
+  /^(\S*sh -c )?(while true; do sleep \w+; done|sleep \w+|tail -[fF] \S+|(\/bin\/)?(ba)?sh)$/;
 
 /** The file names of the programs that a command line or a shell script starts. */
 function programsIn({ script, files }: ServiceView): readonly string[] {
@@ -61,6 +65,8 @@ function identifyAmong(
   const program = written.program || view.program;
   if (isToolImage(image) || [image, program].some((each) => PROXY_IMAGE.test(each))) return null;
   const programs = programsIn(view);
+  const last =
+    programsIn({ ...view, script: view.script.replace(SUBSTITUTION, '') }).findLast(Boolean) ?? '';
   const starts = (pattern?: RegExp): boolean => programs.some((each) => pattern?.test(each));
   const isProxy = ({ proxies }: ServiceFacts): boolean =>
     [image, program, name].some((each) =>
@@ -82,10 +88,11 @@ function identifyAmong(
   const rules: readonly ((facts: ServiceFacts, server: ServerFacts) => unknown)[] = [
     (facts) => facts.programs?.test(program),
     (facts) => isProxy(facts) || isDashboard(facts),
+    (facts) => facts.programs?.test(last) && written.script.includes(last),
     (facts) => facts.defaults?.runs?.(written),
     (facts) => isBuilt && isImageOf(facts.images, name),
     (facts) => isImageOf(facts.images, image) && starts(facts.programs),
-    (facts) => facts.programs?.test(programs.findLast(Boolean) ?? ''),
+    (facts) => facts.programs?.test(last),
     (facts) => isImageOf(facts.images, image),
     isDerived,
     // An unknown image needs two hints, of which one is the port or the image's name.
@@ -118,6 +125,7 @@ function identifyAmong(
     const startsServer = starts(facts.programs) || program.startsWith('-');
     const isTool =
       isDashboard(facts) ||
+      IDLE.test(view.script) ||
       facts.tools?.test(program) ||
       (starts(facts.tools) && !startsServer && !starts(ENTRY_POINT));
     const kind = isTool ? 'tool' : (part.kind ?? (isProxy(facts) ? 'proxy' : 'data'));

@@ -89,7 +89,7 @@ export function filesOf(
 }
 
 function withoutComments(text: string): string {
-  const lines = text.includes('\0') ? [] : text.split(/\r?\n/);
+  const lines = text.includes('\0') ? [] : text.split(/\r\n?|\n/);
   return lines
     .filter((line) => line.length <= LINE_MAX && !/^\s*(#|\/\/|-- |$)/.test(line))
     .join('\n');

@@ -84,6 +84,10 @@ function createView(
   const others = Object.entries(files).flatMap(([path, text]) =>
     scripts.includes(path) ? [] : text,
   );
+  const exported = (key: string): string | undefined =>
+    scripts.length === 0
+      ? undefined
+      : new RegExp(`^export ${key}=["']?([^\\s"'$\`]+)["']?$`, 'm').exec(script)?.[1];
   const flag = (key: string): string | undefined => {
     if (words.includes(key)) return words[words.indexOf(key) + 1];
     const pattern = new RegExp(
@@ -100,7 +104,9 @@ function createView(
     healthcheck: process.healthcheck?.join(' ') ?? '',
     settings: [script, ...variables, ...others].join('\n'),
     variable: (...names) =>
-      names.map((key) => secretAt(service, env[`${key}_FILE`]) ?? env[key]).find(Boolean),
+      names
+        .map((key) => secretAt(service, env[`${key}_FILE`]) ?? env[key] ?? exported(key))
+        .find(Boolean),
     flag: (...names) => names.map(flag).find(Boolean),
   };
 }

@@ -306,6 +306,15 @@ it.each([
       },
     },
   ],
+  [
+    'etcd and an idle shell in the image of Spilo',
+    {
+      ...three({ image: 'spilo' }),
+      dcs: { image: 'spilo', command: 'sh -c "exec etcd"' },
+      box: { image: 'spilo', command: 'sleep infinity' },
+    },
+    { nodes: [...NAMES, 'dcs'], groups: { database: { nodes: NAMES, electedBy: 'dcs' } } },
+  ],
 ])('init recognises %s', async (_, services, expected, files = {}) => {
   expect(await init(services, files)).toMatchObject(expected);
 });

@@ -54,7 +54,7 @@ it('has the nodes, roles, client and faults that it names', async () => {
 
 it.each([
   ['    nods: [kv1]', 'ordeal.yaml:4:5: systems.store: unknown field "nods"'],
-  ['    client: mongodb', "ordeal.yaml:4:13: unknown bundled client 'mongodb'"],
+  ['    client: kafka', "ordeal.yaml:4:13: unknown bundled client 'kafka'"],
   ['    nodes: [kv3]', 'ordeal.yaml:4: unknown service kv3'],
   ['    client: { command: [] }', 'ordeal.yaml:4:24: systems.store.client.command'],
   ['    client: { command: [x] }', 'store: workloads: expected a non-empty list'],
