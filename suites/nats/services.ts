@@ -1,6 +1,6 @@
 // Recognises NATS in a Compose file.
 
-import type { ServiceFacts, ServiceLogin, ServicePart, ServiceView } from 'ordeal';
+import type { GroupTraits, ServiceFacts, ServiceLogin, ServicePart, ServiceView } from 'ordeal';
 
 /** A config file separates a key from its value by a colon, an equals sign or a space. */
 function valueIn(text: string, key: string, { env }: ServiceView): string | undefined {
@@ -66,6 +66,19 @@ function describe(service: ServiceView): ServicePart {
   };
 }
 
+function hasJetStream({ settings }: ServiceView): boolean {
+  return /(^|\s)--?(js|jetstream)(=true)?(?!\S)|^\s*"?jetstream"?[\s:="]*(\{|enabled?|true)/m.test(
+    settings,
+  );
+}
+
+/** In a mixed cluster, the servers without JetStream only route messages. */
+function group(servers: readonly ServiceView[]): GroupTraits {
+  if (servers.some(isStreamingClient)) return { isMetadata: true, hasStatus: false };
+  const members = servers.filter(hasJetStream);
+  return { members: members.length > 0 ? members : servers, automaticFailover: true };
+}
+
 function login(service: ServiceView): ServiceLogin {
   const config = configOf(service);
   const system = valueIn(config, 'system_account', service)?.replace(/\W/g, '.') ?? 'SYS';
@@ -95,10 +108,7 @@ export const services: ServiceFacts = {
   proxyPorts: [4222],
   otherPorts: [1883, 7222, 7422, 8080, 8222],
   describe,
-  group: (members) =>
-    members.some(isStreamingClient)
-      ? { isMetadata: true, hasStatus: false }
-      : { automaticFailover: true },
+  group,
   login,
   defaults: { images: ['nats'], portNames: { nats: 4222 } },
 };

@@ -99,6 +99,8 @@ export interface GroupTraits {
   readonly topology?: 'leaderless' | undefined;
   /** Undefined if the files do not show it. */
   readonly automaticFailover?: boolean | undefined;
+  /** The services that belong to it, if the others neither hold data nor vote. Default: all. */
+  readonly members?: Services | undefined;
   /** Default: all members. */
   readonly voters?: Services | undefined;
   /** Further witnesses, such as those that a job configures. */

@@ -100,7 +100,9 @@ function storeGroups(
           traits,
           product: productOf(first),
           label: labelFor(first),
-          members: isScaledOnly ? [] : members,
+          members: isScaledOnly
+            ? []
+            : members.filter((each) => traits?.members?.includes(viewOf(each)) ?? true),
         },
       ];
     });

@@ -315,6 +315,14 @@ it.each([
     },
     { nodes: [...NAMES, 'dcs'], groups: { database: { nodes: NAMES, electedBy: 'dcs' } } },
   ],
+  [
+    'a NATS server without JetStream',
+    {
+      ...three({ image: 'nats', command: '-js' }),
+      edge: { image: 'nats', command: '--routes nats://n1:6222' },
+    },
+    { groups: { nats: { nodes: NAMES } }, clientServices: NAMES },
+  ],
 ])('init recognises %s', async (_, services, expected, files = {}) => {
   expect(await init(services, files)).toMatchObject(expected);
 });
