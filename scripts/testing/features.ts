@@ -223,6 +223,7 @@ export const FEATURES: readonly Feature[] = [
       'cli/clients/*',
       'cli/etcd-hashes',
       'docker/{bad-databases,nats-streams,suite*}',
+      'docker/servers/*',
       'unit/{clients,registry,suites}/**/*',
     ],
   },

@@ -32,7 +32,13 @@ export async function prepareCluster(
   // Hidden servers may refuse the login of the clients.
   const withHidden = async (statuses: Survey): Promise<Survey> => [
     ...statuses,
-    ...(await survey(access, { ...cluster, nodes: hidden }, signal).catch(() => [])),
+    ...(
+      await Promise.all(
+        hidden.map((node) =>
+          survey(access, { ...cluster, nodes: hidden }, signal, [node]).catch(() => []),
+        ),
+      )
+    ).flat(),
   ];
   const clock = createRealClock();
   const end = clock.now() + SETUP_MS * 1e6;
@@ -99,11 +105,12 @@ async function survey(
   access: DriverAccess,
   cluster: HookLinks,
   signal: AbortSignal,
+  nodes: readonly NodeId[] = cluster.nodes,
 ): Promise<Survey> {
   const driver = await access.load();
   const { status, logIn = status } = driver;
   return surveyNodes(
-    cluster.nodes.map((home) => access.secure({ ...cluster, home })),
+    nodes.map((home) => access.secure({ ...cluster, home })),
     (node) =>
       within(
         createRealClock(),

@@ -34,14 +34,26 @@ export function draftClient(
     maintenance: true,
     ...client,
   };
-  return { fields: [{ comment: login, values: { client: settings } }, ...fields], notes };
+  const defaults = Object.entries(server.client?.settings ?? {}).flatMap(([name, setting]) =>
+    setting.choices && setting.default && !(name in settings) ? `${name} (${setting.default})` : [],
+  );
+  const comment =
+    defaults.length === 0
+      ? login
+      : `${login} Add the settings in which your application differs from these defaults: ${defaults.join(', ')}.`;
+  return { fields: [{ comment, values: { client: settings } }, ...fields], notes };
 }
 
 /** The settings of a cluster's only group, as fields of the system. */
 export function draftLeadership({ groups: [main], client }: FoundCluster): DraftFields {
   const { topology, automaticFailover } = main && client !== null ? leadershipOf(main) : {};
   if (topology !== undefined)
-    return [{ comment: 'Every node takes writes.', values: { topology } }];
+    return [
+      {
+        comment: 'Every node takes writes.',
+        values: { topology, ...(automaticFailover === false && { automaticFailover }) },
+      },
+    ];
   if (automaticFailover === undefined) return [];
   const comment = automaticFailover
     ? 'A run is unknown if no other node takes over from an isolated leader.'

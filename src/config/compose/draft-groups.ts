@@ -75,7 +75,12 @@ export function leadershipOf({
   const { topology, automaticFailover, hasStatus = true } = traits;
   const status = hasStatus && server?.client?.roles ? server.name : undefined;
   // A leaderless group gets the status of the system's client, and needs no other.
-  if (topology !== undefined) return { ...(!hasStatus && { status: 'none' }), topology };
+  if (topology !== undefined)
+    return {
+      ...(!hasStatus && { status: 'none' }),
+      topology,
+      ...(automaticFailover === false && { automaticFailover }),
+    };
   if (status === undefined) return hasStatus ? {} : { status: 'none' };
   return {
     status,

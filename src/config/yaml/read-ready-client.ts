@@ -60,7 +60,12 @@ export function readReadyClient(
   const problem = checkSettings(facts, settings);
   if (problem !== null) {
     const [, place = at] = fields.find(([key]) => key === problem.field) ?? [];
-    throw place.problem(problem.message, problem.hint);
+    // A variable's value may be a secret, so the message shows what the config has.
+    const message = problem.message.replace(
+      `"${settings[problem.field]}"`,
+      () => `"${place.text()}"`,
+    );
+    throw place.problem(message, problem.hint);
   }
   const defaults = inferLogin(facts, services, user?.toString()).settings;
   return Object.assign(readyClientWith(name, settings, defaults), {

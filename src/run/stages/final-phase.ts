@@ -12,6 +12,8 @@ import { eventsBetween } from '../../history/recorded-history.ts';
 import type { History, Op } from '../../history/types.ts';
 import type { Interpreted } from '../interpreter.ts';
 import type { LiveRun } from '../live-run.ts';
+import { Starvation } from '../recovery/starvation.ts';
+import { stallExcuse } from '../tunnel-stalls.ts';
 import type { Doubt } from '../types.ts';
 import type { PreparedRun } from './prepare.ts';
 import { reportUnreadableData } from './unreadable-data.ts';
@@ -43,17 +45,8 @@ export async function finalPhase(run: PreparedRun, live: LiveRun): Promise<void>
   phases.enter('final', 'final reads', clock);
   const start = recording.recorder.history.length;
   const { finalTimeoutMs = FINAL_TIMEOUT_MS } = work;
-  const patienceMs = patienceFor(run, live, generator);
-  const deadline = clock.now() + patienceMs * 1e6;
-  const isIncomplete = (reads: Interpreted): boolean =>
-    !reads.ended || Boolean(finalProgress(reads.rest)?.abandoned);
-  let round = await readWhileProgressing(clients, generator, finalTimeoutMs);
-  while (isIncomplete(round) && clock.now() < deadline && !signals.work.aborted)
-    round = await readWhileProgressing(clients, generator, finalTimeoutMs);
+  const { ended, rest, limitMs } = await readUntilRecovered(run, live, generator, finalTimeoutMs);
   if (signals.work.aborted) return;
-  if (isIncomplete(round) && patienceMs > 0) reportUnreadableData(run, live, start, patienceMs);
-  const { ended, rest } = round;
-  const limitMs = Math.max(round.limitMs, patienceMs);
   const { history } = recording.recorder;
   const abandoned =
     finalProgress(rest)?.abandoned ??
@@ -69,14 +62,32 @@ export async function finalPhase(run: PreparedRun, live: LiveRun): Promise<void>
   }
 }
 
-/** Old data may return later than the service of new writes, so plain reads get all of `recoverWithin`. */
-function patienceFor(
-  { dependencies: { system, workload } }: PreparedRun,
+/** Old data may return later than the service of new writes, so the reads get all of `recoverWithin`. */
+async function readUntilRecovered(
+  run: PreparedRun,
   live: LiveRun,
-  reads: Generator,
-): number {
-  const isPlain = isBuiltIn(workload) && finalProgress(reads) !== null;
-  return isPlain && !live.recovery?.failure ? (system.recovery?.withinMs ?? 0) : 0;
+  generator: Generator,
+  timeoutMs: number,
+): Promise<Interpreted & { readonly limitMs: number }> {
+  const { system, workload } = run.dependencies;
+  const { cluster, clients, signals, recording } = live;
+  const isPatient = isBuiltIn(workload) && run.spec.script === null && !live.recovery?.failure;
+  const withinMs = isPatient ? (system.recovery?.withinMs ?? 0) : 0;
+  const [start, from] = [recording.recorder.history.length, cluster.clock.now()];
+  const starvation = new Starvation(withinMs, cluster.remote?.processorShare);
+  for (let remaining = generator; ; ) {
+    const round = await readWhileProgressing(clients, remaining, timeoutMs);
+    const isComplete = round.ended && !finalProgress(round.rest)?.abandoned;
+    if (isComplete || withinMs === 0 || signals.work.aborted) return round;
+    if (run.spec.runtime !== 'sim') starvation.paused(round.limitMs, round.limitMs);
+    remaining = round.ended ? generator : round.rest;
+    const to = cluster.clock.now();
+    if (to - from < withinMs * 1e6) continue;
+    const excuse = starvation.evidence ?? stallExcuse(cluster.remote?.stalls() ?? [], { from, to });
+    if (excuse === null && finalProgress(generator) !== null)
+      reportUnreadableData(run, live, start, withinMs);
+    return { ...round, limitMs: Math.max(round.limitMs, withinMs) };
+  }
 }
 
 /** A long run leaves more keys than any fixed time suffices for. `limitMs` is the total allowed. */

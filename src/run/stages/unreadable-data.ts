@@ -7,6 +7,9 @@ import type { LiveRun } from '../live-run.ts';
 import { errorOf } from '../recovery/service.ts';
 import type { PreparedRun } from './prepare.ts';
 
+/** A key whose turn came late has too few attempts to rule out a passing error. */
+const ERRORS_MIN = 10;
+
 /** `start` is the position of the first final read. They were repeated for `limitMs`. */
 export function reportUnreadableData(
   run: PreparedRun,
@@ -15,7 +18,11 @@ export function reportUnreadableData(
   limitMs: number,
 ): void {
   if (run.exemption !== null || run.isUnready || live.exits.hasAbandonedNode) return;
-  const failed = unservedRead(eventsBetween(live.recording.recorder.history, 0), start);
+  const failed = unservedRead(
+    eventsBetween(live.recording.recorder.history, 0),
+    start,
+    live.clients.timeoutMs,
+  );
   if (failed?.node === undefined) return;
   const { node, f, key, time } = failed;
   run.nodeReads = checkNodeReads(
@@ -28,18 +35,35 @@ export function reportUnreadableData(
  * The last error of a key that was read before `start`, but never from there on. A timeout does not
  * count, because a busy host or a large result can cause it.
  */
-export function unservedRead(events: Iterable<Op>, start: number): Op | undefined {
+export function unservedRead(
+  events: Iterable<Op>,
+  start: number,
+  timeoutMs: number,
+): Op | undefined {
+  const invokedAt = new Map<Op['process'], number>();
   const readable = new Set<string>();
-  const errors = new Map<string, Op>();
   const served = new Set<string>();
+  const streaks = new Map<string, readonly Op[]>();
   for (const op of events) {
+    if (op.type === 'invoke') invokedAt.set(op.process, op.time);
     if (op.type === 'invoke' || op.key === undefined) continue;
     const request = `${op.f} ${op.key}`;
     if (op.type === 'ok') (op.index < start ? readable : served).add(request);
-    else if (op.index >= start) errors.set(request, op);
+    else if (op.index >= start) {
+      // A client or a proxy may have a shorter limit, and its own word for it.
+      const isSlow = op.time - (invokedAt.get(op.process) ?? op.time) > (timeoutMs / 2) * 1e6;
+      const isTimeout =
+        isSlow || /timed? ?out|deadline|\b504\b/i.test(`${op.error?.code} ${op.error?.text}`);
+      streaks.set(
+        request,
+        isTimeout ? [] : [...(streaks.get(request) ?? []), op].slice(-ERRORS_MIN),
+      );
+    }
   }
-  return [...errors].find(
-    ([request, { error }]) =>
-      readable.has(request) && !served.has(request) && error?.code !== 'timeout',
-  )?.[1];
+  const [, errors] =
+    [...streaks].find(
+      ([request, { length }]) =>
+        readable.has(request) && !served.has(request) && length === ERRORS_MIN,
+    ) ?? [];
+  return errors?.at(-1);
 }

@@ -102,6 +102,21 @@ describe("a project's own driver", () => {
     expect(serverClock(systemWith({}, started).implementation, 'x64').available).toBe(false);
   });
 
+  it('checks the other hidden servers if one refuses the login', async () => {
+    const parts = {
+      status: async ({ home }) =>
+        home === 'd' ? Promise.reject(new Error('WRONGPASS')) : { role: 'leader' },
+      whyNotReady: ({ length }) => `${length} leaders`,
+    };
+    const stop = new AbortController();
+    const whyNotReady = (statuses) => {
+      stop.abort();
+      return parts.whyNotReady(statuses);
+    };
+    const { setup } = readyClient({ facts, driver: { ...driver, ...parts, whyNotReady } });
+    await expect(setup(links, stop.signal, [...'bcd'])).rejects.toThrow('3 leaders');
+  });
+
   it('restarts no attached node', () => {
     expect([started, attached].map((node) => 'afterOutage' in systemWith({}, node))).toEqual([
       true,
