@@ -1,6 +1,7 @@
 // The config that `ordeal init` writes for PostgreSQL, alone or under Patroni or repmgr.
 
 import type { ServerDraft, ServiceView } from 'ordeal';
+import { lacksSuperuser } from './services.ts';
 
 /** After the detection: the promotion, a synchronous standby's reconnection, and a proxy's checks. */
 const PROMOTION_S = 45;
@@ -12,11 +13,12 @@ const DISCONNECT_S = 40;
 export function draft(members: readonly ServiceView[]): ServerDraft {
   const servers = members.filter(({ env }) => env['REPMGR_NODE_TYPE'] !== 'witness');
   const standbys = servers.reduce((sum, { replicas }) => sum + replicas, 0) - 1;
-  if (standbys < 1) return { client: { schema: 'ordeal' } };
+  const client = { schema: 'ordeal', ...(members.some(lacksSuperuser) && { maintenance: false }) };
+  if (standbys < 1) return { client };
   const detectionS = detectionSeconds(members);
   const failoverS = (detectionS ?? 0) + PROMOTION_S;
   return {
-    client: { schema: 'ordeal', standbys },
+    client: { ...client, standbys },
     fields: [
       {
         comment:

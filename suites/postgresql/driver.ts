@@ -3,7 +3,7 @@
 import type { Append, Call, ServerDriver, Write } from 'ordeal';
 import { checkFormation } from './formation.ts';
 import { applicableAdvice } from './live-settings.ts';
-import { maintenance } from './maintenance.ts';
+import { checkMaintenanceRights, MaintenanceRefused, maintenance } from './maintenance.ts';
 import { readFrom, Session, withClient } from './session.ts';
 import { createTables, tablesOf } from './tables.ts';
 
@@ -28,9 +28,14 @@ export const driver = {
     // Without its synchronous standby, a primary would never commit the tables.
     await checkFormation(cluster, signal);
     await createTables(cluster, signal);
+    if (cluster.options['maintenance'] === true) await checkMaintenanceRights(cluster, signal);
   },
   accessProblem(error) {
     const { code, message } = Object(error);
+    if (error instanceof MaintenanceRefused) {
+      const hint = "log in as a superuser, or remove maintenance from the client's settings";
+      return { kind: 'login', message, hint };
+    }
     if (code !== INSUFFICIENT_PRIVILEGE) return null;
     const hint = "set the client's database or schema to one that its user owns";
     return { kind: 'login', message: `the user may not create tables: ${message}`, hint };

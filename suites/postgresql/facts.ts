@@ -34,7 +34,7 @@ export const facts: ServerFacts = {
     roles: ['leader', 'follower'],
     tellsTime: true,
     // Only the client's settings change these, and not a system's options of the same name.
-    options: { schema: '', standbys: 0 },
+    options: { schema: '', standbys: 0, maintenance: false },
     otherOptions: {},
     unrelatedPrimaries: 'prefer-first',
     advice,

@@ -139,6 +139,12 @@ function bitnamiLogin(service: ServiceView, wanted?: string): ServiceLogin {
   return { user, database, password: variable('PASSWORD') };
 }
 
+/** Unlike the official image, Bitnami's does not make a named user a superuser. */
+export function lacksSuperuser(service: ServiceView): boolean {
+  const isBitnami = service.publisher.startsWith('bitnami') || 'POSTGRESQL_USERNAME' in service.env;
+  return isBitnami && services.login?.(service, [])['user'] !== 'postgres';
+}
+
 export const services: ServiceFacts = {
   images: /^(postgres(ql)?|postgis|pgvector|timescale|patroni|spilo(-cdp)?|pg_auto_failover)$/,
   programs: /^(postgres|patroni(\.py)?|repmgrd|pg_autoctl)$/,

@@ -96,6 +96,11 @@ describe.runIf(areInstalled)('attached drivers', { timeout: 120_000 }, () => {
     ).toEqual([]);
   });
 
+  it('PostgreSQL refuses maintenance to an ordinary user', async () => {
+    const { failure } = await run('postgresql', 'set', { maintenance: true });
+    expect(failure.message).toContain('may not run maintenance');
+  });
+
   it('PostgreSQL runs its maintenance, and writes only to the schema', async () => {
     const { client, links } = administrator('postgresql');
     await client.setup(links, signal);

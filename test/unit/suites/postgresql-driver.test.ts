@@ -34,8 +34,25 @@ it.each([
   ['postgresql-repmgr', 'REPMGR_RECONNECT_ATTEMPTS=2\nREPMGR_RECONNECT_INTERVAL=1', '57s'],
   ['postgres', '', undefined],
 ])('%s with %j must fail over within %s', (image, settings, expected) => {
-  const server = { image, settings, env: {}, replicas: 3 };
+  const server = { image, settings, publisher: '', env: {}, replicas: 3 };
   const { client, fields } = draft([server, { ...server, env: { REPMGR_NODE_TYPE: 'witness' } }]);
   expect(client.standbys).toBe(2);
   expect(Object.assign({}, ...fields.map(({ values }) => values)).failoverWithin).toBe(expected);
+});
+
+it.each([
+  [{}, false],
+  [{ POSTGRESQL_POSTGRES_PASSWORD: 'secret' }, undefined],
+])("with Bitnami's named user and %j, the draft has maintenance: %s", (more, expected) => {
+  const env = { POSTGRESQL_USERNAME: 'app', POSTGRESQL_PASSWORD: 'secret', ...more };
+  const variable = (...names: string[]) => names.map((name) => env[name]).find(Boolean);
+  const server = {
+    image: 'postgresql',
+    publisher: 'bitnami',
+    words: [],
+    replicas: 1,
+    env,
+    variable,
+  };
+  expect(draft([server]).client.maintenance).toBe(expected);
 });
