@@ -66,9 +66,10 @@ export class DriverAccess {
     const defaults = Object.entries(settings).flatMap(([name, setting]) =>
       setting.default === undefined ? [] : [[name, setting.default]],
     );
+    const inferred = this.#hasInferredUser && 'user' in account ? {} : this.#inferred;
     const options = {
       ...{ ...otherOptions, ...Object.fromEntries(defaults), ...account },
-      ...{ ...links.options, ...overrides, ...this.#inferred, ...this.#settings },
+      ...{ ...links.options, ...overrides, ...inferred, ...this.#settings },
     };
     return { ...links, options };
   }
@@ -88,17 +89,22 @@ export class DriverAccess {
     const { logins } = this.facts.client ?? {};
     if (this.#account !== null || logins === undefined) return work(this.withLogin(links));
     let refusal: unknown;
-    for (const candidate of logins.candidates) {
+    for (const candidate of [...(this.#hasInferredUser ? [{}] : []), ...logins.candidates]) {
       try {
         const result = await work(this.withLogin(links, candidate));
         this.#account = candidate;
         return result;
       } catch (error) {
         if (!logins.isRefusal(error)) throw error;
-        refusal = error;
+        refusal = this.#hasInferredUser ? (refusal ?? error) : error;
       }
     }
     throw refusal;
+  }
+
+  /** An inferred login is tried first, but the server may admit only one of the usual accounts. */
+  get #hasInferredUser(): boolean {
+    return 'user' in this.#inferred && !('user' in this.#settings);
   }
 
   /** Prefers the chosen port, and replaces the name of a port that a node does not have. */

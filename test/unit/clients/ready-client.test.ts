@@ -123,6 +123,13 @@ it("infers the login from Patroni's variables", async () => {
   expect(logins).toMatchObject([{ user: 'postgres', password: 'inferred' }]);
 });
 
+it('tries the role ordeal if the inferred user is refused', async () => {
+  const { links, logins } = await serve(['ordeal']);
+  const db = { ...PATRONI, image: 'spilo-16' };
+  await definitionOf({ name: 'postgresql', password: 'mine' }, db).client.setup(links, signal);
+  expect(logins).toMatchObject([{ user: 'postgres' }, { user: 'ordeal', password: 'mine' }]);
+});
+
 it('never replaces a configured user, and names the remedy for a refusal', async () => {
   const { links } = await serve(['postgres']);
   const { client, status } = definitionOf({ name: 'postgresql', user: 'app' });
