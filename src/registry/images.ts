@@ -15,7 +15,7 @@ function unanchored({ source }: RegExp): string {
 /** The servers that have facts, and others. */
 const STORES = anyOf(`
   ${servers.flatMap(({ services }) => (services ? unanchored(services.images) : [])).join(' ')}
-  keydb dragonfly memcached mssql azure-sql-edge couch(base)? clickhouse influx neo4j minio redpanda
+  keydb dragonfly memcached mssql azure-sql-edge couch(base)? clickhouse influx neo4j redpanda
   pulsar activemq mosquitto openldap`);
 const TOOLS = anyOf(`
   adminer pgadmin php[a-z]*admin pgweb schema-registry(-ui)? kafdrop akhq enterprise-control-center
@@ -53,8 +53,8 @@ export const WEB_SERVERS: readonly string[] = ['nginx', 'httpd', 'caddy'];
 /** Further tools that run beside clusters. Only `ordeal init` uses them. */
 export const CLUSTER_TOOL: RegExp = new RegExp(
   `^${anyOf(`
-  pmm-(server|client) cloudbeaver dbgate netshoot curl telegraf dozzle autoheal toxiproxy
-  .*[-_]exporter .*-(web)?ui`)}$`,
+  pmm-(server|client) cloudbeaver dbgate netshoot curl telegraf dozzle autoheal toxiproxy aws-cli
+  ${STORES}.*[-_](exporter|(web)?ui|web|backup|monitor)`)}$`,
 );
 
 const withEditions = new WeakMap<RegExp, RegExp>();

@@ -2,7 +2,7 @@
 
 import type { JsonObject } from '../../base/json.ts';
 import type { ServerDraft, ServerFacts } from '../../clients/ready/server-facts.ts';
-import { leadershipOf } from './draft-groups.ts';
+import { type GroupDraft, leadershipOf } from './draft-groups.ts';
 import type { FoundCluster } from './find-cluster.ts';
 import { inferLogin } from './logins.ts';
 import { viewOf } from './service-view.ts';
@@ -48,4 +48,25 @@ export function draftLeadership({ groups: [main], client }: FoundCluster): Draft
     ? 'A run is unknown if no other node takes over from an isolated leader.'
     : 'Nothing in the Compose file replaces a lost leader.';
   return [{ comment, values: { automaticFailover } }];
+}
+
+/** Moves the `topology` and `automaticFailover` of the fields into the main group, which they describe. */
+export function withGroupSettings(
+  groups: ReadonlyMap<string, GroupDraft>,
+  fields: DraftFields,
+): { readonly groups: ReadonlyMap<string, GroupDraft>; readonly fields: DraftFields } {
+  const [main, ...others] = groups;
+  if (main === undefined) return { groups, fields };
+  const isOfGroup = ([key]: readonly [string, unknown]): boolean =>
+    key === 'topology' || key === 'automaticFailover';
+  const moved = fields.flatMap(({ values }) => Object.entries(values).filter(isOfGroup));
+  return {
+    groups: new Map([[main[0], { ...main[1], ...Object.fromEntries(moved) }], ...others]),
+    fields: fields.flatMap(({ comment, values }) => {
+      const kept = Object.entries(values).filter((entry) => !isOfGroup(entry));
+      return kept.length === 0 && Object.keys(values).length > 0
+        ? []
+        : { comment, values: Object.fromEntries(kept) };
+    }),
+  };
 }
