@@ -19,6 +19,7 @@ export default {
     'local-reads': {
       client: { reads: 'local' },
       steps: [{ inject: 'isolate', on: 'follower' }, { await: 'writes' }, { await: 'time' }],
+      params: { failoverMs: 5_000 },
       flags: '--workload register --concurrency 40 --keys 1',
     },
     'unsynced-log': {
