@@ -1,6 +1,6 @@
 // Recognises NATS in a Compose file.
 
-import type { ServiceFacts, ServiceLogin, ServicePart, ServiceView } from 'ordeal';
+import type { GroupTraits, ServiceFacts, ServiceLogin, ServicePart, ServiceView } from 'ordeal';
 
 /** A config file separates a key from its value by a colon, an equals sign or a space. */
 function valueIn(text: string, key: string, { env }: ServiceView): string | undefined {
@@ -32,7 +32,13 @@ function configOf({ files }: ServiceView): string {
   return Object.values(files).join('\n');
 }
 
+/** NATS Streaming embeds a server, unless it is given the address of one. */
+function isStreamingClient({ image, settings }: ServiceView): boolean {
+  return image.includes('streaming') && /nats_server|-ns\b/.test(settings);
+}
+
 function describe(service: ServiceView): ServicePart {
+  if (isStreamingClient(service)) return { variant: 'streaming', usualPort: null };
   const config = configOf(service);
   const cluster = splitBlocks(config, 'cluster').inside;
   const listen = valueIn(splitBlocks(config, '\\w+').outside, 'port|listen', service)
@@ -58,6 +64,19 @@ function describe(service: ServiceView): ServicePart {
     ],
     dataDirectories: [store ?? '/tmp/nats'],
   };
+}
+
+function hasJetStream({ settings }: ServiceView): boolean {
+  return /(^|\s)--?(js|jetstream)(=true)?(?!\S)|^\s*"?jetstream"?[\s:="]*(\{|enabled?|true)/m.test(
+    settings,
+  );
+}
+
+/** In a mixed cluster, the servers without JetStream only route messages. */
+function group(servers: readonly ServiceView[]): GroupTraits {
+  if (servers.some(isStreamingClient)) return { isMetadata: true, hasStatus: false };
+  const members = servers.filter(hasJetStream);
+  return { members: members.length > 0 ? members : servers, automaticFailover: true };
 }
 
 function login(service: ServiceView): ServiceLogin {
@@ -89,7 +108,7 @@ export const services: ServiceFacts = {
   proxyPorts: [4222],
   otherPorts: [1883, 7222, 7422, 8080, 8222],
   describe,
-  group: () => ({ automaticFailover: true }),
+  group,
   login,
   defaults: { images: ['nats'], portNames: { nats: 4222 } },
 };

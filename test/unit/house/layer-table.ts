@@ -84,6 +84,8 @@ export const layers: readonly Layer[] = [
       'node:https',
       'node:net',
       'node:crypto',
+      'node:path',
+      'node:stream',
       'node:tls',
       'node:stream/consumers',
       'node:timers/promises',
@@ -498,6 +500,13 @@ export const layers: readonly Layer[] = [
       'tough-cookie',
     ],
     builtins: 'all',
+  },
+  {
+    files: 'src/registry/images.ts',
+    values: ['src/registry/servers.ts'],
+    types: [],
+    packages: [],
+    builtins: [],
   },
   {
     files: 'src/registry/servers.ts',
