@@ -13,12 +13,20 @@ export const advice: Readonly<Record<string, Advice>> = {
       'and set `wait: {value}` in the client.',
     source: 'https://redis.io/docs/latest/commands/wait/',
   },
-  'unsynced-writes': {
+  'unlogged-writes': {
     findings,
     faults: ['power', 'kill'],
     text:
-      'A server has `{value}`, so it acknowledges a write before it is on disk. ' +
+      'A server has `appendonly no`, so a restart loses the writes since its last snapshot. ' +
       'Use `appendonly yes` and `appendfsync always`.',
+    source: `${MANAGEMENT}/persistence/`,
+  },
+  'unsynced-writes': {
+    findings,
+    faults: ['power'],
+    text:
+      'A server has `appendfsync {value}`, so it acknowledges a write before it is on disk. ' +
+      'Use `appendfsync always`.',
     source: `${MANAGEMENT}/persistence/`,
   },
   'stale-promotion': {

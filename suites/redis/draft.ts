@@ -2,10 +2,10 @@
 
 import type { ServerDraft, ServiceView } from 'ordeal';
 import { safestWait } from './advice.ts';
+import { isSentinel, isSharded } from './services.ts';
 
 type Services = readonly ServiceView[];
 
-const CLUSTER = /cluster[-_]enabled[\s='"]+yes|^(REDIS|VALKEY)_NODES=/im;
 /** Covers a restart and a full resynchronisation on a busy machine. */
 const MARGIN_MS = 20_000;
 /** A sentinel that was paused, or whose clock jumped, takes no action for this long. */
@@ -18,8 +18,7 @@ export function draft(members: Services, all: Services): ServerDraft {
   const keyPrefix = 'ordeal:';
   if (count < 2) return { client: { keyPrefix } };
   const text = all.map(({ settings }) => settings).join('\n');
-  const isCluster =
-    /--cluster\s+create/.test(text) || members.some(({ settings }) => CLUSTER.test(settings));
+  const isCluster = /--cluster\s+create/.test(text) || members.some(isSharded);
   const hasSentinels = !isCluster && all.some(isSentinel);
   const replicas = isCluster ? largest(text, /cluster[-_]replicas[\s='"]+(\d+)/gi, 0) : count - 1;
   const wait = safestWait(replicas);
@@ -34,6 +33,8 @@ export function draft(members: Services, all: Services): ServerDraft {
       `The client sends WAIT ${wait} after each write. If your application does not, set wait: 0.`,
     failsOver &&
       'Redis documents that a failover can lose acknowledged writes, even with WAIT, so expect the finding lost-write.',
+    replicas === 0 &&
+      'No command with --cluster-replicas was found. If the shards have replicas, set automaticFailover: true and failoverWithin.',
     limitMs > SLOW_MS && `To shorten the scenarios, lower ${timers}, and the limits in the config.`,
     replicas > 0 &&
       'For snapshot scenarios, set repl-backlog-size 16kb and repl-timeout 5 with repl-ping-replica-period 1.',
@@ -57,10 +58,6 @@ export function draft(members: Services, all: Services): ServerDraft {
     ],
     notes: notes.filter((note) => note !== false),
   };
-}
-
-function isSentinel({ image, settings }: ServiceView): boolean {
-  return /(redis|valkey|-)-sentinel\b|sentinel\s+monitor/.test(`${image} ${settings}`);
 }
 
 /** After a split vote, the sentinels wait for twice the failover timeout. */

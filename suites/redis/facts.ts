@@ -15,7 +15,8 @@ export const facts: ServerFacts = {
     // Not `lock`, because Redlock needs independent servers.
     workloads: ['set', 'register'],
     packages: ['ioredis'],
-    options: { primary: 'asked' },
+    // A system's own options of these names must not change the client.
+    options: { primary: 'asked', deployment: '', keyPrefix: '' },
     otherOptions: { locks: 'timed', replication: 'on' },
     roles: ['primary', 'replica', 'sentinel'],
     tellsTime: true,

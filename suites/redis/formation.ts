@@ -19,7 +19,7 @@ export const accessProblem: NonNullable<ServerDriver['accessProblem']> = (error)
 /** Resolves to the status, with the details that `whyNotReady` needs. */
 export async function logIn(links: Links, signal: AbortSignal): Promise<StatusAnswer> {
   const { deployment, keyPrefix = '' } = links.options;
-  if (deployment === undefined) return status(links, signal);
+  if (!deployment) return status(links, signal);
   try {
     return await withServer(links, links.home, signal, async (client) => {
       const answer = await statusOf(client, links.home);
@@ -74,7 +74,7 @@ export function whyNotReady(
   statuses: readonly (StatusAnswer | null)[],
   { deployment }: Links['options'],
 ): string | null {
-  if (deployment === undefined) return null;
+  if (!deployment) return null;
   const checked = statuses.flatMap((each) =>
     each ? ({ ...each, ...each.details } as unknown as Member) : [],
   );

@@ -12,7 +12,7 @@ function startsSentinel({ words }: Pick<ServiceView, 'words'>): boolean {
   return words.some((word) => SENTINEL_COMMAND.test(word));
 }
 
-function isSentinel({ name, image, script, settings, ports }: ServiceView): boolean {
+export function isSentinel({ name, image, script, settings, ports }: ServiceView): boolean {
   const isConfigured = !STOCK_IMAGES.includes(image) || /sentinel/i.test(settings);
   const isNamed =
     isConfigured && /sentinel/.test(name) && !/(master|primary|replica|slave)[-_]?\d*$/.test(name);
@@ -35,7 +35,7 @@ function directive(service: ServiceView, name: string): string | undefined {
   return value?.startsWith('$') ? undefined : value;
 }
 
-function isSharded(service: ServiceView): boolean {
+export function isSharded(service: ServiceView): boolean {
   return /-cluster$/.test(service.image) || /cluster-enabled["' ]+yes/.test(service.settings);
 }
 
@@ -78,7 +78,7 @@ function group(members: Services, all: Services): GroupTraits {
   const failsOver = hasReplicas || all.some(isSentinel);
   return {
     electedBy: ['sentinel'],
-    // The client requests the primary's address from the Sentinels.
+    // The client checks that the Sentinels know the replicas and each other.
     clientsUseElector: true,
     automaticFailover: failsOver || (isFixed ? false : undefined),
   };

@@ -2,4 +2,4 @@
 
 import { describeContract } from './support/contract.ts';
 
-await describeContract('redis-sentinel', ['unsynced-writes', 'stale-promotion']);
+await describeContract('redis-sentinel', ['unlogged-writes']);

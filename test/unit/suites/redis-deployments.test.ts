@@ -41,8 +41,9 @@ it.each([
   [2, 1, false],
   [4, 1, '2'],
 ])('with %i replicas and wait %i, advises the wait %s', (replicas, wait, expected) => {
-  expect(selectAdvice([{ replicas }, { replicas: 0 }], wait)).toEqual({
+  expect(selectAdvice([{ replicas }, { replicas: 0, elects: true }], wait)).toEqual({
     'unconfirmed-writes': expected,
+    'unlogged-writes': false,
     'unsynced-writes': false,
     'stale-promotion': replicas > 0,
   });
@@ -52,7 +53,7 @@ it.each([
   ['', 'replicated', 1, undefined],
   ['redis-server s.conf --sentinel', 'replicated', 1, '410s'],
   [
-    'redis-sentinel\nsentinel down-after-milliseconds m1 5000\nsentinel failover-timeout m1 9000',
+    'redis-sentinel s.conf\nsentinel down-after-milliseconds m1 5000\nsentinel failover-timeout m1 9000',
     'replicated',
     1,
     '43s',
@@ -60,10 +61,17 @@ it.each([
   ['redis-cli --cluster create a b c', 'cluster', 0, undefined],
   ['redis-cli --cluster create a b c --cluster-replicas 1', 'cluster', 0, '110s'],
 ])('drafts a config for servers beside %j', (settings, deployment, wait, failoverWithin) => {
-  const members = [{ image: 'redis', settings: '', replicas: 3 }];
-  const { client, fields } = draft(members, [...members, { image: 'redis', settings }]);
+  const member = { name: 'a', image: 'redis', script: '', settings: '', ports: [], replicas: 3 };
+  const { client, fields } = draft([member], [member, { ...member, script: settings, settings }]);
   expect(client).toEqual({ keyPrefix: 'ordeal:', deployment, wait });
   expect(fields[0].values.failoverWithin).toBe(failoverWithin);
+});
+
+it.each([
+  { replicas: 2, elects: false, sync: 'always' },
+  { replicas: 2, elects: true, sync: 'unknown' },
+])('does not call a loss documented with %j', (server) => {
+  expect(selectAdvice([server], 1)['stale-promotion']).toBe(false);
 });
 
 it('keeps the prefix at the start of a sibling key', () => {

@@ -8,7 +8,7 @@ x-server: &server
     - |
       [ -f redis.conf ] || echo "$$ROLE" > redis.conf
       exec docker-entrypoint.sh redis-server /data/redis.conf --requirepass s3cret-Pw --masterauth s3cret-Pw \
-        --appendonly yes --appendfsync ${APPENDFSYNC:-always} --repl-diskless-sync-delay 0 \
+        --appendonly ${APPENDONLY:-yes} --appendfsync ${APPENDFSYNC:-always} --repl-diskless-sync-delay 0 \
         --repl-backlog-size 16kb --repl-timeout 5 --repl-ping-replica-period 1 ${SERVER_FLAGS:-}
   volumes: [/data, ./certs:/certs:ro]
 

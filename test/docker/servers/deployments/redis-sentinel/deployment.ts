@@ -12,6 +12,7 @@ export default {
   images: [{ name: 'redis', debian: ['redis-server', 'util-linux'] }],
   unsafe: {
     'unconfirmed-writes': { client: { wait: 0 } },
+    'unlogged-writes': { env: { APPENDONLY: 'no' }, steps: scenarioNamed('all-restart').steps },
     'unsynced-writes': {
       env: { APPENDFSYNC: 'no' },
       steps: scenarioNamed('all-lose-power').steps,
