@@ -9,6 +9,7 @@ import { withGuessedPorts } from './exposed-ports.ts';
 import { checkKeys } from './fields.ts';
 import { Findings } from './findings.ts';
 import { withImplicitNames } from './implicit-names.ts';
+import { checkPrivileged } from './isolation.ts';
 import { withClosedJobInput } from './job-input.ts';
 import { withSharedCopies } from './mounts.ts';
 import { withNetworkSettings } from './network-settings.ts';
@@ -87,7 +88,11 @@ function projectOf(
     findings.note(at.atKey, `${at.key} is excluded, as requested by "without"`);
     return [];
   });
-  const read = findings.each(enabled, (at) => [readService(at, context)]);
+  const read = findings.each(enabled, (at) => {
+    const service = readService(at, context);
+    checkPrivileged(service, context);
+    return [service];
+  });
   checkDependencies(read, [...enabled.map(({ key }) => key), ...without], context);
   const started = withBuiltImages(read).filter(({ replicas }) => replicas > 0);
   if (started.length === 0 && read.length === enabled.length) {
