@@ -14,6 +14,7 @@ services:
   east-1:
     <<: *server
     command: mongod --config /etc/mongod.conf --shardsvr --replSet east --keyFile /etc/mongo.key
+    expose: ["27018"]
     volumes: ["east-1:/data/db", "./keyfile:/keyfile:ro", "./mongod.conf:/etc/mongod.conf:ro"]
     healthcheck:
       <<: *check
@@ -24,14 +25,17 @@ services:
   east-2:
     <<: *server
     command: mongod --config /etc/mongod.conf --shardsvr --replSet east --keyFile /etc/mongo.key
+    expose: ["27018"]
     volumes: ["east-2:/data/db", "./keyfile:/keyfile:ro", "./mongod.conf:/etc/mongod.conf:ro"]
   east-3:
     <<: *server
     command: mongod --config /etc/mongod.conf --shardsvr --replSet east --keyFile /etc/mongo.key
+    expose: ["27018"]
     volumes: ["east-3:/data/db", "./keyfile:/keyfile:ro", "./mongod.conf:/etc/mongod.conf:ro"]
   west-1:
     <<: *server
     command: mongod --config /etc/mongod.conf --shardsvr --replSet west --keyFile /etc/mongo.key
+    expose: ["27018"]
     volumes: ["west-1:/data/db", "./keyfile:/keyfile:ro", "./mongod.conf:/etc/mongod.conf:ro"]
     healthcheck:
       <<: *check
@@ -42,6 +46,7 @@ services:
   meta:
     <<: *server
     command: mongod --config /etc/mongod.conf --configsvr --replSet meta --keyFile /etc/mongo.key
+    expose: ["27019"]
     volumes: ["meta:/data/configdb", "./keyfile:/keyfile:ro", "./mongod.conf:/etc/mongod.conf:ro"]
     healthcheck:
       <<: *check
