@@ -33,41 +33,54 @@ const WITH_ARBITER: Field = {
   values: { progress: 'all', failoverWithin: '90s' },
 };
 
-const WITHOUT_FAILOVER: Field = {
-  comment: 'Without its first primary, this set cannot acknowledge writes with w: majority.',
+const ELECTION_ONLY: Field = {
+  comment:
+    'This set elects a new primary, which cannot acknowledge w: majority alone. Faults last up to three times failoverWithin, to outlast that election. With w: 1, set automaticFailover: true and failoverWithin: 90s.',
+  values: { progress: 'all', automaticFailover: false, failoverWithin: '12s' },
+};
+
+const WITHOUT_ELECTION: Field = {
+  comment: 'No other member can replace the primary.',
   values: { progress: 'all', automaticFailover: false },
 };
 
 const SNAPSHOTS =
   'MongoDB sends no snapshot to a lagging member, so the scenarios that need one are not reached.';
-const ARBITER =
-  "With an arbiter, MongoDB's default write concern can be w: 1. If your application sets none, add writeConcern: default to the client.";
 const SHARD_LOGIN =
   "Maintenance is off, because shards refuse the routers' login. To turn it on, create the same user on each shard.";
 
 export function draft(members: Services, all: Services): ServerDraft {
-  const {
-    voters = members,
-    witnesses = [],
-    automaticFailover,
-  } = services.group?.(members, all) ?? {};
+  const { voters = members, witnesses = [], automaticFailover } = services.group?.(members, all) ?? {};
   const arbiters = voters.filter(
     (each) => witnesses.includes(each) || services.describe?.(each).kind === 'witness',
   );
   const keepsMajority = count(voters) - count(arbiters) - 1 > count(voters) / 2;
   const failover = arbiters.length > 0 ? WITH_ARBITER : WITH_FAILOVER;
+  const election = keepsMajority ? failover : ELECTION_ONLY;
   const has = (pattern: RegExp): boolean => members.some(({ settings }) => pattern.test(settings));
   const refusesLogin = has(/shardsvr/) && has(/keyFile|clusterAuthMode|REPLICA_SET_KEY/);
+  // Before version 5, and with an arbiter, the server's default can be w: 1.
+  const mayBeWeak = arbiters.length > 0 || members.some(({ tag }) => /^[34]\b/.test(tag));
+  const writeConcern = writeConcernIn(all) ?? (mayBeWeak ? 'default' : undefined);
+  const used =
+    writeConcern === 'default' ? "the server's default write concern" : `w: ${writeConcern ?? 'majority'}`;
   return {
-    ...(refusesLogin && { client: { maintenance: false } }),
-    fields: [
-      GUARANTEE,
-      keepsMajority && automaticFailover !== false ? failover : WITHOUT_FAILOVER,
-      TIMEOUTS,
-      FIRST_START,
+    client: { ...(writeConcern && { writeConcern }), ...(refusesLogin && { maintenance: false }) },
+    fields: [GUARANTEE, automaticFailover ? election : WITHOUT_ELECTION, TIMEOUTS, FIRST_START],
+    notes: [
+      `The client uses ${used} and linearizable reads. If your application differs, set the client's writeConcern, readConcern and readPreference.`,
+      SNAPSHOTS,
+      ...(refusesLogin ? [SHARD_LOGIN] : []),
     ],
-    notes: [SNAPSHOTS, arbiters.length > 0 ? ARBITER : [], refusesLogin ? SHARD_LOGIN : []].flat(),
   };
+}
+
+/** The weakest `w` in the project's connection strings, or `default` if a script sets the server's. */
+function writeConcernIn(all: Services): string | undefined {
+  const text = all.map(({ settings, healthcheck }) => `${settings}\n${healthcheck}`).join('\n');
+  const stated = text.matchAll(/\bmongodb:\/\/\S*[?&]w=([1-9]|majority)\b/g);
+  const [weakest] = [...stated].map(([, w]) => w).sort();
+  return weakest ?? (text.includes('setDefaultRWConcern') ? 'default' : undefined);
 }
 
 function count(members: Services): number {

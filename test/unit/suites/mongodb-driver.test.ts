@@ -72,15 +72,32 @@ it.each([
   expect(facts.client.checkSettings(settings)?.message).toContain(text);
 });
 
-it.each([
-  ['abc', '', 'majority'],
-  ['abc', 'rs.addArb("c:27017")', 'all'],
-  ['abcde', 'rs.addArb("c:27017")', 'all'],
-  ['ab', '', 'all'],
-])('the members %s with `%s` need %s for progress', (names, settings, progress) => {
+const ARBITER = 'rs.addArb("c:27017")';
+
+function draftFor(names: string, settings: string, tag = '8.0') {
   const none = () => undefined;
-  const shared = { settings, replicas: 1, env: {}, publisher: '', flag: none, variable: none };
+  const shared = { settings, tag, replicas: 1, env: {}, publisher: '', flag: none, variable: none };
   const members = [...names].map((name) => Object({ ...shared, script: '', hosts: [name] }));
-  const { fields } = facts.client.draft(members, members);
-  expect(Object.assign({}, ...fields.map(({ values }) => values)).progress).toBe(progress);
+  const { fields, client } = facts.client.draft(members, members);
+  return Object.assign({ client }, ...fields.map(({ values }) => values));
+}
+
+it.each([
+  ['abc', '', { progress: 'majority', failoverWithin: '90s' }],
+  ['abc', ARBITER, { progress: 'all', automaticFailover: false, failoverWithin: '12s' }],
+  ['abcde', ARBITER, { progress: 'all', failoverWithin: '90s' }],
+  ['ab', '', { progress: 'all', automaticFailover: false }],
+])('drafts the failover of the members %s with `%s`', (names, settings, fields) => {
+  expect(draftFor(names, settings)).toMatchObject(fields);
+});
+
+it.each([
+  ['', '8.0', undefined],
+  ['', '4.4', 'default'],
+  [ARBITER, '8.0', 'default'],
+  ['db.adminCommand({ setDefaultRWConcern: 1 })', '8.0', 'default'],
+  ['URL=mongodb://a,b/shop?w=majority', '4.4', 'majority'],
+  ['A=mongodb://a/?w=majority B=mongodb://a/?replicaSet=rs&w=1', '8.0', '1'],
+])('drafts the write concern for `%s` on version %s', (settings, tag, writeConcern) => {
+  expect(draftFor('abc', settings, tag).client.writeConcern).toBe(writeConcern);
 });

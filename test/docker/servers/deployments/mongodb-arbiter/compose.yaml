@@ -19,9 +19,12 @@ services:
     volumes: ["left:/data/db", "./keyfile:/keyfile:ro", "./mongod.conf:/etc/mongod.conf:ro"]
     healthcheck:
       test: >
-        mongosh --quiet left/admin -u keeper -p leaf-4-green --eval 'quit(rs.status().ok || rs.initiate({ _id: "pair",
+        mongosh --quiet left/admin -u keeper -p leaf-4-green --eval 'rs.status().ok || rs.initiate({ _id: "pair",
         members: [{ _id: 0, host: "left:27017" }, { _id: 1, host: "right:27017" },
-        { _id: 2, host: "umpire:27017", arbiterOnly: true }] }).ok ? 0 : 1)'
+        { _id: 2, host: "umpire:27017", arbiterOnly: true }] });
+        quit((${IMPLICIT_CONCERN:-false} ? rs.status().ok :
+        db.adminCommand({ getDefaultRWConcern: 1 }).defaultWriteConcernSource == "global" ||
+        db.adminCommand({ setDefaultRWConcern: 1, defaultWriteConcern: { w: "majority" } }).ok) ? 0 : 1)'
       interval: 5s
       timeout: 30s
       retries: 30

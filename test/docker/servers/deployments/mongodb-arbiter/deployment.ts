@@ -1,4 +1,5 @@
-// A primary, a secondary and an arbiter, which has no users. A health check initiates the set.
+// A primary, a secondary and an arbiter, which has no users. A health check initiates the set,
+// and raises its default write concern from w: 1.
 
 import { images } from '../../images/mongo/images.ts';
 import type { Deployment } from '../../support/deployment.ts';
@@ -6,13 +7,13 @@ import type { Deployment } from '../../support/deployment.ts';
 export default {
   client: 'mongodb',
   images,
-  // The new primary cannot acknowledge a majority write until the old one is back.
+  // The new primary cannot acknowledge a majority write until the old one is back. The wait
+  // is the one that the gate derives from the config.
   failover: {
-    params: { failoverMs: 12_000 },
     steps: [
       { inject: 'isolate', on: 'leader' },
-      { await: 'time', failovers: 2 },
+      { await: 'time', failovers: 3 },
     ],
   },
-  unsafe: { 'write-concern': { client: { writeConcern: 'default', readConcern: 'local' } } },
+  unsafe: { 'write-concern': { env: { IMPLICIT_CONCERN: 'true' } } },
 } satisfies Deployment;
