@@ -50,7 +50,11 @@ const SHARD_LOGIN =
   "Maintenance is off, because shards refuse the routers' login. To turn it on, create the same user on each shard.";
 
 export function draft(members: Services, all: Services): ServerDraft {
-  const { voters = members, witnesses = [], automaticFailover } = services.group?.(members, all) ?? {};
+  const {
+    voters = members,
+    witnesses = [],
+    automaticFailover,
+  } = services.group?.(members, all) ?? {};
   const arbiters = voters.filter(
     (each) => witnesses.includes(each) || services.describe?.(each).kind === 'witness',
   );
@@ -63,7 +67,9 @@ export function draft(members: Services, all: Services): ServerDraft {
   const mayBeWeak = arbiters.length > 0 || members.some(({ tag }) => /^[34]\b/.test(tag));
   const writeConcern = writeConcernIn(all) ?? (mayBeWeak ? 'default' : undefined);
   const used =
-    writeConcern === 'default' ? "the server's default write concern" : `w: ${writeConcern ?? 'majority'}`;
+    writeConcern === 'default'
+      ? "the server's default write concern"
+      : `w: ${writeConcern ?? 'majority'}`;
   return {
     client: { ...(writeConcern && { writeConcern }), ...(refusesLogin && { maintenance: false }) },
     fields: [GUARANTEE, automaticFailover ? election : WITHOUT_ELECTION, TIMEOUTS, FIRST_START],

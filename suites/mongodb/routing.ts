@@ -24,7 +24,8 @@ const SEARCHES_PER_CONNECTION = 8;
 export function suits(hello: Hello, wanted: Wanted, isHome: boolean): boolean {
   if (isRouter(hello)) return isHome;
   // A request that bypassed the routers would see only one shard.
-  if (hello.lastCommittedOpTime !== undefined || hello.configsvr !== undefined) return false;
+  if (hello.isImplicitDefaultMajorityWC !== undefined || hello.configsvr !== undefined)
+    return false;
   if (wanted === 'primary') return hello.isWritablePrimary === true;
   return wanted === 'home' || (hello.secondary === true && !hello.hidden);
 }

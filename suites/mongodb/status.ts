@@ -17,8 +17,8 @@ export interface Hello {
   /** Set only while a member has no valid configuration. */
   readonly isreplicaset?: boolean;
   readonly configsvr?: number;
-  /** Only the members of a sharded cluster add this to their replies. */
-  readonly lastCommittedOpTime?: unknown;
+  /** Only the members of a shard report this field. */
+  readonly isImplicitDefaultMajorityWC?: boolean;
   readonly msg?: string;
   readonly topologyVersion?: { readonly processId: unknown };
 }
