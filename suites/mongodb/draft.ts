@@ -60,7 +60,8 @@ export function draft(members: Services, all: Services): ServerDraft {
   );
   const keepsMajority = count(voters) - count(arbiters) - 1 > count(voters) / 2;
   const failover = arbiters.length > 0 ? WITH_ARBITER : WITH_FAILOVER;
-  const election = keepsMajority ? failover : ELECTION_ONLY;
+  const limited = arbiters.length > 0 ? ELECTION_ONLY : WITHOUT_ELECTION;
+  const progress = keepsMajority && automaticFailover ? failover : limited;
   const has = (pattern: RegExp): boolean => members.some(({ settings }) => pattern.test(settings));
   const refusesLogin = has(/shardsvr/) && has(/keyFile|clusterAuthMode|REPLICA_SET_KEY/);
   // Before version 5, and with an arbiter, the server's default can be w: 1.
@@ -72,7 +73,7 @@ export function draft(members: Services, all: Services): ServerDraft {
       : `w: ${writeConcern ?? 'majority'}`;
   return {
     client: { ...(writeConcern && { writeConcern }), ...(refusesLogin && { maintenance: false }) },
-    fields: [GUARANTEE, automaticFailover ? election : WITHOUT_ELECTION, TIMEOUTS, FIRST_START],
+    fields: [GUARANTEE, progress, TIMEOUTS, FIRST_START],
     notes: [
       `The client uses ${used} and linearizable reads. If your application differs, set the client's writeConcern, readConcern and readPreference.`,
       SNAPSHOTS,
