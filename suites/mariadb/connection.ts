@@ -47,11 +47,13 @@ export async function connect(
   if (tls?.rejectUnauthorized) checkNameBeforeLogin(raw as unknown as Upgrading, host, tls);
   // The next query notices that an idle connection has broken.
   raw.on('error', () => undefined);
+  let isLoggedIn = false;
   const close = (): void => {
     signal.removeEventListener('abort', close);
     if (stream.destroyed) return;
-    // Without this goodbye, the server logs a warning for each status request.
-    raw.end(() => undefined);
+    // Without this goodbye, the server logs a warning for each status request. During the login,
+    // it would swallow the error.
+    if (isLoggedIn) raw.end(() => undefined);
     stream.destroy(new Error('the client closed the connection'));
   };
   signal.addEventListener('abort', close);
@@ -60,6 +62,7 @@ export async function connect(
     close();
     throw error;
   });
+  isLoggedIn = true;
   return {
     node,
     query: async <Result>(sql: string, values: readonly unknown[] = []) =>

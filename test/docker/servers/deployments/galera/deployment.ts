@@ -13,8 +13,12 @@ export default {
     params: { failoverMs: 8_000 },
   },
   unsafe: {
-    // Stale reads need a read right after a commit on another node.
-    'sync-wait': { env: { SYNC_WAIT: '0' }, flags: '--rate 300 --keys 2' },
+    // A node that resumes serves reads before it notices its eviction.
+    'sync-wait': {
+      env: { SYNC_WAIT: '0' },
+      steps: [{ inject: 'pause', on: 'minority' }, writes, { await: 'time', failovers: 0.5 }],
+      flags: '--keys 1 --concurrency 30',
+    },
     'unsynced-commits': {
       env: { FLUSH: '2', FLAGS: '--innodb-flush-log-at-timeout=60' },
       steps: [writes, { inject: 'power', on: 'all' }, { await: 'time', failovers: 0.1 }],
