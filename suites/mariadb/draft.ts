@@ -1,11 +1,9 @@
 // What `ordeal init` writes for Galera, for Group Replication, and for a primary with replicas.
 
 import type { ServerDraft, ServiceView } from 'ordeal';
-import { services } from './services.ts';
+import { GROUP_REPLICATION, services } from './services.ts';
 
 type Field = NonNullable<ServerDraft['fields']>[number];
-
-const GROUP = /group.replication|\bdba\.create_?cluster|MYSQL_INNODB_\w*MEMBERS/i;
 
 const COMMON: readonly Field[] = [
   {
@@ -45,7 +43,7 @@ export function draft(members: readonly ServiceView[], all: readonly ServiceView
     client,
     fields = [],
     notes = [],
-  } = mentions(all, GROUP) ? group(all, isLeaderless) : other;
+  } = mentions(all, GROUP_REPLICATION) ? group(all, isLeaderless) : other;
   const isMariadb = members.every(({ image }) => image.includes('mariadb'));
   return {
     client: { ...client, ...(!isMariadb && { allowPublicKeyRetrieval: true }) },

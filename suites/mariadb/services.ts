@@ -4,7 +4,8 @@ import type { GroupTraits, ServiceFacts, ServiceLogin, ServicePart, ServiceView 
 
 type Services = readonly ServiceView[];
 
-const GROUP_REPLICATION = /group.replication|\bdba\.create_?cluster|MYSQL_INNODB_\w*MEMBERS/i;
+export const GROUP_REPLICATION: RegExp =
+  /group.replication|\bdba\.create_?cluster|MYSQL_INNODB_\w*MEMBERS/i;
 const MULTI_PRIMARY =
   /single.primary.mode\W+(off|0|false)\b|multi(Primary|Master)\W+true|to_?multi_?primary_?mode/i;
 const PROXY_PORTS = { proxysql: 6033, maxscale: 4006, router: 6446 };

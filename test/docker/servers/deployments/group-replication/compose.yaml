@@ -31,7 +31,7 @@ services:
       - --report-host=quay3
       - --loose-group-replication-local-address=quay3:33061
       - --loose-group-replication-consistency=${CONSISTENCY:-BEFORE}
-  form-group:
+  group-setup:
     image: ordeal-stand-in/servers/mysql
     pull_policy: never
     restart: "no"
