@@ -7,7 +7,7 @@ const JEPSEN = 'https://jepsen.io/blog/2026-03-16-mariadb-galera-cluster-12.1.2'
 export const advice: Readonly<Record<string, Advice>> = {
   'unsynced-commits': {
     findings: ['lost-write', 'set-full/lost-element'],
-    faults: ['power', 'kill'],
+    faults: ['power'],
     text: 'With {value}, a server acknowledges a commit before it is on disk. Use the value 1 on every server.',
     source: JEPSEN,
   },

@@ -5,6 +5,8 @@ import { GROUP_REPLICATION, services } from './services.ts';
 
 type Field = NonNullable<ServerDraft['fields']>[number];
 
+const FILTER = /^[^#\n]*(?:binlog|replicate).do.db *= *["']?([\w-]+)/m;
+
 const COMMON: readonly Field[] = [
   {
     comment: 'A commit waits for the disk, and a reconnecting client may try several servers.',
@@ -44,9 +46,15 @@ export function draft(members: readonly ServiceView[], all: readonly ServiceView
     fields = [],
     notes = [],
   } = mentions(all, GROUP_REPLICATION) ? group(all, isLeaderless) : other;
+  // With a filter, Ordeal's own database would not reach the replicas.
+  const [, database] = FILTER.exec(members.map(({ settings }) => settings).join('\n')) ?? [];
   const isMariadb = members.every(({ image }) => image.includes('mariadb'));
   return {
-    client: { ...client, ...(!isMariadb && { allowPublicKeyRetrieval: true }) },
+    client: {
+      ...client,
+      ...(database && { database }),
+      ...(!isMariadb && { allowPublicKeyRetrieval: true }),
+    },
     fields: [...fields, ...COMMON],
     notes,
   };

@@ -13,6 +13,8 @@ import { ALL_TABLES, awaitTables, createTables, databaseOf } from './tables.ts';
 
 type Open = (links: Links, signal: AbortSignal) => Promise<Connection>;
 
+const FLUSH_TABLES = `FLUSH TABLES ${ALL_TABLES} FOR EXPORT`;
+
 const toHome: Open = (links, signal) => connect(links, links.home, signal);
 const toWriter: Open = (links, signal) => new Router(links).connect(signal);
 
@@ -65,6 +67,8 @@ export const driver = {
     await closing(toWriter(cluster, signal), async (connection) => {
       await createTables(connection, databaseOf(cluster));
       await applySettings(connection, cluster.options);
+      // It needs all rights of the maintenance commands.
+      if (cluster.options['maintenance'] === true) await connection.query(FLUSH_TABLES);
     });
     await Promise.all(cluster.nodes.map((node) => awaitTables(cluster, node, signal)));
   },
@@ -74,7 +78,7 @@ export const driver = {
       return Number(timestamp) * 1_000;
     }),
   maintenance: {
-    'flush-tables': running(toHome, `FLUSH TABLES ${ALL_TABLES} FOR EXPORT`),
+    'flush-tables': running(toHome, FLUSH_TABLES),
     'flush-logs': running(toHome, 'FLUSH LOCAL LOGS'),
     // It replicates. On a replica, it would be a transaction that the primary lacks.
     optimize: running(toWriter, `OPTIMIZE TABLE ${ALL_TABLES}`),

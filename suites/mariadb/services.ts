@@ -13,7 +13,7 @@ const PROXY_PORTS = { proxysql: 6033, maxscale: 4006, router: 6446 };
 function runsGalera({ name, image, settings }: ServiceView): boolean {
   return (
     /galera|xtradb-cluster|pxc/.test(`${name} ${image}`) ||
-    /galera(?!\])|wsrep|gcomm:/i.test(settings)
+    /galera(?!\])|wsrep.(on\W+(on|1|true)\b|new.cluster|cluster.|node.)|gcomm:/i.test(settings)
   );
 }
 

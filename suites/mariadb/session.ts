@@ -51,7 +51,7 @@ export class Session {
       const isRolledBack = codeOf(error) === 'ER_LOCK_DEADLOCK';
       if (!isRolledBack || this.#connected === null) this.close();
       if (isCommitting && !isRolledBack) throw error;
-      return fail(codeOf(error), Object(error).message);
+      return fail(call?.signal.aborted ? 'timeout' : codeOf(error), Object(error).message);
     } finally {
       call?.signal.removeEventListener('abort', abort);
     }

@@ -87,7 +87,7 @@ async function withReplicas(connection: Connection, variables: Row): Promise<Sta
   };
 }
 
-async function sourceOf(connection: Connection, word = 'REPLICA'): Promise<Row | undefined> {
+export async function sourceOf(connection: Connection, word = 'REPLICA'): Promise<Row | undefined> {
   try {
     return (await connection.query(`SHOW ${word} STATUS`))[0];
   } catch (error) {

@@ -3,6 +3,7 @@
 import { setTimeout } from 'node:timers/promises';
 import type { Links, NodeId } from 'ordeal';
 import { type Connection, closing, codeOf, connect } from './connection.ts';
+import { sourceOf } from './status.ts';
 
 /** The prefix keeps them apart from an application's tables in the same database. */
 export const LISTS = 'ordeal_lists';
@@ -16,7 +17,7 @@ const COLUMNS: Readonly<Record<string, string>> = {
 };
 export const ALL_TABLES: string = Object.keys(COLUMNS).join(', ');
 
-/** The replicas are connected by now. One that takes longer may be delayed on purpose. */
+/** The replicas are connected by now, and have only a few statements to apply. */
 const REPLICATION_MS = 10_000;
 const POLL_MS = 200;
 
@@ -38,14 +39,27 @@ export async function createTables(connection: Connection, database: string): Pr
 }
 
 export async function awaitTables(links: Links, node: NodeId, signal: AbortSignal): Promise<void> {
+  const database = databaseOf(links);
+  // An arbitrator, or a server behind a proxy, may refuse the connection.
   const isBehind = (): Promise<boolean> =>
-    closing(connect(links, node, signal), (connection) =>
-      connection.query(`SELECT 1 FROM ??.${ELEMENTS} LIMIT 0`, [databaseOf(links)]),
-    ).then(
-      () => false,
-      (error) => ['ER_NO_SUCH_TABLE', 'ER_BAD_DB_ERROR'].includes(codeOf(error)),
-    );
+    closing(connect(links, node, signal), (each) => lacksTables(each, database)).catch(() => false);
   const end = performance.now() + REPLICATION_MS;
-  while (performance.now() < end && (await isBehind()))
+  while (await isBehind()) {
+    if (performance.now() > end)
+      throw new Error(
+        `the tables in ${database} did not reach ${node}; if replication has a filter, set the client's database to one that it includes`,
+      );
     await setTimeout(POLL_MS, undefined, { signal });
+  }
+}
+
+/** False for a replica that is delayed on purpose. */
+async function lacksTables(connection: Connection, database: string): Promise<boolean> {
+  try {
+    await connection.query(`SELECT 1 FROM ??.${ELEMENTS} LIMIT 0`, [database]);
+    return false;
+  } catch (error) {
+    if (!['ER_NO_SUCH_TABLE', 'ER_BAD_DB_ERROR'].includes(codeOf(error))) throw error;
+    return !(await sourceOf(connection).catch(() => undefined))?.['SQL_Delay'];
+  }
 }

@@ -54,8 +54,8 @@ it('recognises a state transfer in the log', () => {
 });
 
 it.each([
-  ['root', 'fail'],
-  ['INSERT', 'fail'],
+  ['root', 'timeout'],
+  ['INSERT', 'timeout'],
   ['COMMIT', 'info'],
 ])('ends an operation that times out after sending %s as %s', async (word, expected) => {
   const timeout = new AbortController();
@@ -75,7 +75,7 @@ it.each([
   const outcome = set.add('k', 1, { signal: timeout.signal, timeoutMs: 600_000 });
   expect(
     await outcome.then(
-      ({ type }) => type,
+      ({ error }) => error.code,
       () => 'info',
     ),
   ).toBe(expected);
