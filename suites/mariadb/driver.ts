@@ -23,7 +23,7 @@ const PROBLEMS: readonly (readonly [code: RegExp, message: string, hint: string]
   [
     /^ER_(DB|TABLE|COLUMN|SPECIFIC_)ACCESS_DENIED_ERROR$/,
     'the user lacks a right',
-    "grant it, or set the client's user and database (docs/servers/mysql.md)",
+    "grant it, or change the client's user, database or maintenance (docs/servers/mysql.md)",
   ],
   [
     /^ER_(HOST_NOT_PRIVILEGED|ACCESS_DENIED_NO_PASSWORD_ERROR)$/,

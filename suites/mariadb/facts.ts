@@ -17,6 +17,8 @@ export const facts: ServerFacts = {
     packages: ['mysql2'],
     roles: ['synced', 'primary', 'secondary', 'replica', 'recovering', 'apart'],
     tellsTime: true,
+    // The timed waits of its background threads use CLOCK_REALTIME.
+    waitsOnWallClock: true,
     // A status takes a login and two queries.
     statusTimeoutMs: 1_000,
     settings: {
