@@ -1,11 +1,11 @@
 // What `ordeal init` writes for Galera, for Group Replication, and for a primary with replicas.
 
 import type { ServerDraft, ServiceView } from 'ordeal';
-import { services } from './services.ts';
+import { GROUP_REPLICATION, services } from './services.ts';
 
 type Field = NonNullable<ServerDraft['fields']>[number];
 
-const GROUP = /group.replication|\bdba\.create_?cluster|MYSQL_INNODB_\w*MEMBERS/i;
+const FILTER = /^[^#\n]*(?:binlog|replicate).do.db *= *["']?([\w-]+)/m;
 
 const COMMON: readonly Field[] = [
   {
@@ -45,10 +45,16 @@ export function draft(members: readonly ServiceView[], all: readonly ServiceView
     client,
     fields = [],
     notes = [],
-  } = mentions(all, GROUP) ? group(all, isLeaderless) : other;
+  } = mentions(all, GROUP_REPLICATION) ? group(all, isLeaderless) : other;
+  // With a filter, Ordeal's own database would not reach the replicas.
+  const [, database] = FILTER.exec(members.map(({ settings }) => settings).join('\n')) ?? [];
   const isMariadb = members.every(({ image }) => image.includes('mariadb'));
   return {
-    client: { ...client, ...(!isMariadb && { allowPublicKeyRetrieval: true }) },
+    client: {
+      ...client,
+      ...(database && { database }),
+      ...(!isMariadb && { allowPublicKeyRetrieval: true }),
+    },
     fields: [...fields, ...COMMON],
     notes,
   };

@@ -4,7 +4,8 @@ import type { GroupTraits, ServiceFacts, ServiceLogin, ServicePart, ServiceView 
 
 type Services = readonly ServiceView[];
 
-const GROUP_REPLICATION = /group.replication|\bdba\.create_?cluster|MYSQL_INNODB_\w*MEMBERS/i;
+export const GROUP_REPLICATION: RegExp =
+  /group.replication|\bdba\.create_?cluster|MYSQL_INNODB_\w*MEMBERS/i;
 const MULTI_PRIMARY =
   /single.primary.mode\W+(off|0|false)\b|multi(Primary|Master)\W+true|to_?multi_?primary_?mode/i;
 const PROXY_PORTS = { proxysql: 6033, maxscale: 4006, router: 6446 };
@@ -12,7 +13,7 @@ const PROXY_PORTS = { proxysql: 6033, maxscale: 4006, router: 6446 };
 function runsGalera({ name, image, settings }: ServiceView): boolean {
   return (
     /galera|xtradb-cluster|pxc/.test(`${name} ${image}`) ||
-    /galera(?!\])|wsrep|gcomm:/i.test(settings)
+    /galera(?!\])|wsrep.(on\W+(on|1|true)\b|new.cluster|cluster.|node.)|gcomm:/i.test(settings)
   );
 }
 
