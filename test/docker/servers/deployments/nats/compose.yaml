@@ -1,6 +1,7 @@
 x-nats: &nats
   image: ordeal-stand-in/servers/nats
   pull_policy: never
+  expose: [4222, 8222]
   environment:
     SYNC_INTERVAL: ${SYNC_INTERVAL:-always}
 

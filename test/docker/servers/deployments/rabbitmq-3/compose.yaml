@@ -1,6 +1,7 @@
 x-rabbitmq: &rabbitmq
   image: ordeal-stand-in/servers/rabbitmq-3/rabbitmq
   pull_policy: never
+  expose: [5672, 15672]
   restart: unless-stopped
   environment:
     RABBITMQ_ERLANG_COOKIE: shared-cookie

@@ -4,7 +4,13 @@ import type { Deployment } from '../../support/deployment.ts';
 
 /** A queue can lose only its backlog, which grows by a tenth of the operations. */
 const backlog = Array.from({ length: 20 }, () => ({ await: 'writes' }));
-const system = { startWithin: '60s' };
+/** A mistake is reported after `startWithin`, and fewer nodes start sooner. */
+function only(count: number): object {
+  const without = ['mq-a', 'mq-b', 'mq-c'];
+  const nodes = without.splice(0, count);
+  return { nodes, clientServices: nodes, without, startWithin: `${20 + 15 * count}s` };
+}
+
 const applications =
   'asn1 compiler crypto eldap erts inets kernel mnesia observer os_mon public_key runtime_tools sasl ssl stdlib syntax_tools tools xmerl';
 const paths = [
@@ -33,11 +39,20 @@ export default {
   },
   tls: { env: { CONFIG: 'tls' } },
   mistakes: {
-    'a wrong password': { client: { password: 'mistaken' }, system, says: /refused the login/ },
-    'a missing right': { env: { CONFIG: 'restricted' }, system, says: /lacks a permission/ },
+    'a wrong password': {
+      client: { password: 'mistaken' },
+      env: { CONFIG: 'standalone' },
+      system: only(1),
+      says: /refused the login/,
+    },
+    'a missing right': {
+      env: { CONFIG: 'restricted' },
+      system: only(1),
+      says: /lacks a permission/,
+    },
     'standalone nodes': {
       env: { CONFIG: 'standalone' },
-      system,
+      system: only(2),
       says: /did not form: mq-. does not see/,
     },
   },
