@@ -32,7 +32,7 @@ export function statusIn(stream: string, node: Links, signal: AbortSignal): Prom
 }
 
 export function whyNotReady(statuses: readonly (StatusAnswer | null)[]): string | null {
-  const servers = statuses.flatMap((status) => status?.details ?? []);
+  const servers = statuses.flatMap((status) => (status?.details ? [status.details] : []));
   if (servers.length < statuses.length) return 'a server does not accept connections';
   if (!servers.some(({ jetstream }) => jetstream)) return 'no server has JetStream enabled';
   const areSeveral = new Set(servers.map(({ server }) => server)).size > 1;

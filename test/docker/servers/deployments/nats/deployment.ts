@@ -20,7 +20,7 @@ export default {
   mistakes: {
     'a wrong password': { client: { password: 'mistaken' }, system, says: /refused the login/ },
     'a missing right': {
-      client: { user: 'reader' },
+      client: { user: 'reader', password: 'bus-secret' },
       system,
       says: /lacks a permission.*Publish to "ordeal/,
     },
