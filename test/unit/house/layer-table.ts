@@ -84,6 +84,8 @@ export const layers: readonly Layer[] = [
       'node:https',
       'node:net',
       'node:crypto',
+      'node:path',
+      'node:stream',
       'node:tls',
       'node:stream/consumers',
       'node:timers/promises',
@@ -472,6 +474,7 @@ export const layers: readonly Layer[] = [
     // Performs the requests that a config describes. It never reads or validates a config.
     files: 'src/clients/',
     values: [
+      'src/config/compose/secret-values.ts',
       ...base,
       'checkers/footprints/',
       'checkers/group-by.ts',
