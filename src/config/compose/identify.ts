@@ -9,7 +9,7 @@ import type {
   ServiceView,
 } from '../../clients/ready/service-facts.ts';
 import { isImageOf, isToolImage, PROXY_IMAGE, WEB_PORTS } from '../../registry/images.ts';
-import { servers } from '../../registry/servers.ts';
+import { portName, servers } from '../../registry/servers.ts';
 import { perService, viewOf, writtenView } from './service-view.ts';
 import type { ComposeService } from './types.ts';
 
@@ -24,9 +24,13 @@ export interface Identity extends ServicePart {
 /** These words precede the program of a shell command. */
 const PREFIX =
   /^(-.*|\w+=.*|[!{]|\d+|if|then|else|do|until|while|exec|env|nohup|timeout|(ba|a|da)?sh|tini|dumb-init)$/;
+const SUBSTITUTION = /\$\([^()]*\)/g;
 const SWITCH_USER = /\b(gosu|su-exec|(runuser|sudo) -u|su( -)?) +[\w:]+/g;
 /** The scripts with which images start their server. */
 const ENTRY_POINT = /^((docker-)?entrypoint\.(sh|py)|run(\.sh)?|\$@)$/;
+/** A container that only waits for `docker exec`. */
+export const IDLE: RegExp =
+  /^(\S*sh -c )?(while true; do sleep \w+; done|sleep \w+|tail -[fF] \S+|(\/bin\/)?(ba)?sh)$/;
 
 /** The file names of the programs that a command line or a shell script starts. */
 function programsIn({ script, files }: ServiceView): readonly string[] {
@@ -61,13 +65,15 @@ function identifyAmong(
   const program = written.program || view.program;
   if (isToolImage(image) || [image, program].some((each) => PROXY_IMAGE.test(each))) return null;
   const programs = programsIn(view);
+  const last =
+    programsIn({ ...view, script: view.script.replace(SUBSTITUTION, '') }).findLast(Boolean) ?? '';
   const starts = (pattern?: RegExp): boolean => programs.some((each) => pattern?.test(each));
   const isProxy = ({ proxies }: ServiceFacts): boolean =>
     [image, program, name].some((each) =>
       [each, each.replace(/[-_\d].*/, '')].some((word) => proxies?.test(word)),
     );
   const isDashboard = ({ tools, images }: ServiceFacts): boolean =>
-    tools?.test(image) === true && !isImageOf(images, image);
+    [image, name].some((each) => tools?.test(each) && !isImageOf(images, each));
   // `shop-postgres` is a store, but `spring-mongo` on port 8080 only uses one.
   const isDerived = ({ images }: ServiceFacts, server: ServerFacts): boolean => {
     const parts = image.split(/[-_]/);
@@ -82,12 +88,30 @@ function identifyAmong(
   const rules: readonly ((facts: ServiceFacts, server: ServerFacts) => unknown)[] = [
     (facts) => facts.programs?.test(program),
     (facts) => isProxy(facts) || isDashboard(facts),
+    (facts) => facts.programs?.test(last) && written.script.includes(last),
     (facts) => facts.defaults?.runs?.(written),
+    (facts) => isBuilt && isImageOf(facts.images, name),
     (facts) => isImageOf(facts.images, image) && starts(facts.programs),
-    (facts) => facts.programs?.test(programs.findLast(Boolean) ?? ''),
+    (facts) => facts.programs?.test(last),
     (facts) => isImageOf(facts.images, image),
     isDerived,
-    (facts) => isBuilt && isImageOf(facts.images, name),
+    // An unknown image needs two hints, of which one is the port or the image's name.
+    ({ images }, server) => {
+      const hints = (text: string): boolean =>
+        text
+          .toLowerCase()
+          .split(/[-_.]/)
+          .some((part) => isImageOf(images, part));
+      const [port = 0] = Object.values(server.ports);
+      if (ports.length === 0)
+        return hints(image) && hints(name.replace(/-.*/, '')) && /\d$/.test(name);
+      const hasOwnPort = ports.includes(port) && portName(port) !== `port-${port}`;
+      return (
+        hasOwnPort &&
+        !/proxy|pool|balanc|\blb\b/.test(`${name} ${image}`) &&
+        [name, ...Object.keys(env)].some(hints)
+      );
+    },
     // An application may share an environment file with its servers.
     (facts) =>
       service.at.field('env_file') === null &&
@@ -101,6 +125,7 @@ function identifyAmong(
     const startsServer = starts(facts.programs) || program.startsWith('-');
     const isTool =
       isDashboard(facts) ||
+      IDLE.test(view.script) ||
       facts.tools?.test(program) ||
       (starts(facts.tools) && !startsServer && !starts(ENTRY_POINT));
     const kind = isTool ? 'tool' : (part.kind ?? (isProxy(facts) ? 'proxy' : 'data'));
