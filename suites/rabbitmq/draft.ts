@@ -2,13 +2,16 @@
 
 import type { ServerDraft, ServiceView } from 'ordeal';
 
-export function draft(members: readonly ServiceView[]): ServerDraft {
+export function draft(members: readonly ServiceView[], all: readonly ServiceView[]): ServerDraft {
   const count = members.reduce((sum, { replicas }) => sum + replicas, 0);
   const failover = {
     comment: 'An election takes seconds, but Erlang needs up to 75 s to give up on a silent node.',
     values: { progress: 'majority', failoverWithin: '2m' },
   };
+  // Such a policy applies only to classic queues, so a quorum queue would not test it.
+  const isMirrored = all.some(({ settings }) => settings.includes('ha-mode'));
   return {
+    ...(isMirrored && { client: { queueType: 'classic' } }),
     fields: [
       {
         comment: "RabbitMQ delivers a message again if the consumer's acknowledgement is lost.",
@@ -25,6 +28,10 @@ export function draft(members: readonly ServiceView[]): ServerDraft {
       },
     ],
     notes: [
+      isMirrored
+        ? 'The client uses a classic queue, because a policy has `ha-mode`. Its pattern must match the queue ordeal-k1.'
+        : 'The client uses a quorum queue. If your application uses the default type, set `queueType: classic`.',
+      'The client waits for publisher confirms. If your application does not, set `confirms: off`.',
       'Some failovers wait for `net_ticktime` (default: 60 s). A lower value in rabbitmq.conf shortens the gate.',
       'A quorum queue takes a snapshot only after thousands of messages, so expect the snapshot scenarios to be listed as not reached.',
       "In RabbitMQ 3, finding the queue's leader needs the management plugin on port 15672.",

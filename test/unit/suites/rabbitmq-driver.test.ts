@@ -4,6 +4,7 @@ import { Readable } from 'node:stream';
 import { expect, it } from 'vitest';
 import { accessProblem, isMissingQueue } from '../../../suites/rabbitmq/connect.ts';
 import { queueOf } from '../../../suites/rabbitmq/declare.ts';
+import { draft } from '../../../suites/rabbitmq/draft.ts';
 import {
   composite,
   decode,
@@ -58,4 +59,12 @@ it('reassembles frames from single bytes, without headers and heartbeats', async
   for await (const body of framesOf(Readable.from([...bytes].map((byte) => Buffer.of(byte)))))
     frames.push(decode(body));
   expect(frames).toEqual([[{ code: 0x10, value: [null, 'node'] }]]);
+});
+
+it.each([
+  ['{"ha-mode": "all"}', { queueType: 'classic' }],
+  ['net_ticktime = 20', undefined],
+])('drafts the type of queue that %s applies to', (settings, client) => {
+  const services = [{ settings, replicas: 3 }] as never;
+  expect(draft(services, services).client).toEqual(client);
 });

@@ -37,7 +37,7 @@ export default {
       steps: [...backlog, { inject: 'power', on: 'all' }, { await: 'time', failovers: 0.1 }],
     },
   },
-  tls: { env: { CONFIG: 'tls' } },
+  tls: { env: { CONFIG: 'tls' }, system: { ...only(1), startWithin: '4m' } },
   mistakes: {
     'a wrong password': {
       client: { password: 'mistaken' },

@@ -3,7 +3,7 @@ ARG BASE
 FROM $BASE
 USER root
 RUN echo 'rabbitmq:x:999:999::/var/lib/rabbitmq:/bin/sh' >> /etc/passwd && \
-    mkdir -p /var/lib/rabbitmq /etc/rabbitmq/conf.d && chown -R 999:999 /var/lib/rabbitmq && \
+    mkdir -p /var/lib/rabbitmq /var/log/rabbitmq /etc/rabbitmq/conf.d && chown -R 999:999 /var/l*/rabbitmq && \
     echo 'loopback_users.guest = false' > /etc/rabbitmq/conf.d/10-defaults.conf && \
     echo '[rabbitmq_management].' > /etc/rabbitmq/enabled_plugins && \
     ln -s /usr/lib/rabbitmq/lib/rabbitmq_server-* /rabbitmq
