@@ -4,33 +4,32 @@ import {
   attempt,
   type Call,
   type ClientDefinition,
+  type ClientLinks,
   fail,
-  type Links,
   type Outcome,
   ok,
 } from 'ordeal';
 import { Bucket, type StoredObject } from './bucket.ts';
 import { hasCode } from './errors.ts';
+import { Sets } from './sets.ts';
 
-/** Reads a set within one operation's timeout, without a burst of connections. */
-const PARALLEL_READS = 8;
 /** Stands for corrupt contents. No client writes it, so the checker reports it. */
 const CORRUPT = -1;
 
-export async function client(links: Links): Promise<ClientDefinition<'set' | 'register'>> {
+export async function client(links: ClientLinks): Promise<ClientDefinition<'set' | 'register'>> {
   const bucket = await Bucket.open(links);
-  // An error response is indeterminate: the write may have reached some drives.
-  const put = (key: string, value: number, { signal }: Call) =>
-    attempt(() => bucket.put(key, String(value), signal));
+  const sets = new Sets(bucket, links);
+  // An error response to a write is indeterminate: the object may have reached some drives.
   return {
     set: {
-      add: (set, element, call) => put(`sets/${set}/${element}`, element, call),
-      read: (set, call) => orLost(readSet(bucket, `sets/${set}/`, call), [], call),
+      add: (set, element, call) => attempt(() => sets.add(set, String(element), call)),
+      read: async (set, call) => (await orLost(sets.read(set, call), [], call)).map(numberIn),
     },
     register: {
       read: (key, call) =>
         orLost(bucket.get(`registers/${key}`, call.signal).then(valueIn), null, call),
-      write: (key, value, call) => put(`registers/${key}`, value, call),
+      write: (key, value, { signal }) =>
+        attempt(() => bucket.put(`registers/${key}`, String(value), signal)),
       cas: (key, change, { signal }) =>
         attempt(() => compareAndSet(bucket, `registers/${key}`, change, signal)),
     },
@@ -46,23 +45,6 @@ async function orLost<T>(read: Promise<T>, empty: T, { isFinal }: Call): Promise
     if (isFinal && hasCode(error, 'NoSuchBucket')) return empty;
     throw error;
   }
-}
-
-/** A listing shows only metadata, so a final read also downloads each object. */
-async function readSet(
-  bucket: Bucket,
-  folder: string,
-  { signal, isFinal }: Call,
-): Promise<number[]> {
-  const listed = (await bucket.list(folder, signal)).map(numberIn);
-  if (!isFinal) return listed;
-  const intact: number[] = [];
-  for (let start = 0; start < listed.length; start += PARALLEL_READS) {
-    const batch = listed.slice(start, start + PARALLEL_READS);
-    const objects = await Promise.all(batch.map((element) => bucket.get(folder + element, signal)));
-    intact.push(...batch.filter((element, index) => objects[index]?.text === String(element)));
-  }
-  return intact;
 }
 
 async function compareAndSet(

@@ -24,6 +24,11 @@ export const facts: ServerFacts = {
     choosePort: (names) => USUAL_PORTS.find((name) => names.includes(name)),
     settings: {
       bucket: { summary: 'the bucket, which is created if it is missing', default: 'ordeal' },
+      listings: {
+        summary: 'whether the reads of a set verify a listing with GET requests',
+        default: 'verified',
+        choices: ['verified', 'trusted'],
+      },
       region: { summary: 'the region in signatures', default: 'us-east-1' },
     },
     // The SDK would take an ARN for the address of another endpoint.

@@ -56,8 +56,8 @@ export function seaweedGroup(members: readonly ServiceView[]): GroupTraits {
 }
 
 /** Prefers an administrator, who may create the bucket. */
-export function seaweedLogin(all: readonly ServiceView[], user?: string): ServiceLogin {
-  const identities = all.filter(isSeaweed).flatMap(identitiesOf);
+export function seaweedLogin(service: ServiceView, user?: string): ServiceLogin {
+  const identities = identitiesOf(service);
   const key = [...identities.filter(({ actions }) => actions?.includes('Admin')), ...identities]
     .flatMap(({ credentials }) => credentials ?? [])
     .find(({ accessKey }) => accessKey === (user ?? accessKey));

@@ -17,6 +17,6 @@ export const services: ServiceFacts = {
       ? seaweedGroup(members)
       : // A write needs more than half of the drives, which one of two nodes lacks.
         { topology: 'leaderless', automaticFailover: members.length > 2 },
-  login: (service, all, user) =>
-    isSeaweed(service) ? seaweedLogin(all, user) : minioLogin(service, user),
+  login: (service, _all, user) =>
+    isSeaweed(service) ? seaweedLogin(service, user) : minioLogin(service, user),
 };

@@ -19,7 +19,7 @@ const listing = (element: number, rest = ''): Reply => [
   `<ListBucketResult><Contents><Key>ordeal/sets/k/${element}</Key></Contents>${rest}</ListBucketResult>`,
 ];
 
-async function open(replies: Reply[], login: object = { user: 'key', password: 'secret' }) {
+async function open(replies: Reply[], options: object = { user: 'key', password: 'secret' }) {
   const requests: IncomingMessage[] = [];
   const server = createServer((request, response) => {
     const [status, body] = replies[requests.push(request) - 1] ?? [200];
@@ -29,7 +29,8 @@ async function open(replies: Reply[], login: object = { user: 'key', password: '
   const url = `http://127.0.0.1:${server.address().port}`;
   const opened = await client({
     url: () => url,
-    options: { bucket: 'mine', region: 'here', ...login },
+    run: {},
+    options: { bucket: 'mine', region: 'here', ...options },
   });
   onTestFinished(() => {
     opened.close();
@@ -73,7 +74,7 @@ it.each([
 
 it('reads all pages of a listing', async () => {
   const more = '<IsTruncated>true</IsTruncated><NextContinuationToken>t</NextContinuationToken>';
-  const { set } = await open([listing(1, more), listing(2)]);
+  const { set } = await open([listing(1, more), listing(2)], { listings: 'trusted' });
   expect(await set.read('k', call)).toEqual([1, 2]);
 });
 
@@ -83,6 +84,21 @@ it.each([
   ['missing', error(404, 'NoSuchKey'), []],
 ])('checks a listed object that is %s in the final read', async (_, reply, elements) => {
   const { set } = await open([listing(1), reply]);
+  expect(await set.read('k', final)).toEqual(elements);
+});
+
+it('omits a listed object whose write was rolled back', async () => {
+  const { set } = await open([listing(1), error(404, 'NoSuchKey')]);
+  expect(await set.read('k', call)).toEqual([]);
+});
+
+it.each([
+  ['verified', [200, '1'], [1]],
+  ['verified', error(404, 'NoSuchKey'), []],
+  ['trusted', [200, '1'], []],
+])('finally reads an object that a %s listing omits: %j', async (listings, reply, elements) => {
+  const { set } = await open([[200], [200, '<ListBucketResult/>'], reply], { listings });
+  await set.add('k', 1, call);
   expect(await set.read('k', final)).toEqual(elements);
 });
 

@@ -2,6 +2,14 @@
 
 import type { Deployment } from '../../support/deployment.ts';
 
+const outage = [
+  { await: 'writes' },
+  { inject: 'power', on: 'all' },
+  { await: 'time', failovers: 0.01 },
+  { heal: 'all' },
+  { await: 'recovery' },
+];
+
 export default {
   client: 's3',
   images: [
@@ -15,11 +23,9 @@ export default {
   unsafe: {
     'minio-osync': {
       env: { OSYNC: 'off' },
-      steps: [
-        { await: 'writes' },
-        { inject: 'power', on: 'all' },
-        { await: 'time', failovers: 0.01 },
-      ],
+      // A later write commits the previous one, so the loss needs a moment without any.
+      steps: [...outage, ...outage, ...outage],
+      flags: '--rate 3',
     },
   },
   tls: { env: { SCHEME: 'https' } },
