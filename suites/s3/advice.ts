@@ -2,9 +2,6 @@
 
 import type { Advice } from 'ordeal';
 
-/** An object whose contents are lost may still be listed. Reading it then fails. */
-const UNREADABLE = ['lost-write', 'node-reads/read-not-served'];
-
 export const advice: Readonly<Record<string, Advice>> = {
   'minio-osync': {
     findings: ['lost-write'],
@@ -12,14 +9,9 @@ export const advice: Readonly<Record<string, Advice>> = {
     text: 'MINIO_FS_OSYNC is off, so MinIO does not sync the rename that commits an object. Set MINIO_FS_OSYNC=on, which makes writes slower.',
     source: 'https://github.com/minio/minio/blob/master/cmd/xl-storage.go',
   },
-  'seaweedfs-replication': {
-    findings: UNREADABLE,
-    faults: ['disk'],
-    text: "The bucket's volumes have the replication 000, which keeps one copy. Start the masters with -defaultReplication=001.",
-    source: 'https://github.com/seaweedfs/seaweedfs/wiki/Replication',
-  },
   'seaweedfs-unsynced': {
-    findings: UNREADABLE,
+    // The filer still lists an object whose contents are lost, and its download fails.
+    findings: ['lost-write', 'node-reads/read-not-served'],
     faults: ['power'],
     text: 'The volume servers of SeaweedFS acknowledge a write before they sync it.',
     source: 'https://github.com/seaweedfs/seaweedfs/issues/297',

@@ -3,10 +3,15 @@
 import type { ServerDraft, ServiceView } from 'ordeal';
 import { isSeaweed } from './seaweedfs-service.ts';
 
+const LISTINGS =
+  "Listings are not checked during faults, when MinIO omits stored objects and lists aborted writes. If your application relies on them, set the client's listings to trusted.";
+const UNSYNCED =
+  'The volume servers do not sync their writes, so expect a power loss to lose objects.';
+
 export function draft(members: readonly ServiceView[], all: readonly ServiceView[]): ServerDraft {
   const isWeed = members.some(isSeaweed);
-  // A minority of more than one node can exceed the parity or the number of copies.
-  const mayLoseDisk = members.length === 3 || members.length === 4;
+  // A larger minority can exceed the redundancy. Three MinIO nodes have none while one is away.
+  const mayLoseDisk = members.length === 4 || (isWeed && members.length === 3);
   const resends = all.filter(
     ({ settings }) =>
       /\bproxy_pass\s+http/.test(settings) && !/\bproxy_next_upstream\s+off/.test(settings),
@@ -18,7 +23,8 @@ export function draft(members: readonly ServiceView[], all: readonly ServiceView
           ? 'An election of the masters takes 10 to 20 s, and the other servers then reconnect.'
           : 'MinIO waits for a silent peer, and the locks of a dead one can last two minutes.',
         values: {
-          failoverWithin: isWeed ? '60s' : '45s',
+          // It would promise writes without one of two nodes.
+          ...(members.length > 2 && { failoverWithin: isWeed ? '60s' : '45s' }),
           recoverWithin: isWeed ? '90s' : '150s',
           startWithin: '2m',
         },
@@ -33,9 +39,12 @@ export function draft(members: readonly ServiceView[], all: readonly ServiceView
         values: { disks: { syncFirstStart: true, ...(mayLoseDisk && { forgotten: 'minority' }) } },
       },
     ],
-    notes: resends.map(
-      ({ name }) =>
-        `${name} may send a PUT again after a node fails, which the register workload reports as a violation. To prevent that, set proxy_next_upstream off.`,
-    ),
+    notes: [
+      isWeed ? UNSYNCED : LISTINGS,
+      ...resends.map(
+        ({ name }) =>
+          `${name} may send a PUT again after a node fails, which the register workload reports as a violation. To prevent that, set proxy_next_upstream off.`,
+      ),
+    ],
   };
 }

@@ -4,13 +4,6 @@ import type { HookLinks, Links } from 'ordeal';
 import { getPublic, jsonOf } from './http.ts';
 import { findMembers } from './status.ts';
 
-interface Volume {
-  /** The name of the bucket. */
-  readonly Collection: string;
-  /** The numbers of further copies, by distance. */
-  readonly ReplicaPlacement: Readonly<Record<string, number>>;
-}
-
 /** Undefined if no master is among the nodes. Throws unless exactly one of them leads. */
 export async function leadingMaster(
   cluster: HookLinks,
@@ -35,16 +28,7 @@ export async function seaweedAdvice(
   signal: AbortSignal,
 ): Promise<Record<string, boolean>> {
   const servers = await findMembers(cluster, 'weed-volume', signal);
-  const replies = await Promise.all(
-    servers.map(({ links }) => getPublic(links, '/status', signal)),
-  );
-  const volumes = replies
-    .flatMap((reply) => jsonOf<{ Volumes: Volume[] | null }>(reply).Volumes ?? [])
-    .filter(({ Collection }) => Collection === cluster.options['bucket']);
   return {
-    'seaweedfs-replication': volumes.some(
-      (each) => !Object.values(each.ReplicaPlacement).some(Boolean),
-    ),
     'seaweedfs-unsynced': servers.length > 0,
   };
 }

@@ -32,31 +32,37 @@ export class Sets {
     const listed = await this.#bucket.list(`sets/${set}/`, signal);
     if (this.#trustsListings) return isFinal ? this.#download(set, listed, signal) : listed;
     const confirmed = this.#confirmedIn(set);
-    if (isFinal) return this.#download(set, [...new Set([...listed, ...confirmed])], signal);
-    await this.#download(
-      set,
-      listed.filter((element) => !confirmed.has(element)),
-      signal,
-    );
-    return listed.filter((element) => confirmed.has(element));
+    if (!isFinal) {
+      const known = listed.filter((element) => confirmed.has(element));
+      const others = listed.filter((element) => !confirmed.has(element));
+      return [...known, ...(await this.#download(set, others, signal))];
+    }
+    const unlisted = [...confirmed].filter((element) => !listed.includes(element));
+    const [omitted] = await this.#download(set, unlisted, signal);
+    // The run repeats the read until the recovery limit.
+    if (omitted !== undefined) throw new Error(`the listing omits the stored element ${omitted}`);
+    return this.#download(set, listed, signal);
   }
 
-  /** Resolves to the elements whose objects are intact. */
+  /** Omits missing objects. One with wrong contents gives a name that is not a valid element. */
   async #download(
     set: string,
     elements: readonly string[],
     signal: AbortSignal,
   ): Promise<readonly string[]> {
-    const intact: string[] = [];
+    const found: string[] = [];
     for (let start = 0; start < elements.length; start += PARALLEL_READS) {
       const batch = elements.slice(start, start + PARALLEL_READS);
       const objects = await Promise.all(
         batch.map((element) => this.#bucket.get(`sets/${set}/${element}`, signal)),
       );
-      intact.push(...batch.filter((element, index) => objects[index]?.text === element));
+      for (const [index, element] of batch.entries()) {
+        const text = objects[index]?.text;
+        if (text === element) this.#confirmedIn(set).add(element);
+        if (text !== undefined) found.push(text === element ? element : `${element} (corrupt)`);
+      }
     }
-    for (const element of intact) this.#confirmedIn(set).add(element);
-    return intact;
+    return found;
   }
 
   #confirmedIn(set: string): Set<string> {

@@ -80,7 +80,7 @@ it('reads all pages of a listing', async () => {
 
 it.each([
   ['intact', [200, '1'], [1]],
-  ['empty', [200, ''], []],
+  ['empty', [200, ''], [-1]],
   ['missing', error(404, 'NoSuchKey'), []],
 ])('checks a listed object that is %s in the final read', async (_, reply, elements) => {
   const { set } = await open([listing(1), reply]);
@@ -93,13 +93,18 @@ it('omits a listed object whose write was rolled back', async () => {
 });
 
 it.each([
-  ['verified', [200, '1'], [1]],
   ['verified', error(404, 'NoSuchKey'), []],
   ['trusted', [200, '1'], []],
 ])('finally reads an object that a %s listing omits: %j', async (listings, reply, elements) => {
   const { set } = await open([[200], [200, '<ListBucketResult/>'], reply], { listings });
   await set.add('k', 1, call);
   expect(await set.read('k', final)).toEqual(elements);
+});
+
+it('fails a final read while the listing omits a stored object', async () => {
+  const { set } = await open([[200], [200, '<ListBucketResult/>'], [200, '1']]);
+  await set.add('k', 1, call);
+  await expect(set.read('k', final)).rejects.toThrow('omits the stored element 1');
 });
 
 it('takes a missing bucket for lost data only in the final read', async () => {

@@ -9,19 +9,19 @@ services:
     <<: *weed
     command: >-
       master -ip=chief1 -ip.bind=0.0.0.0 -peers=${PEERS:-chief1:9333,chief2:9333,chief3:9333}
-      -defaultReplication=${REPLICATION:-001} -telemetry=false
+      -defaultReplication=001 -telemetry=false
     volumes: ["chief1:/data"]
   chief2:
     <<: *weed
     command: >-
       master -ip=chief2 -ip.bind=0.0.0.0 -peers=${PEERS:-chief1:9333,chief2:9333,chief3:9333}
-      -defaultReplication=${REPLICATION:-001} -telemetry=false
+      -defaultReplication=001 -telemetry=false
     volumes: ["chief2:/data"]
   chief3:
     <<: *weed
     command: >-
       master -ip=chief3 -ip.bind=0.0.0.0 -peers=${PEERS:-chief1:9333,chief2:9333,chief3:9333}
-      -defaultReplication=${REPLICATION:-001} -telemetry=false
+      -defaultReplication=001 -telemetry=false
     volumes: ["chief3:/data"]
   shelf1:
     <<: *weed

@@ -13,12 +13,6 @@ export default {
   images: [{ name: 'seaweedfs', conda: { packages: ['seaweedfs'], paths: ['bin/weed'] } }],
   failover: { params: { group: 'masters' }, flags: '--rate 10' },
   unsafe: {
-    'seaweedfs-replication': {
-      env: { REPLICATION: '000' },
-      steps: [writes, writes, { inject: 'wipe', on: 'follower' }, instant],
-      system,
-      params,
-    },
     'seaweedfs-unsynced': {
       steps: [writes, { inject: 'power', on: 'all' }, instant],
       system,
