@@ -1,20 +1,24 @@
 // The config that `ordeal init` writes for PostgreSQL, alone or under Patroni or repmgr.
 
 import type { ServerDraft, ServiceView } from 'ordeal';
+import { lacksSuperuser } from './services.ts';
 
 /** After the detection: the promotion, a synchronous standby's reconnection, and a proxy's checks. */
 const PROMOTION_S = 45;
 /** A former primary runs a crash recovery, and then a rewind or a base backup. */
 const REJOIN_S = 60;
+/** repmgr takes 7 s to stop a standby's WAL receiver, and then waits up to 30 s for the others'. */
+const DISCONNECT_S = 40;
 
 export function draft(members: readonly ServiceView[]): ServerDraft {
   const servers = members.filter(({ env }) => env['REPMGR_NODE_TYPE'] !== 'witness');
   const standbys = servers.reduce((sum, { replicas }) => sum + replicas, 0) - 1;
-  if (standbys < 1) return { client: { schema: 'ordeal' } };
+  const client = { schema: 'ordeal', ...(members.some(lacksSuperuser) && { maintenance: false }) };
+  if (standbys < 1) return { client };
   const detectionS = detectionSeconds(members);
   const failoverS = (detectionS ?? 0) + PROMOTION_S;
   return {
-    client: { schema: 'ordeal', standbys },
+    client: { ...client, standbys },
     fields: [
       {
         comment:
@@ -54,5 +58,6 @@ function detectionSeconds(members: readonly ServiceView[]): number | null {
   if (/patroni|spilo/i.test(text)) return setting('ttl', 30) + 2 * setting('loop_wait', 10);
   if (!/repmgr/i.test(text)) return null;
   const attemptS = setting('reconnect_interval', 10) + setting('connect_timeout', 5);
-  return setting('reconnect_attempts', 6) * attemptS;
+  const disconnects = /^\s*standby_disconnect_on_failover\W+(true|on|yes|1)/m.test(text);
+  return setting('reconnect_attempts', 6) * attemptS + (disconnects ? DISCONNECT_S : 0);
 }
