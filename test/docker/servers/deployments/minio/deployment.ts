@@ -38,7 +38,7 @@ export default {
     'standalone servers': {
       env: { HOSTS: '' },
       system: { startWithin: '30s' },
-      says: /the cluster did not form: \w+ lacks an object/,
+      says: /the cluster did not form: (only some nodes have the bucket|\w+ lacks an object)/,
     },
   },
 } satisfies Deployment;
