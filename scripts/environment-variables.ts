@@ -107,6 +107,11 @@ export const serviceVariables: Variables = [
     'NODE_OPTIONS NODE_PATH NODE_DEBUG NODE_NO_WARNINGS NODE_PENDING_DEPRECATION NODE_PRESERVE_SYMLINKS UV_THREADPOOL_SIZE',
     'configure a simulated Node.js program',
   ],
+  [
+    'MONGODB_REPLICA_SET_MODE REPMGR_NODE_TYPE',
+    "the part that a service plays, in Bitnami's images",
+  ],
+  ['MINIO_FS_OSYNC', "read from MinIO's admin API, for advice"],
   ['TSX_DISABLE_CACHE', 'set by Ordeal for a simulated program that uses tsx'],
   ['TZ', 'the time zone of a simulated server'],
 ];

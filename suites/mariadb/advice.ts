@@ -30,14 +30,14 @@ export const ADVICE_VARIABLES: readonly string[] = [
 ];
 
 /** The value to show for each advice that applies to a session with these variables. */
-export function adviceFor(variables: Readonly<Record<string, string>>): Record<string, string> {
-  const { innodb_flush_log_at_trx_commit: flush, log_bin, sync_binlog, wsrep_on } = variables;
-  const { wsrep_sync_wait: syncWait = '', group_replication_consistency: level = '' } = variables;
+export function adviceFor(values: Readonly<Record<string, string>>): Record<string, string> {
+  const { innodb_flush_log_at_trx_commit: flush, log_bin, sync_binlog, wsrep_on } = values;
+  const { wsrep_sync_wait: syncWait = '', group_replication_consistency: level = '' } = values;
   const unsynced = [
     ...(flush === '0' || flush === '2' ? [`innodb_flush_log_at_trx_commit=${flush}`] : []),
     ...(log_bin === 'ON' && sync_binlog !== '1' ? [`sync_binlog=${sync_binlog}`] : []),
   ];
-  const isInGroup = Boolean(variables['group_replication_group_name']);
+  const isInGroup = Boolean(values['group_replication_group_name']);
   return {
     ...(unsynced.length > 0 && { 'unsynced-commits': unsynced.join(' and ') }),
     // The lowest bit covers reads and the start of a transaction.

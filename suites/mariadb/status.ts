@@ -24,15 +24,15 @@ const SINGLE_PRIMARY = 'group_replication_single_primary_mode';
 const REPLICATING = 'replicating';
 
 export async function statusOf(connection: Connection): Promise<Status> {
-  const variables = await show(connection, 'VARIABLES', [
+  const values = await show(connection, 'VARIABLES', [
     ...['version', 'read_only', 'server_uuid', 'wsrep_provider', 'wsrep_on'],
     ...[...IDENTITY, GROUP_NAME, SINGLE_PRIMARY],
   ]);
-  const { version = '', wsrep_on, wsrep_provider } = variables;
+  const { version = '', wsrep_on, wsrep_provider } = values;
   const isGalera = wsrep_on === 'ON' && wsrep_provider !== 'none';
-  const read = isGalera ? inGalera : variables[GROUP_NAME] ? inGroup : withReplicas;
-  const { role, details } = await read(connection, variables);
-  const server = IDENTITY.map((name) => variables[name]).join(':');
+  const read = isGalera ? inGalera : values[GROUP_NAME] ? inGroup : withReplicas;
+  const { role, details } = await read(connection, values);
+  const server = IDENTITY.map((name) => values[name]).join(':');
   return { role, details: { version, ...details, server } };
 }
 
@@ -47,16 +47,16 @@ async function inGalera(connection: Connection): Promise<Status> {
   };
 }
 
-async function inGroup(connection: Connection, variables: Row): Promise<Status> {
+async function inGroup(connection: Connection, values: Row): Promise<Status> {
   const members = await connection.query(
     `SELECT member_id AS id, member_state AS state, member_role AS role
       FROM performance_schema.replication_group_members ORDER BY id`,
   );
-  const own = members.find(({ id }) => id === variables['server_uuid']);
+  const own = members.find(({ id }) => id === values['server_uuid']);
   const state = String(own?.['state'] ?? 'OFFLINE');
   const voters = members.filter((each) => /^(ONLINE|RECOVERING)$/.test(String(each['state'])));
   const details: Status['details'] = {
-    replication: variables[SINGLE_PRIMARY] === 'OFF' ? 'multi-primary' : 'single-primary',
+    replication: values[SINGLE_PRIMARY] === 'OFF' ? 'multi-primary' : 'single-primary',
     state,
     hasQuorum: voters.length > members.length / 2,
     // Members that were each bootstrapped have the same group name, but no member in common.
@@ -68,11 +68,11 @@ async function inGroup(connection: Connection, variables: Row): Promise<Status> 
 }
 
 /** `read_only` alone does not identify a replica, because the official images do not set it. */
-async function withReplicas(connection: Connection, variables: Row): Promise<Status> {
+async function withReplicas(connection: Connection, values: Row): Promise<Status> {
   const replication = 'asynchronous';
   const source = await sourceOf(connection);
   if (source === undefined) {
-    return variables['read_only'] === 'OFF'
+    return values['read_only'] === 'OFF'
       ? { role: 'primary', details: { replication, state: 'writable' } }
       : { role: 'replica', details: { replication, state: 'read-only, without a source' } };
   }

@@ -9,6 +9,7 @@ import { withProgram } from '../../../src/registry/given-program.ts';
 import { nemesesNamed, systemNamed, workloadNamed } from '../../../src/registry/named.ts';
 import { openRegistry, registryFor } from '../../../src/registry/open.ts';
 import { bundled, findSystem } from '../../../src/registry/registry.ts';
+import { folderOfServer, servers } from '../../../src/registry/servers.ts';
 import { suiteNames } from '../../../src/registry/suites.ts';
 import type { Finding, System } from '../../../src/system/system.ts';
 import { root } from '../../support/imports.ts';
@@ -18,7 +19,9 @@ const databases = [...registry.suites.values()];
 
 describe('databases', () => {
   it('are folders below suites/, each with an entry of the build', () => {
-    expect(readdirSync(join(root, 'suites')).sort()).toEqual([...suiteNames].sort());
+    expect(readdirSync(join(root, 'suites')).sort()).toEqual(
+      [...new Set([...suiteNames, ...servers.map(folderOfServer)])].sort(),
+    );
     const built = Object.entries(entries.suites);
     expect(built).toEqual(
       suiteNames.map((name) => [`suite-${name}`, `suites/${name}/ordeal.config.ts`]),
