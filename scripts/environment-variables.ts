@@ -111,7 +111,6 @@ export const serviceVariables: Variables = [
     'MONGODB_REPLICA_SET_MODE REPMGR_NODE_TYPE',
     "the part that a service plays, in Bitnami's images",
   ],
-  ['MINIO_FS_OSYNC', "read from MinIO's admin API, for advice"],
   ['TSX_DISABLE_CACHE', 'set by Ordeal for a simulated program that uses tsx'],
   ['TZ', 'the time zone of a simulated server'],
 ];

@@ -44,8 +44,8 @@ export async function minioAdvice(
   const { servers } = await admin<ServerInfo>(node, { path: 'info' }, signal);
   return {
     'minio-osync': servers.some(
-      ({ minio_env_vars: env }) =>
-        env && /^(|off|0|f|false|disabled)$/i.test(env['MINIO_FS_OSYNC'] ?? ''),
+      ({ minio_env_vars: values }) =>
+        values && /^(|off|0|f|false|disabled)$/i.test(values['MINIO_FS_OSYNC'] ?? ''),
     ),
   };
 }

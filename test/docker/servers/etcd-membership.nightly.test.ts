@@ -30,7 +30,9 @@ describeWithEngine('the etcd client', { timeout: 600_000 }, () => {
   it('replaces a member with a spare', async () => {
     await buildStandIn(engine(), etcd);
     const folder = temporaryFolder('membership');
-    await createProject('etcd', folder, { system: { membership, clientServices: ['kv-a', 'kv-b', 'kv-c', 'kv-d'] } });
+    await createProject('etcd', folder, {
+      system: { membership, clientServices: ['kv-a', 'kv-b', 'kv-c', 'kv-d'] },
+    });
     writeFileSync(join(folder, 'plan.json'), JSON.stringify([REPLACEMENT]));
     const line = 'run --plan plan.json --time-limit 30s --rate 20';
     const { exitCode, stdout, stderr } = await startOrdeal(

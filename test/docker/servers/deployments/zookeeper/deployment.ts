@@ -25,7 +25,11 @@ export default {
     'unsynced-log': {
       env: { ...noSnapshots, EXTRA: 'forceSync=no' },
       safe: { env: noSnapshots },
-      steps: [{ await: 'writes' }, { inject: 'power', on: 'all' }, { await: 'time', failovers: 0.1 }],
+      steps: [
+        { await: 'writes' },
+        { inject: 'power', on: 'all' },
+        { await: 'time', failovers: 0.1 },
+      ],
     },
   },
   tls: { env: { ...acl, EXTRA: TLS }, client: { port: 2281, user: 'shop', password: 's3cret-Pw' } },
