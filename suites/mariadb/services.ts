@@ -13,7 +13,9 @@ const PROXY_PORTS = { proxysql: 6033, maxscale: 4006, router: 6446 };
 function runsGalera({ name, image, settings }: ServiceView): boolean {
   return (
     /galera|xtradb-cluster|pxc/.test(`${name} ${image}`) ||
-    /galera(?!\])|wsrep.(on\W+(on|1|true)\b|new.cluster|cluster.|node.)|gcomm:/i.test(settings)
+    /galera(?!\])|wsrep.(on\b(?!\W+(off|0|false)\b)|new.cluster|cluster.|node.)|gcomm:/i.test(
+      settings,
+    )
   );
 }
 

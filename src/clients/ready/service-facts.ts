@@ -1,7 +1,5 @@
 // How a server's facts recognise the services of a Compose file.
 
-type Services = readonly ServiceView[];
-
 /** A Compose service, as the facts of a server see it. */
 export interface ServiceView {
   readonly name: string;
@@ -58,9 +56,13 @@ export interface ServiceFacts {
   /** Describes a service that one of the patterns has matched. Default: a data node. */
   readonly describe?: (service: ServiceView) => ServicePart;
   /** Describes the services of one variant and cluster. `all` includes the project's jobs. */
-  readonly group?: (members: Services, all: Services) => GroupTraits;
+  readonly group?: (members: readonly ServiceView[], all: readonly ServiceView[]) => GroupTraits;
   /** The driver's login. `user` is the config's choice. The first member with a password decides. */
-  readonly login?: (service: ServiceView, all: Services, user?: string) => ServiceLogin;
+  readonly login?: (
+    service: ServiceView,
+    all: readonly ServiceView[],
+    user?: string,
+  ) => ServiceLogin;
   readonly defaults?: ServiceDefaults;
 }
 
@@ -100,11 +102,11 @@ export interface GroupTraits {
   /** Undefined if the files do not show it. */
   readonly automaticFailover?: boolean | undefined;
   /** The services that belong to it, if the others neither hold data nor vote. Default: all. */
-  readonly members?: Services | undefined;
+  readonly members?: readonly ServiceView[] | undefined;
   /** Default: all members. */
-  readonly voters?: Services | undefined;
+  readonly voters?: readonly ServiceView[] | undefined;
   /** Further witnesses, such as those that a job configures. */
-  readonly witnesses?: Services | undefined;
+  readonly witnesses?: readonly ServiceView[] | undefined;
   /** Whether it holds only metadata, so that another group is the main one. */
   readonly isMetadata?: boolean | undefined;
   /** False if the driver cannot request the status of its members. */
@@ -146,7 +148,10 @@ export interface ServiceDefaults {
    */
   readonly status?: 'always' | 'if-replicated' | 'if-replicated-or-required';
   /** Replaces `automaticFailover` of `group`. `servers` includes those that elect the leader. */
-  readonly failover?: (servers: Services, all: Services) => boolean | undefined;
+  readonly failover?: (
+    servers: readonly ServiceView[],
+    all: readonly ServiceView[],
+  ) => boolean | undefined;
   /** The rules for `sql`, `mongo` and `redis` steps. */
   readonly steps?: {
     /** Matches the start of an image's name. */
@@ -157,6 +162,6 @@ export interface ServiceDefaults {
     /** Services with the same result are tried in turn, because any of them may be the primary. */
     readonly cluster?: (service: ServiceView) => string | undefined;
     /** The database that the other services use on this server. */
-    readonly database?: (service: ServiceView, all: Services) => string | undefined;
+    readonly database?: (service: ServiceView, all: readonly ServiceView[]) => string | undefined;
   };
 }
