@@ -11,9 +11,9 @@ const SNAPSHOT = /snap|compact|checkpoint|full resync|^file rename /i;
  * Merging two snapshots only lengthens a wait, but counting one twice would end it early.
  */
 const SNAPSHOT_NS = 400e6;
-/** These lines say that the state came from a peer, as in etcd, hashicorp/raft, ZooKeeper and Redis. */
+/** These lines say that the state came from a peer, as in etcd, hashicorp/raft and ZooKeeper. */
 const FROM_PEER =
-  /\b(install|appl|restor|load)\w* (remote|incoming|received) snapshot|\b(install|appl|restor|load|getting)\w* (a )?snapshot (\* )?from (the )?(leader|primary|master|peer)|REPLICA sync: Finished with success/i;
+  /\b(install|appl|restor|load)\w* (remote|incoming|received) snapshot|\b(install|appl|restor|load|getting)\w* (a )?snapshot (\* )?from (the )?(leader|primary|master|peer)/i;
 /** Some systems also use these words for a node's own snapshot. */
 const INSTALL =
   /\b(install(ed|ing)|appl(ied|ying))[ _-](a |the )?snapshot|snapshot[ _-](\* )?(installed|applied)/i;
