@@ -84,7 +84,7 @@ describe('npm run build', () => {
     }
     const own = [...names].filter((name) => !/^(\.|node:)/.test(name));
     const foreign = own.filter((name) => !builtinModules.includes(name));
-    const packages = [...new Set(foreign.map((name) => name.split('/')[0]))];
+    const packages = [...new Set(foreign.map((name) => /^(@[^/]+\/)?[^/]+/.exec(name)[0]))];
     const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
     const named = { ...manifest.dependencies, ...manifest.peerDependencies };
     expect(packages.sort()).toEqual(Object.keys(named).sort());

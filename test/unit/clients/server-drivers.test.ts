@@ -26,6 +26,14 @@ describe.each(servers.filter(({ client }) => client))('$name', (facts) => {
     );
   });
 
+  it('has a client for each of its workloads', async () => {
+    const address = () => ({ host: '127.0.0.1', port: 1 });
+    const links = { home: 'a', nodes: ['a'], options: {}, addresses: {}, run: {}, address };
+    const opened = await readyClient(facts.name)({ ...links, url: () => 'http://127.0.0.1:1' });
+    opened.close?.();
+    expect(Object.keys(opened)).toEqual(expect.arrayContaining(client.workloads));
+  });
+
   it('gives only advice that a contract tests', () => {
     const tested = new Set(own.flatMap(({ unsafe = {} }) => Object.keys(unsafe)));
     expect(Object.keys(client.advice ?? {}).sort()).toEqual([...tested].sort());
