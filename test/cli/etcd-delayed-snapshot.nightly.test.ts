@@ -34,7 +34,7 @@ const SETTINGS = `name: 'etcd-own',
   recoverWithin: '15s',
   nemeses: [{
     name: 'defragment',
-    inject: (node, { signal }) => post(node, 'maintenance/defragment', {}, signal),
+    inject: (node, { signal }) => driver.maintenance.defragment(node, signal),
   }],`;
 
 it('defragments a member of etcd while it applies a snapshot', { timeout: 280_000 }, async () => {

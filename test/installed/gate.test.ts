@@ -46,7 +46,7 @@ describeWithEngine("the gate of a user's etcd", { timeout: 700_000 }, () => {
     const { results } = await json(GATE, 0);
     expect(results).toMatchObject({
       ...{ verdict: 'valid', runtime: 'docker', ending: 'complete' },
-      checkers: { linearizable: 'valid' },
+      checkers: { 'list-append': 'valid', inside: 'valid' },
     });
     const passed = results.points.filter(({ trials }) => trials.scenario === 'passed');
     expect(passed.map(({ point }) => point.scenario)).toEqual(

@@ -57,7 +57,7 @@ describe.each([
   ['docs/workloads.md', 1],
   ['docs/gate.md', 1],
   ['docs/your-system.md', 5],
-  ['docs/clients.md', 3],
+  ['docs/clients.md', 4],
   ['docs/configuration.md', 1],
 ])('%s', (page, count) => {
   it('shows files that compile', () => {
