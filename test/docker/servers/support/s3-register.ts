@@ -24,7 +24,8 @@ export function describeRegister(name: string): void {
       await createProject(name, folder);
       const plan = [{ id: 's1', kind: 'scenario', at: 0, until: 240_000, params }];
       writeFileSync(join(folder, 'plan.json'), JSON.stringify(plan));
-      const line = 'run --plan plan.json --time-limit 4m --workload register';
+      // The command can take only 30 ms, and an operation must be in progress meanwhile.
+      const line = 'run --plan plan.json --time-limit 4m --workload register --rate 200';
       const { exitCode, stdout, stderr } = await startOrdeal(
         line.split(' '),
         { DOCKER_HOST: engine().address },
