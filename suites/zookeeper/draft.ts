@@ -1,6 +1,7 @@
 // What `ordeal init` writes for ZooKeeper.
 
 import type { ServerDraft, ServiceView } from 'ordeal';
+import { ADMIN_PORT } from './admin-server.ts';
 
 /** Covers the start of a JVM on a busy machine. */
 const MARGIN_MS = 30_000;
@@ -17,7 +18,9 @@ export function draft(members: readonly ServiceView[]): ServerDraft {
   const failoverMs = setting('tick_?time', 2_000) * ticks + MARGIN_MS;
   const seconds = (ms: number): string => `${Math.ceil(ms / 1_000)}s`;
   const isEnsemble = members.reduce((sum, { replicas }) => sum + replicas, 0) > 1;
+  const hasAdminServer = members.every(({ ports }) => ports.includes(ADMIN_PORT));
   return {
+    client: { maintenance: hasAdminServer && members.every(hasSnapshotCommand) },
     fields: [
       {
         comment: 'ZooKeeper serves while a majority is connected. The limits follow from tickTime.',
@@ -33,11 +36,16 @@ export function draft(members: readonly ServiceView[]): ServerDraft {
     ],
     notes: [
       'For snapshot scenarios, add -Dzookeeper.snapCount=50 -Dzookeeper.forceSnapshotSync=true to JVMFLAGS.',
-      ...(members.some(({ ports }) => ports.includes(8080))
+      ...(hasAdminServer
         ? []
         : [
-            "A finding can name forceSync only if the servers expose the AdminServer's port, 8080.",
+            `For maintenance, and for advice on forceSync, the servers must expose the AdminServer's port, ${ADMIN_PORT}.`,
           ]),
     ],
   };
+}
+
+/** The command is new in 3.9, which Confluent's images never had. */
+function hasSnapshotCommand({ image, tag }: ServiceView): boolean {
+  return !image.startsWith('cp-') && !/^3\.[0-8]\b/.test(tag);
 }

@@ -3,6 +3,7 @@
 
 import { posix } from 'node:path';
 import { attempt, fail, type Outcome, type ServerDriver } from 'ordeal';
+import { takeSnapshot } from './admin-server.ts';
 import { accessProblem, prepare } from './prepare.ts';
 import { readSettings } from './read-settings.ts';
 import { openSocket, Refusal, Session, throwUnless } from './session.ts';
@@ -13,6 +14,7 @@ export const driver = {
   whyNotReady,
   prepare,
   accessProblem,
+  maintenance: { snapshot: takeSnapshot },
   advice: readSettings,
   client(links) {
     const { reads } = links.options;

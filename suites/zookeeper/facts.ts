@@ -36,6 +36,9 @@ export const facts: ServerFacts = {
       if ((user === undefined) === (password === undefined)) return null;
       return { message: 'a digest login needs a user and a password', hint: 'set both or neither' };
     },
+    maintenance: {
+      snapshot: { summary: 'takes a snapshot through the AdminServer; needs version 3.9' },
+    },
     advice,
     draft,
   },

@@ -1,6 +1,7 @@
 // Reads the settings of the client and the running servers, to select the advice in advice.ts.
 
 import type { Links, NodeId } from 'ordeal';
+import { adminCommand } from './admin-server.ts';
 
 /** Leaves time for the client's own advice if an AdminServer does not reply. */
 const ADMIN_MS = 4_000;
@@ -20,12 +21,8 @@ export async function readSettings(
   };
 }
 
-/** Only the AdminServer reports `forceSync`, so the node must declare its port. */
+/** Only the AdminServer reports `forceSync`. */
 async function skipsSync(cluster: Links, node: NodeId, signal: AbortSignal): Promise<boolean> {
-  const ports = cluster.addresses[node];
-  const address = ports?.['admin'] ?? ports?.['port-8080'];
-  if (address === undefined) return false;
-  const url = `http://${address.host}:${address.port}/commands/system_properties`;
-  const response = await fetch(url, { signal, redirect: 'manual' });
-  return Object(await response.json())['zookeeper.forceSync'] === 'no';
+  const properties = await adminCommand(cluster, node, 'system_properties', { signal });
+  return properties['zookeeper.forceSync'] === 'no';
 }

@@ -9,6 +9,7 @@ import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { type HookLinks, type Stack, start } from '../../../src/library/ordeal.ts';
 import { withServer } from '../../../suites/redis/connections.ts';
 import { maintenance } from '../../../suites/redis/maintenance.ts';
+import { adminCommand, takeSnapshot } from '../../../suites/zookeeper/admin-server.ts';
 import { openSocket, Session } from '../../../suites/zookeeper/session.ts';
 import { startOrdeal } from '../../cli/support/ordeal.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -86,5 +87,18 @@ describeWithEngine('a running ZooKeeper ensemble', { timeout }, () => {
     onTestFinished(() => anonymous.close());
     expect((await anonymous.children('/')).sort()).toEqual(['tests', 'zookeeper']);
     await expect(anonymous.children('/tests')).rejects.toThrow('no-auth');
+  });
+
+  it('takes a snapshot on request', async ({ signal }) => {
+    const home = 'keeper-a';
+    const links = {
+      ...linksTo(home, {}),
+      addresses: { [home]: { admin: stack.address(home, 8080) } },
+    };
+    const snapshots = async () =>
+      (await adminCommand(links, home, 'monitor', { signal })).cnt_snapshottime;
+    const before = await snapshots();
+    await takeSnapshot(links, signal);
+    expect(await snapshots()).toBeGreaterThan(before);
   });
 });

@@ -11,7 +11,9 @@ x-environment: &environment
     ${SERVERS:-server.1=keeper-a:2888:3888;2181 server.2=keeper-b:2888:3888;2181
     server.3=keeper-c:2888:3888;2181 server.4=keeper-d:2888:3888:observer;2181}
   ZOO_CFG_EXTRA: ${EXTRA:-}
-  JVMFLAGS: -Dzookeeper.snapCount=${SNAP_COUNT:-50} -Dzookeeper.forceSnapshotSync=true
+  JVMFLAGS: >-
+    -Dzookeeper.snapCount=${SNAP_COUNT:-50} -Dzookeeper.forceSnapshotSync=true
+    -Dzookeeper.admin.rateLimiterIntervalInMS=1
 
 services:
   keeper-a: { <<: *node, environment: { <<: *environment, ZOO_MY_ID: 1 } }

@@ -12,7 +12,11 @@ const noSnapshots = { SNAP_COUNT: '100000' };
 export default {
   client: 'zookeeper',
   images: [
-    { name: 'zookeeper', debian: ['libzookeeper-java', 'openjdk-17-jre-headless', 'util-linux'] },
+    {
+      name: 'zookeeper',
+      debian: ['openjdk-17-jre-headless', 'util-linux'],
+      unstable: { name: 'libzookeeper-java', path: 'usr/share/java' },
+    },
   ],
   unsafe: {
     // The isolated follower serves reads for `syncLimit`, while the others take writes.
