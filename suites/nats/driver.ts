@@ -2,7 +2,7 @@
 
 import type { ServerDriver } from 'ordeal';
 import { accessProblem, Session } from './connect.ts';
-import { backup, onStream, purge, stepDown } from './maintenance.ts';
+import { backup, changeLeader, onStream, purge } from './maintenance.ts';
 import { prepareStream } from './prepare.ts';
 import { setClient } from './sets.ts';
 import { statusIn, whyNotReady } from './status.ts';
@@ -22,7 +22,7 @@ export const driver: ServerDriver<'set'> = {
   maintenance: {
     purge: onStream(STREAM, purge),
     backup: onStream(STREAM, backup),
-    'step-down': onStream(STREAM, stepDown),
+    'step-down': onStream(STREAM, changeLeader),
   },
   advice: async (cluster, signal) =>
     cluster.options['storage'] === 'memory'

@@ -1,11 +1,13 @@
 // Administrative operations on one stream.
 
-import type { NatsConnection } from 'nats';
+import { setTimeout as delay } from 'node:timers/promises';
+import type { NatsConnection, StreamInfo } from 'nats';
 import type { MaintenanceHook } from 'ordeal';
 import { withConnection } from './connect.ts';
 import { request } from './streams/api.ts';
 
 const timeoutMs = 3_000;
+const POLL_MS = 200;
 
 export function onStream(stream: string, perform: typeof purge): MaintenanceHook {
   return (node, signal) =>
@@ -36,4 +38,18 @@ export async function stepDown(connection: NatsConnection, stream: string): Prom
   // A server without a cluster has no leaders.
   if (connection.info?.cluster === undefined) return;
   await request(connection, `$JS.API.STREAM.LEADER.STEPDOWN.${stream}`, null, { timeoutMs });
+}
+
+/** Also waits for the new leader, without which the next command would fail. */
+export async function changeLeader(connection: NatsConnection, stream: string): Promise<void> {
+  await stepDown(connection, stream);
+  while (connection.info?.cluster !== undefined && !connection.isClosed()) {
+    // The reply to the request precedes the step-down.
+    await delay(POLL_MS);
+    const subject = `$JS.API.STREAM.INFO.${stream}`;
+    const info = await request<StreamInfo>(connection, subject, null, { timeoutMs }).catch(
+      () => null,
+    );
+    if (info?.cluster?.leader) return;
+  }
 }

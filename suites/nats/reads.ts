@@ -1,8 +1,11 @@
 // The two ways to read a set, which is the messages of one subject.
 
-import type { JetStreamManager, NatsConnection, NatsError } from 'nats';
+import type { JetStreamManager, MsgRequest, NatsConnection, NatsError, StoredMsg } from 'nats';
 import { readBatch } from './batch.ts';
 import { ErrorCode } from './streams/api.ts';
+
+/** They are scanned in parallel. On a busy machine, a single scan of a full set would time out. */
+const RANGES = 16;
 
 /**
  * Reads all messages of a subject with a temporary consumer. Rejects if the consumer's replica is
@@ -40,17 +43,32 @@ export async function readFromLeader(
   subject: string,
   signal: AbortSignal,
 ): Promise<number[]> {
-  const elements: number[] = [];
-  const request = { seq: 1, next_by_subj: subject };
-  try {
-    for (;;) {
-      signal.throwIfAborted();
-      const message = await manager.streams.getMessage(stream, request);
+  const get = (request: MsgRequest): Promise<StoredMsg | null> => {
+    signal.throwIfAborted();
+    return manager.streams.getMessage(stream, request).catch((error: NatsError) => {
+      if (error.api_error?.err_code === ErrorCode.noMessage) return null;
+      throw error;
+    });
+  };
+  const next = (seq: number): Promise<StoredMsg | null> =>
+    get({ seq, next_by_subj: subject } as MsgRequest);
+  const scan = async (start: number, end: number): Promise<number[]> => {
+    const elements: number[] = [];
+    for (let seq = start; seq < end; ) {
+      const message = await next(seq);
+      if (message === null || message.seq >= end) break;
       elements.push(Number(message.string()));
-      request.seq = message.seq + 1;
+      seq = message.seq + 1;
     }
-  } catch (error) {
-    if ((error as NatsError).api_error?.err_code === ErrorCode.noMessage) return elements;
-    throw error;
-  }
+    return elements;
+  };
+  const [first, last] = await Promise.all([next(1), get({ last_by_subj: subject })]);
+  if (first === null) return [];
+  const span = Math.max(0, (last?.seq ?? 0) - first.seq) + 1;
+  const startOf = (range: number): number =>
+    range === RANGES ? Infinity : first.seq + Math.floor((span * range) / RANGES);
+  const scans = Array.from({ length: RANGES }, (_, range) =>
+    scan(startOf(range), startOf(range + 1)),
+  );
+  return (await Promise.all(scans)).flat();
 }

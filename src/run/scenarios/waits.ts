@@ -1,6 +1,7 @@
 // Waits for the reactions of a cluster during a scenario.
 
 import { OVER, sleep, within } from '../../base/clock.ts';
+import { messageOf } from '../../base/errors.ts';
 import type { Op } from '../../history/types.ts';
 import type { NodeId } from '../../node/types.ts';
 import { appliesTo } from '../../system/maintenance.ts';
@@ -137,9 +138,9 @@ export class Waits {
         if (signal.aborted || !appliesTo(command, node, workload.name)) continue;
         const perform = (limit: AbortSignal): Promise<void> =>
           command.run(monitor.accessTo(node), limit);
-        await within(cluster.clock, MAINTENANCE_MS, perform, signal).catch(() => {
+        await within(cluster.clock, MAINTENANCE_MS, perform, signal).catch((error) => {
           if (signal.aborted) return;
-          const text = `the maintenance command ${command.name} failed while a node was away`;
+          const text = `the maintenance command ${command.name} failed while a node was away: ${messageOf(error)}`;
           warn(this.#run, { code: 'maintenance-failed', text, subject: command.name });
         });
       }
