@@ -1,5 +1,6 @@
 // Detects a host that is too busy to let the system recover, or that was suspended meanwhile.
 
+import { type Clock, sleep } from '../../base/clock.ts';
 import { processorShare } from '../../base/processor-share.ts';
 import type { Remote } from '../../runtime/abilities/remote.ts';
 
@@ -47,6 +48,17 @@ export class Starvation {
       (share) => this.#remoteShares.push(share),
       () => undefined,
     );
+  }
+
+  /** For a wait that has no pauses of its own. Samples until the limit has passed, or `signal` aborts. */
+  async watch(clock: Clock, signal: AbortSignal): Promise<void> {
+    const pauseMs = this.#limitMs / (SAMPLES + 1);
+    while (this.#waitedMs < this.#limitMs) {
+      const before = clock.now();
+      await sleep(clock, pauseMs, signal);
+      if (signal.aborted) return;
+      this.paused(pauseMs, (clock.now() - before) / 1e6);
+    }
   }
 
   /** Null if this machine and the engine's machine had enough processor time. */

@@ -12,6 +12,7 @@ import { eventsBetween } from '../../history/recorded-history.ts';
 import type { History, Op } from '../../history/types.ts';
 import type { Interpreted } from '../interpreter.ts';
 import type { LiveRun } from '../live-run.ts';
+import { type Excuse, excuseOf } from '../recovery/excuse.ts';
 import { Starvation } from '../recovery/starvation.ts';
 import { stallExcuse } from '../tunnel-stalls.ts';
 import type { Doubt } from '../types.ts';
@@ -45,18 +46,23 @@ export async function finalPhase(run: PreparedRun, live: LiveRun): Promise<void>
   phases.enter('final', 'final reads', clock);
   const start = recording.recorder.history.length;
   const { finalTimeoutMs = FINAL_TIMEOUT_MS } = work;
-  const { ended, rest, limitMs } = await readUntilRecovered(run, live, generator, finalTimeoutMs);
+  const { ended, rest, limitMs, excuse } = await readUntilRecovered(
+    run,
+    live,
+    generator,
+    finalTimeoutMs,
+  );
   if (signals.work.aborted) return;
   const { history } = recording.recorder;
   const abandoned =
     finalProgress(rest)?.abandoned ??
     countAbandoned(eventsBetween(history, start), dependencies.workload);
-  if (!ended) {
-    const text = `the final reads did not finish within ${limitMs / 1000} s`;
-    doubts.push({ code: 'final-reads-failed', text });
-  } else if (abandoned > 0) {
-    const text = `${count(abandoned, 'final read')} did not succeed in ${ATTEMPTS_MAX} attempts`;
-    doubts.push({ code: 'final-reads-failed', text });
+  if (!ended || abandoned > 0) {
+    const text = ended
+      ? `${count(abandoned, 'final read')} did not succeed in ${ATTEMPTS_MAX} attempts`
+      : `the final reads did not finish within ${limitMs / 1000} s`;
+    const reason = excuse ? { ...excuse, text: `${text}, but ${excuse.text}` } : { text };
+    doubts.push({ code: 'final-reads-failed', ...reason });
   } else if (spec.likeMaelstrom === true) {
     doubts.push(...doubtFailedReads(history.slice(start)));
   }
@@ -68,25 +74,32 @@ async function readUntilRecovered(
   live: LiveRun,
   generator: Generator,
   timeoutMs: number,
-): Promise<Interpreted & { readonly limitMs: number }> {
+): Promise<Interpreted & { readonly limitMs: number; readonly excuse?: Excuse | null }> {
   const { system, workload } = run.dependencies;
   const { cluster, clients, signals, recording } = live;
   const isPatient = isBuiltIn(workload) && run.spec.script === null && !live.recovery?.failure;
   const withinMs = isPatient ? (system.recovery?.withinMs ?? 0) : 0;
   const [start, from] = [recording.recorder.history.length, cluster.clock.now()];
   const starvation = new Starvation(withinMs, cluster.remote?.processorShare);
-  for (let remaining = generator; ; ) {
-    const round = await readWhileProgressing(clients, remaining, timeoutMs);
-    const isComplete = round.ended && !finalProgress(round.rest)?.abandoned;
-    if (isComplete || withinMs === 0 || signals.work.aborted) return round;
-    if (run.spec.runtime !== 'sim') starvation.paused(round.limitMs, round.limitMs);
-    remaining = round.ended ? generator : round.rest;
-    const to = cluster.clock.now();
-    if (to - from < withinMs * 1e6) continue;
-    const excuse = starvation.evidence ?? stallExcuse(cluster.remote?.stalls() ?? [], { from, to });
-    if (excuse === null && finalProgress(generator) !== null)
-      reportUnreadableData(run, live, start, withinMs);
-    return { ...round, limitMs: Math.max(round.limitMs, withinMs) };
+  const reading = new AbortController();
+  if (withinMs > 0 && run.spec.runtime !== 'sim')
+    void starvation.watch(cluster.clock, reading.signal);
+  try {
+    for (let remaining = generator; ; ) {
+      const round = await readWhileProgressing(clients, remaining, timeoutMs);
+      const isComplete = round.ended && !finalProgress(round.rest)?.abandoned;
+      if (isComplete || withinMs === 0 || signals.work.aborted) return round;
+      remaining = round.ended ? generator : round.rest;
+      const to = cluster.clock.now();
+      if (to - from < withinMs * 1e6) continue;
+      const stall = stallExcuse(cluster.remote?.stalls() ?? [], { from, to });
+      const excuse = excuseOf(starvation.evidence, stall);
+      if (excuse === null && finalProgress(generator) !== null)
+        reportUnreadableData(run, live, start, withinMs);
+      return { ...round, limitMs: Math.max(round.limitMs, withinMs), excuse };
+    }
+  } finally {
+    reading.abort();
   }
 }
 
