@@ -16,12 +16,13 @@ import type { OwnSystem } from './own.ts';
 /** A command, an invariant or a step of the config replaces the driver's of the same name. */
 export function withDriverParts(system: System, own: OwnSystem): System {
   const { definition } = own;
-  const { maintenance, invariants, afterOutage, advice, singleKeyWorkloads } = clientOf(own);
+  const { maintenance, invariants, afterOutage, advice, singleKeyWorkloads, unchecked } =
+    clientOf(own);
   const needsStep = afterOutage && !system.afterOutage && !('attach' in definition.node);
   // The roles of a driver cover all of its deployments, also those with a leader.
   const isLeaderless =
     system.recovery?.topology === 'leaderless' &&
-    clientOf(own).database !== undefined &&
+    clientOf(own).facts?.client?.hasLeaderlessMode === true &&
     String(system.roles) === String(clientOf(own).roles);
   const commands = (): NonNullable<System['maintenance']> => {
     const all = [...usualNodes(own.nodes), ...(own.spares ?? [])];
@@ -43,6 +44,7 @@ export function withDriverParts(system: System, own: OwnSystem): System {
         implementation: { ...system.implementation, waitsOnWallClock: true },
       }),
     ...(singleKeyWorkloads && { singleKeyWorkloads }),
+    ...(unchecked && { unchecked }),
     ...(maintenance && { maintenance: byName(commands(), system.maintenance) }),
     ...(invariants && { invariants: byName(invariants, system.invariants) }),
     ...(needsStep && lifecycleOf({ ...own, definition: { ...definition, afterOutage: step } })),

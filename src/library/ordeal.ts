@@ -231,6 +231,7 @@ export type {
   NodeStatus,
   PlantedBug,
   SystemOption,
+  UncheckedBehaviour,
 } from '../system/system.ts';
 export type { UsedVariable } from '../system/variables.ts';
 export type { Zones } from '../system/zones.ts';

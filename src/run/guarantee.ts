@@ -91,8 +91,15 @@ export function checkedGuarantee(spec: RunSpec): { readonly guarantee?: CheckedG
   return { guarantee: { text: texts.join(', '), ...used } };
 }
 
-/** One warning for each stated guarantee that the run checks in a weaker form, or not at all. */
+/** One warning for each guarantee that the run checks in a weaker form, or not at all. */
 export function uncheckedGuarantees(spec: RunSpec, system: System): RunWarning[] {
+  const ofClient = (system.unchecked ?? [])
+    .filter(({ workload }) => workload === spec.workload)
+    .map(({ subject, text }): RunWarning => ({ code: 'guarantee-unchecked', text, subject }));
+  return [...uncheckedOfConfig(spec, system), ...ofClient];
+}
+
+function uncheckedOfConfig(spec: RunSpec, system: System): RunWarning[] {
   const stated = statedGuarantee(system, spec);
   if (stated === null) return [];
   const used: Guarantee = {

@@ -498,8 +498,19 @@ export interface System extends Lifecycle {
   wallClock?(access: NodeAccess): Promise<number>;
   /** Workloads that keep one key by default, because each key has its own leader. */
   readonly singleKeyWorkloads?: readonly string[];
+  /** What the client does not check with its settings. Each is a limit of the verdict. */
+  readonly unchecked?: readonly UncheckedBehaviour[];
   /** Reads the settings of the running cluster that permit findings. */
   advice?(access: NodeAccess, signal: AbortSignal): Promise<readonly LiveAdvice[]>;
   /** Whether these statuses (null where a node gave none) are those of a cluster that serves. */
   isReady(statuses: ReadonlyMap<NodeId, NodeStatus | null>): boolean;
+}
+
+/** A documented behaviour of a server that its client does not check in a workload. */
+export interface UncheckedBehaviour {
+  readonly workload: string;
+  /** The words after "not tested:". */
+  readonly subject: string;
+  /** The warning, with the setting that turns the check on. */
+  readonly text: string;
 }

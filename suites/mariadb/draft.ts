@@ -70,12 +70,19 @@ function galera(members: readonly ServiceView[]): ServerDraft {
         `If ${name} bootstraps a cluster at every start, it cannot rejoin after a crash. Bootstrap only while grastate.dat is absent.`,
       );
   }
-  if (!mentions(members, /wsrep[-_]recover|galera_recovery|d[-_]safe|pc\.recovery|xtradb-cluster/))
+  const isBitnami = members.some(({ publisher }) => publisher.startsWith('bitnami'));
+  if (isBitnami)
+    notes.push(
+      "After a restart of all nodes, Bitnami's image needs a forced bootstrap. Add that step as afterOutage: see docs/recovery.md.",
+    );
+  else if (
+    !mentions(members, /wsrep[-_]recover|galera_recovery|d[-_]safe|pc\.recovery|xtradb-cluster/)
+  )
     notes.push(
       'The mariadb image does not recover its position after a crash, so a restart of all nodes can lose writes. Start with the position from --wsrep-recover, or set pc.recovery=false.',
     );
   return {
-    client: { isolation: 'repeatable-read', bootstrap: 'galera' },
+    client: { isolation: 'repeatable-read', ...(!isBitnami && { bootstrap: 'galera' }) },
     fields: [
       ...LEADERLESS,
       {

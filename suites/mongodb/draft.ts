@@ -48,8 +48,54 @@ const SNAPSHOTS =
   'MongoDB sends no snapshot to a lagging member, so the scenarios that need one are not reached.';
 const SHARD_LOGIN =
   "Maintenance is off, because shards refuse the routers' login. To turn it on, create the same user on each shard.";
+const UNACKNOWLEDGED =
+  'A connection string has w=0, with which any write can be lost. Ordeal checks only acknowledged writes.';
+const READ_PREFERENCE =
+  /\bmongodb:\/\/\S*[?&]readPreference=(primaryPreferred|secondary|secondaryPreferred|nearest)\b/;
 
 export function draft(members: Services, all: Services): ServerDraft {
+  const own = promiseOf(members, all);
+  const promises = [own, ...shardsIn(all).map((each) => promiseOf(each, all))];
+  const hasArbiter = promises.includes(WITH_ARBITER) || promises.includes(ELECTION_ONLY);
+  // `progress` and the write concern apply to all shards.
+  const progress = own === WITH_FAILOVER && hasArbiter ? WITH_ARBITER : own;
+  const has = (pattern: RegExp): boolean => members.some(({ settings }) => pattern.test(settings));
+  const refusesLogin = has(/shardsvr/) && has(/keyFile|clusterAuthMode|REPLICA_SET_KEY/);
+  // Before version 5, and with an arbiter, the server's default can be w: 1.
+  const mayBeWeak = hasArbiter || members.some(({ tag }) => /^[34]\b/.test(tag));
+  const text = all.map(({ settings, healthcheck }) => `${settings}\n${healthcheck}`).join('\n');
+  const [, readPreference] = READ_PREFERENCE.exec(text) ?? [];
+  const reads = readPreference ? `readPreference: ${readPreference}` : 'linearizable reads';
+  const stated = writeConcernIn(text);
+  const writeConcern = (stated === '0' ? '1' : stated) ?? (mayBeWeak ? 'default' : undefined);
+  const used =
+    writeConcern === 'default'
+      ? "the server's default write concern"
+      : `w: ${writeConcern ?? 'majority'}`;
+  return {
+    client: {
+      ...(writeConcern && { writeConcern }),
+      ...(readPreference && { readPreference }),
+      ...(refusesLogin && { maintenance: false }),
+    },
+    fields: [GUARANTEE, progress, TIMEOUTS, FIRST_START],
+    notes: [
+      `The client uses ${used} and ${reads}. If your application differs, set the client's writeConcern, readConcern and readPreference.`,
+      ...(stated === '0' ? [UNACKNOWLEDGED] : []),
+      SNAPSHOTS,
+      ...(refusesLogin ? [SHARD_LOGIN] : []),
+    ],
+  };
+}
+
+function shardsIn(all: Services): readonly Services[] {
+  const members = all.filter(({ settings }) => settings.includes('shardsvr'));
+  const setOf = (member: ServiceView): string | undefined => services.describe?.(member).cluster;
+  const names = new Set(members.flatMap((each) => setOf(each) ?? []));
+  return [...names].map((name) => members.filter((each) => setOf(each) === name));
+}
+
+function promiseOf(members: Services, all: Services): Field {
   const {
     voters = members,
     witnesses = [],
@@ -59,33 +105,13 @@ export function draft(members: Services, all: Services): ServerDraft {
     (each) => witnesses.includes(each) || services.describe?.(each).kind === 'witness',
   );
   const keepsMajority = count(voters) - count(arbiters) - 1 > count(voters) / 2;
-  const failover = arbiters.length > 0 ? WITH_ARBITER : WITH_FAILOVER;
-  const limited = arbiters.length > 0 ? ELECTION_ONLY : WITHOUT_ELECTION;
-  const progress = keepsMajority && automaticFailover ? failover : limited;
-  const has = (pattern: RegExp): boolean => members.some(({ settings }) => pattern.test(settings));
-  const refusesLogin = has(/shardsvr/) && has(/keyFile|clusterAuthMode|REPLICA_SET_KEY/);
-  // Before version 5, and with an arbiter, the server's default can be w: 1.
-  const mayBeWeak = arbiters.length > 0 || members.some(({ tag }) => /^[34]\b/.test(tag));
-  const writeConcern = writeConcernIn(all) ?? (mayBeWeak ? 'default' : undefined);
-  const used =
-    writeConcern === 'default'
-      ? "the server's default write concern"
-      : `w: ${writeConcern ?? 'majority'}`;
-  return {
-    client: { ...(writeConcern && { writeConcern }), ...(refusesLogin && { maintenance: false }) },
-    fields: [GUARANTEE, progress, TIMEOUTS, FIRST_START],
-    notes: [
-      `The client uses ${used} and linearizable reads. If your application differs, set the client's writeConcern, readConcern and readPreference.`,
-      SNAPSHOTS,
-      ...(refusesLogin ? [SHARD_LOGIN] : []),
-    ],
-  };
+  if (keepsMajority && automaticFailover) return arbiters.length > 0 ? WITH_ARBITER : WITH_FAILOVER;
+  return arbiters.length > 0 ? ELECTION_ONLY : WITHOUT_ELECTION;
 }
 
 /** The weakest `w` in the project's connection strings, or `default` if a script sets the server's. */
-function writeConcernIn(all: Services): string | undefined {
-  const text = all.map(({ settings, healthcheck }) => `${settings}\n${healthcheck}`).join('\n');
-  const stated = text.matchAll(/\bmongodb:\/\/\S*[?&]w=([1-9]|majority)\b/g);
+function writeConcernIn(text: string): string | undefined {
+  const stated = text.matchAll(/\bmongodb:\/\/\S*[?&]w=(\d|majority)\b/g);
   const [weakest] = [...stated].map(([, w]) => w).sort();
   return weakest ?? (text.includes('setDefaultRWConcern') ? 'default' : undefined);
 }

@@ -67,6 +67,13 @@ export const facts: ServerFacts = {
       },
     },
     checkSettings,
+    unchecked: () => [
+      {
+        workload: 'set',
+        subject: 'stale reads',
+        text: 'workload set accepts stale reads; use --workload append --consistency strict-serializable',
+      },
+    ],
     maintenance: {
       checkpoint: { summary: 'flushes all pending writes to disk, with fsync' },
       compact: { summary: "compacts Ordeal's collection" },

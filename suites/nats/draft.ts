@@ -15,6 +15,7 @@ export function draft(members: readonly ServiceView[]): ServerDraft {
         comment: 'After a partition, routes reconnect and the servers elect their leaders again.',
         values: { recoverWithin: '2m' },
       },
+      { comment: 'A read requests each message of a set.', values: { load: { opTimeout: '5s' } } },
       {
         comment: 'Power losses test the messages of a stream whose creation is already on disk.',
         values: { disks: { syncFirstStart: true } },

@@ -5,6 +5,17 @@ import { advice } from './advice.ts';
 import { draft } from './draft.ts';
 import { services } from './services.ts';
 
+const STALE_READS = {
+  workload: 'set',
+  subject: 'stale reads',
+  text: 'workload set accepts stale reads, which JetStream permits',
+};
+const FOLLOWERS = {
+  workload: 'set',
+  subject: "followers' copies",
+  text: "only the stream's leader served reads; to read from all replicas, set the client's reads to any",
+};
+
 export const facts: ServerFacts = {
   name: 'nats',
   title: 'NATS',
@@ -35,6 +46,7 @@ export const facts: ServerFacts = {
         choices: ['leader', 'any'],
       },
     },
+    unchecked: ({ reads }) => (reads === 'any' ? [STALE_READS] : [STALE_READS, FOLLOWERS]),
     maintenance: {
       purge: { summary: 'publishes a message that belongs to no set, and purges it' },
       backup: { summary: 'downloads a snapshot of the stream' },

@@ -8,6 +8,18 @@ import { services } from './services.ts';
 /** S3 in SeaweedFS and MinIO, and then the masters and volume servers of SeaweedFS. */
 const USUAL_PORTS = ['port-8333', 'port-9000', 'port-9333', 'port-8080'];
 
+const UNCHECKED_LISTINGS = {
+  workload: 'set',
+  subject: 'listings during faults',
+  text: "only the final listings were checked; to report listed objects that disappear, set the client's listings to trusted",
+};
+
+const STALE_LISTINGS = {
+  workload: 'set',
+  subject: 'stale listings',
+  text: 'workload set accepts a listing that omits an object, if a later one has it',
+};
+
 export const facts: ServerFacts = {
   name: 's3',
   title: 'S3',
@@ -39,6 +51,7 @@ export const facts: ServerFacts = {
             message: `bucket: expected the name of a bucket, got "${bucket}"`,
             hint: 'use 3 to 63 lower-case letters, digits, dots and hyphens',
           },
+    unchecked: ({ listings }) => [listings === 'trusted' ? STALE_LISTINGS : UNCHECKED_LISTINGS],
     maintenance: {
       'heal-or-vacuum': {
         summary: "heals Ordeal's objects in MinIO; compacts all volumes in SeaweedFS",

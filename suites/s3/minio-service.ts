@@ -32,6 +32,12 @@ export function describeMinio(service: ServiceView): ServicePart {
   };
 }
 
+/** Each URL with a range is a server pool. */
+export function poolsOf(service: ServiceView): number {
+  const operands = service.variable('MINIO_VOLUMES') ?? service.script;
+  return new Set(operands.match(/https?:\/\/\S*\{\d+\.\.\.\d+\}/g)).size;
+}
+
 /** Expands the ranges in an operand such as `http://minio{1...4}/data{01...12}`. */
 function expand(pattern: string): readonly string[] {
   const [range, first = '', last] = /\{(\d{1,3})\.\.\.(\d{1,3})\}/.exec(pattern) ?? [];

@@ -36,6 +36,13 @@ export const facts: ServerFacts = {
       if ((user === undefined) === (password === undefined)) return null;
       return { message: 'a digest login needs a user and a password', hint: 'set both or neither' };
     },
+    unchecked: () => [
+      {
+        workload: 'set',
+        subject: 'stale reads',
+        text: 'workload set accepts stale reads; use --workload register',
+      },
+    ],
     maintenance: {
       snapshot: { summary: 'takes a snapshot through the AdminServer; needs version 3.9' },
     },

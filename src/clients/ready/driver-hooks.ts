@@ -9,7 +9,7 @@ import type {
   OutageHook,
 } from '../../config/definition.ts';
 import type { LiveAdvice } from '../../system/advice.ts';
-import type { Invariant } from '../../system/system.ts';
+import type { Invariant, UncheckedBehaviour } from '../../system/system.ts';
 import type { DriverAccess } from './driver-access.ts';
 import type { ServerDriver } from './server-driver.ts';
 
@@ -19,6 +19,7 @@ export interface DriverHooks {
   readonly clock?: Hook<HookLinks, number>;
   readonly maintenance?: readonly MaintenanceDefinition[];
   readonly invariants?: readonly Invariant[];
+  readonly unchecked?: readonly UncheckedBehaviour[];
   readonly membership?: NonNullable<ServerDriver['membership']>;
   readonly afterOutage?: OutageHook;
   readonly advice?: Hook<HookLinks, readonly LiveAdvice[]>;
@@ -32,6 +33,7 @@ export function driverHooks(access: DriverAccess, settings: JsonObject): DriverH
     changesMembers,
     needsOperator,
     advice,
+    unchecked,
   } = access.facts.client ?? {};
   const hook =
     <L extends HookLinks, T>(
@@ -62,6 +64,7 @@ export function driverHooks(access: DriverAccess, settings: JsonObject): DriverH
         remove: change('remove'),
       },
     }),
+    ...(unchecked && { unchecked: unchecked(settings) }),
     ...(tellsTime && { clock: hook('clock', (driver) => driver.clock) }),
     ...(needsOperator?.(settings) && {
       afterOutage: hook('afterOutage', (driver) => driver.afterOutage),

@@ -3,7 +3,7 @@
 import type { JsonObject } from '../../base/json.ts';
 import type { Links } from '../../config/definition.ts';
 import type { Advice } from '../../system/advice.ts';
-import type { Invariant } from '../../system/system.ts';
+import type { Invariant, UncheckedBehaviour } from '../../system/system.ts';
 import type { ServiceFacts, ServiceView } from './service-facts.ts';
 
 /** The facts of one server. The module that exports them must not load a driver. */
@@ -61,10 +61,14 @@ export interface ClientFacts extends ReadyClient {
   readonly changesMembers?: boolean;
   /** Whether the driver's `afterOutage` applies with these settings. */
   readonly needsOperator?: (settings: JsonObject) => boolean;
+  /** What the client does not check with these settings. */
+  readonly unchecked?: (settings: JsonObject) => readonly UncheckedBehaviour[];
   /** The advice that the driver can select, by id. */
   readonly advice?: Readonly<Record<string, Advice>>;
   /** What `ordeal init` adds for these members of the main group. `all` are the project's services. */
   readonly draft?: (members: readonly ServiceView[], all: readonly ServiceView[]) => ServerDraft;
+  /** Whether some deployments report no leader. `topology: leaderless` then removes the leader's roles. */
+  readonly hasLeaderlessMode?: boolean;
   /** Workloads that keep one key by default, because each key has its own leader. */
   readonly singleKeyWorkloads?: readonly string[];
   /**

@@ -39,8 +39,18 @@ export function findCluster(
   const outside = nodes.filter((each) => !members.includes(each));
   const applications = outside.filter((each) => mayBeMember(each) && productOf(each) === null);
   const server = main.server?.client && main.server;
-  // Without a port, a program takes no requests, and is more likely a load generator than a worker.
-  if (applications.some((each) => (main.product !== null && !server) || hasPort(each))) {
+  const isEntry = (each: ComposeService): boolean =>
+    isGateway(each) && leadsTo(each, members, nodes) && suits(each, server);
+  // Without a port, a program is more likely a load generator than a worker. That is not so if a proxy
+  // may lead to it, or if it has copies that the server may coordinate.
+  const isServing = (program: ComposeService): boolean =>
+    server === undefined
+      ? main.product !== null
+      : outside.some(
+          (each) => isGateway(each) && (!isEntry(each) || dependsOnAny(each, [program])),
+        ) ||
+        (server.services?.coordinates === true && hasCopies(program, applications));
+  if (applications.some((each) => hasPort(each) || isServing(each))) {
     const chosen = applications.filter(({ name }) => choice.clientServices.includes(name));
     const entries = chosen.length > 0 ? chosen : firstWithCopies(applications);
     return { groups, clientServices: namesOf(entries), client: null, hasApplication: true };
@@ -55,12 +65,7 @@ export function findCluster(
     return null;
   const isReachable = (each: ComposeService): boolean =>
     (server ? serverPorts(server, each) : each.ports).length > 0;
-  const gateways = firstWithCopies(
-    outside.filter(
-      (each) => isGateway(each) && leadsTo(each, members, nodes) && suits(each, server),
-    ),
-    isReachable,
-  );
+  const gateways = firstWithCopies(outside.filter(isEntry), isReachable);
   const direct = main.traits?.clientsUseElector
     ? withElectors(main)
     : main.members.filter((each) => !witnessesOf(main).includes(each));
@@ -99,6 +104,12 @@ function suits(gateway: ComposeService, server: ServerFacts | undefined): boolea
   if (server !== undefined && READ_ONLY.test(gateway.name)) return false;
   if (server === undefined || proxyPort(server, gateway) !== undefined) return true;
   return identify(gateway)?.server === server && isRouter(identify(gateway));
+}
+
+function hasCopies(service: ComposeService, all: Services): boolean {
+  return (
+    viewOf(service).replicas > 1 || all.filter((each) => haveSameImage(each, service)).length > 1
+  );
 }
 
 function hasPort({ ports }: ComposeService): boolean {

@@ -10,6 +10,7 @@ import type { OpTemplate } from '../../generator/template.ts';
 import { eventsBetween, positionAt } from '../../history/recorded-history.ts';
 import type { Op } from '../../history/types.ts';
 import type { NodeId } from '../../node/types.ts';
+import { nodeNames } from '../../system/node-names.ts';
 import { leadersIn } from '../../system/roles.ts';
 import type { LiveRun } from '../live-run.ts';
 import { statusesOf } from '../monitor.ts';
@@ -58,6 +59,7 @@ export async function checkEachNode(
     run.warnings.push({ code: 'node-untested', text });
     return;
   }
+  warnOfUnusedSpares(run, live);
   const obliged = obligedNodes(run, live, faults);
   const requests = finalRequests(run, live);
   if (requests.length > 0) await readReplicas(run, live, baseline, requests, faults);
@@ -72,6 +74,18 @@ export async function checkEachNode(
     if (error === null) continue;
     const text = `no ${baseline.accessOf(error)} succeeded on ${node}: ${errorOf(error)}; if that is by design, see "Recovery of each node" in docs/clusters.md`;
     run.doubts.push({ code: 'node-untested', text });
+  }
+}
+
+/** `init` lists the members in `clientServices`, where a spare that is added later is easy to omit. */
+function warnOfUnusedSpares({ spec, warnings }: PreparedRun, live: LiveRun): void {
+  const { map, target } = live.topology;
+  if (map.gateways.length > 0) return;
+  const known = [...nodeNames(spec), ...live.clients.renewal.clientNodes];
+  for (const node of live.roster.members) {
+    if (known.includes(node) || (map.isDeclared && !target.nodes.includes(node))) continue;
+    const text = `${node} joined the cluster, but got no client; add it to clientServices`;
+    warnings.push({ code: 'node-untested', text, subject: node });
   }
 }
 

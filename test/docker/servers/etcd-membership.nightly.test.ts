@@ -27,11 +27,18 @@ const REPLACEMENT = {
 };
 
 describeWithEngine('the etcd client', { timeout: 600_000 }, () => {
-  it('replaces a member with a spare', async () => {
+  it.each([
+    [
+      'with clients',
+      { clientServices: ['kv-a', 'kv-b', 'kv-c', 'kv-d'] },
+      /kv-d .*served the final reads/,
+    ],
+    ['without clients, which is a limit', {}, /not tested: .*node kv-d/],
+  ])('replaces a member with a spare %s', async (_, fields, expected) => {
     await buildStandIn(engine(), etcd);
     const folder = temporaryFolder('membership');
     await createProject('etcd', folder, {
-      system: { membership, clientServices: ['kv-a', 'kv-b', 'kv-c', 'kv-d'] },
+      system: { membership, ...fields },
     });
     writeFileSync(join(folder, 'plan.json'), JSON.stringify([REPLACEMENT]));
     const line = 'run --plan plan.json --time-limit 30s --rate 20';
@@ -41,6 +48,6 @@ describeWithEngine('the etcd client', { timeout: 600_000 }, () => {
       folder,
     );
     expect(exitCode, stderr + stdout).toBe(0);
-    expect(stdout).toMatch(/kv-d .*served the final reads/);
+    expect(stdout).toMatch(expected);
   });
 });

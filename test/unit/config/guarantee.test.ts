@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { registryOf } from '../../../src/config/load-config.ts';
 import { readYamlConfig } from '../../../src/config/yaml/read-config.ts';
-import { image } from '../../../src/library/ordeal.ts';
+import { image, readyClient } from '../../../src/library/ordeal.ts';
 import { checkedGuarantee, uncheckedGuarantees } from '../../../src/run/guarantee.ts';
 import { specOfSeed } from '../../../src/search/simulate-seed.ts';
 import { chooseParts } from '../../../src/spec/choose-parts.ts';
@@ -154,4 +154,14 @@ it.each([
   expect(() => registryWith({ [field]: value }, ['list-append'])).toThrow(
     new RegExp(`ts:2.*${field}`),
   );
+});
+
+it.each([
+  [{}, 'set', ['listings during faults']],
+  [{ listings: 'trusted' }, 'set', ['stale listings']],
+  [{}, 'register', []],
+])('names what the s3 client does not check with %j in %s', (settings, workload, subjects) => {
+  const fields = { client: readyClient('s3', settings), workloads: ['set', 'register'] };
+  const { spec, system } = plan(fields, { workload });
+  expect(uncheckedGuarantees(spec, system).map(({ subject }) => subject)).toEqual(subjects);
 });

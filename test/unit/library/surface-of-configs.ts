@@ -220,6 +220,7 @@ export const ordealNames: Names = {
     'TlsFields',
     'TlsOptions',
     'TlsSetting',
+    'UncheckedBehaviour',
     'UndecidedCause',
     'UnservedDefinition',
     'UsedVariable',

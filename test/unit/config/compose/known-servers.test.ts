@@ -370,3 +370,60 @@ it('follows no link out of a mounted directory', () => {
   );
   expect(inferLogin(serverNamed('redis'), servicesIn(folder)).settings).toEqual({});
 });
+
+const REPLICA_SET = three({ image: 'mongo:7', command: '--replSet rs' });
+const drafted = async (services: object) =>
+  parse((await draftConfig(project(services), null)).text).systems.stack;
+
+it.each([
+  [
+    'behind a proxy',
+    { ...REPLICA_SET, api: { image: 'acme/api' }, front: { image: 'nginx', expose: [80] } },
+  ],
+  [
+    'with copies beside a coordinator',
+    { ...three({ image: 'zookeeper' }), api: { image: 'acme/api' }, copy: { image: 'acme/api' } },
+  ],
+])('keeps a program without ports as the application: %s', async (_, services) => {
+  const { nodes, client } = await drafted(services);
+  expect(nodes).toContain('api');
+  expect(client).toBeUndefined();
+});
+
+it("takes MongoDB's weak settings from a connection string", async () => {
+  const environment = { URL: 'mongodb://n1/a?w=0&readPreference=secondaryPreferred' };
+  const { client } = await drafted({
+    ...REPLICA_SET,
+    worker: { image: 'acme/worker', environment },
+  });
+  expect(client).toMatchObject({ writeConcern: '1', readPreference: 'secondaryPreferred' });
+});
+
+it('considers the arbiter of any shard', async () => {
+  const shard = (name) => ({ image: 'mongo:7', command: `mongod --shardsvr --replSet ${name}` });
+  const router = { image: 'mongo:7', command: 'mongos --configdb c/config' };
+  const services = {
+    ...three(shard('a')),
+    b1: shard('b'),
+    b2: shard('b'),
+    arbiter: shard('b'),
+    router,
+  };
+  expect(await drafted(services)).toMatchObject({
+    progress: 'all',
+    client: { writeConcern: 'default' },
+  });
+});
+
+it.each([
+  ['http://n{1...3}/data{1...2}', '45s'],
+  ['http://n{1...2}/data{1...2} http://n3/data{1...4}', undefined],
+])('promises a failover of MinIO only with one pool: %s', async (drives, limit) => {
+  const config = await drafted(three({ image: 'minio/minio', command: `server ${drives}` }));
+  expect(config.failoverWithin).toBe(limit);
+});
+
+it("does not bootstrap Bitnami's Galera, whose command takes no arguments", async () => {
+  const { client } = await drafted(three({ image: 'bitnami/mariadb-galera' }));
+  expect(client).toEqual({ name: 'mysql', maintenance: true, isolation: 'repeatable-read' });
+});
