@@ -3,7 +3,8 @@
 //
 //   npm pack && npx tsx bench/servers/gates.ts TARBALL DIRECTORY DEPLOYMENT[:ADVICE]…
 //
-// DEPLOYMENT is a folder in test/docker/servers/deployments. ADVICE selects one of its unsafe settings.
+// DEPLOYMENT is a folder in test/docker/servers/deployments. ADVICE selects one of its unsafe settings,
+// and adds `--bail`, so that the time is that of the first confirmed finding.
 
 import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -49,7 +50,7 @@ for (const each of cases) {
   const { exitCode = 255 } = await shell({
     ...output,
     reject: false,
-  })`npx --no ordeal sweep --level scenarios`;
+  })`npx --no ordeal sweep --level scenarios ${id === undefined ? [] : ['--bail']}`;
   const seconds = Math.round((performance.now() - start) / 1_000);
   console.log(`${each}: exit ${exitCode} in ${seconds} s (${cwd})`);
   if (exitCode !== 1) continue;

@@ -52,7 +52,7 @@ export interface SweepRequest
         | 'races'
       )[]
     | undefined;
-  /** Limits the whole sweep. Runs in progress are then checked. Default: 10 minutes. */
+  /** Limits the whole sweep. Runs in progress are then checked. Default: 10 minutes, or 30 for the level `scenarios` alone. */
   readonly timeLimitMs?: number | undefined;
   /** Stops after the first violation. */
   readonly bail?: boolean | undefined;

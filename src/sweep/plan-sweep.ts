@@ -43,6 +43,8 @@ export interface PlannedSweep
 
 /** Ten minutes: a default that fits into a CI job. `--resume` continues an unfinished sweep. */
 export const TIME_LIMIT_MS = 600_000;
+/** That level ends with its last scenario. On two cores, a cluster that starts in a minute needs about half of this. */
+const SCENARIOS_LIMIT_MS = 1_800_000;
 
 export async function planSweep(
   request: SweepRequest,
@@ -97,7 +99,8 @@ export async function planSweep(
       levels: withStepLevels(levels, { kinds, events }),
     },
     notes: [...planned.notes, ...notes, ...opened.notes],
-    timeLimitMs: settings.timeLimitMs ?? TIME_LIMIT_MS,
+    timeLimitMs:
+      settings.timeLimitMs ?? (String(levels) === 'scenarios' ? SCENARIOS_LIMIT_MS : TIME_LIMIT_MS),
     jobs:
       runtime.name === 'sim'
         ? 1

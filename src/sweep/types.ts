@@ -30,7 +30,7 @@ export interface SweepSettings {
    * Default: those that fit the time limit.
    */
   readonly levels?: readonly SweepLevel[] | undefined;
-  /** Limits the whole sweep. Runs in progress get 35 s more for their checks. Default: 10 minutes. */
+  /** Limits the whole sweep. Runs in progress get 35 s more for their checks. Default: 10 minutes, or 30 for the level `scenarios` alone. */
   readonly timeLimitMs?: number | undefined;
   /** Stops after the first confirmed violation. */
   readonly bail?: boolean | undefined;

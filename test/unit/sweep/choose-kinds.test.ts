@@ -146,3 +146,11 @@ describe('an application', () => {
     });
   });
 });
+
+it.each([
+  [{ levels: ['scenarios'] }, 1_800_000],
+  [{ levels: ['scenarios'], timeLimitMs: 5_000 }, 5_000],
+  [{ levels: ['core'] }, 600_000],
+])('limits a sweep with %j to %i ms', async (settings, limitMs) => {
+  expect((await plan({ system: 'etcd' }, settings)).timeLimitMs).toBe(limitMs);
+});
