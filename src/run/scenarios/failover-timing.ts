@@ -177,6 +177,14 @@ export class FailoverTiming {
     scaleRecovery(this.#run, failoverMs ?? 0);
   }
 
+  /**
+   * Without a leader, writes may stop until the lost minority is evicted. That time replaces
+   * `failoverWithin`, which is an upper bound. A short wait does not show when the nodes notice a loss.
+   */
+  noteStall(tookMs: number): void {
+    if (this.#declaredMs !== undefined && tookMs >= USUAL_FAILOVER_MS) this.noteFailover(tookMs);
+  }
+
   noteFailover(tookMs: number): void {
     this.measuredMs ??= Math.ceil(tookMs);
     scaleRecovery(this.#run, this.measuredMs);

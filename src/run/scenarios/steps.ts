@@ -184,14 +184,19 @@ export class Steps {
 
   /** Waits for one successful operation, as a premise. */
   async #serves(kind: 'writes' | 'reads', signal: AbortSignal): Promise<boolean> {
-    const { scope, faults, waits, timing } = this.#parts;
+    const { live, scope, faults, waits, timing } = this.#parts;
+    const { clock } = live.cluster;
+    const start = clock.now();
     const isPromised = kind === 'writes' && timing.promisesQuorum && this.#hasLostOnlyMinority;
     const limitMs = Math.max(
       timing.writesMs,
       faults.hasQuorum ? timing.patienceMs : 0,
       isPromised ? timing.provenWithinMs : 0,
     );
-    if (await waits[kind](1, limitMs, signal)) return true;
+    if (await waits[kind](1, limitMs, signal)) {
+      if (isPromised && !this.#isRacing) timing.noteStall((clock.now() - start) / 1e6);
+      return true;
+    }
     // If a quorum is a majority of the last view, as in Galera, a node counts only once it has rejoined.
     const needsRejoin = this.#change === 'swapped' && scope.hasPeers && faults.hasQuorum;
     if (

@@ -119,6 +119,21 @@ describe('a declared group', () => {
       expect(timing.awaitsFailover(past)).toBe(isRequired);
     },
   );
+
+  it.each([
+    [45_000, 6_000, 6_000],
+    [45_000, 100, 45_000],
+    [undefined, 6_000, 2_500],
+  ])(
+    'with a limit of %s ms and a stall of %i ms assumes failovers of %i ms',
+    (failoverWithinMs, stallMs, expected) => {
+      const { live } = observe('node node node', 'abc', [group('data', 'abc')]);
+      const system = { recovery: { failoverWithinMs } };
+      const timing = new FailoverTiming({ dependencies: { system } }, live, new Scope(live));
+      timing.noteStall(stallMs);
+      expect(timing.of(1)).toBe(expected);
+    },
+  );
 });
 
 describe('a fault', () => {
