@@ -22,10 +22,10 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        tests: ${{ fromJSON((github.event_name == 'push' || github.event_name == 'pull_request') && '["landing"]' || '["landing", "nightly"]') }}
+        tests: ${{ fromJSON((github.event_name == 'push' || github.event_name == 'pull_request') && '["landing"]' || '["landing", "nightly", "servers"]') }}
     # The tests are privileged, so pull requests never run on a self-hosted runner.
     runs-on: ${{ github.event_name != 'pull_request' && vars.CGROUP_V1_RUNNER || 'ubuntu-24.04' }}
-    timeout-minutes: ${{ matrix.tests == 'nightly' && 360 || 90 }}
+    timeout-minutes: ${{ matrix.tests != 'landing' && 360 || 90 }}
     steps:
       - uses: actions/checkout@v5
         with:
@@ -40,6 +40,9 @@ jobs:
         run: |
           echo '::warning::test/platforms is not run: it needs a runner with cgroup v1 (CGROUP_V1_RUNNER)'
           echo 'ORDEAL_TEST_WITHOUT=test/platforms' >>"$GITHUB_ENV"
+      - name: Leave the servers' contracts to their own job, because a job may take six hours at most
+        if: matrix.tests == 'nightly'
+        run: echo "ORDEAL_TEST_WITHOUT=${ORDEAL_TEST_WITHOUT:-} test/docker/servers" >>"$GITHUB_ENV"
       - name: Allow user namespaces
         if: runner.environment == 'github-hosted'
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
@@ -47,8 +50,8 @@ jobs:
       # their files and their network. The volumes keep the engines' data off the container's overlay file system.
       - name: Test on Debian
         env:
-          WORDS: ${{ matrix.tests == 'nightly' && format('nightly all --seed {0}', github.run_number) || '' }}
-          ORDEAL_TEST_LATEST: ${{ matrix.tests == 'nightly' && '1' || '' }}
+          WORDS: ${{ matrix.tests == 'nightly' && format('nightly all --seed {0}', github.run_number) || matrix.tests == 'servers' && 'nightly test/docker/servers' || '' }}
+          ORDEAL_TEST_LATEST: ${{ matrix.tests != 'landing' && '1' || '' }}
         run: |
           docker run --rm --init --privileged --cgroupns=host --env ORDEAL_TEST_WITHOUT --env ORDEAL_TEST_LATEST \
             --volume /var/lib/docker --volume /tmp --volume "$PWD:/source:ro" \

@@ -52,7 +52,8 @@ export function describeTask(task: Task): string {
 function selectForMachine(tasks: readonly Task[]): Task[] {
   const { ORDEAL_TEST_WITHOUT: without, ORDEAL_TEST_HISTORIES: recordings } = process.env;
   const obstacleFor = (path: string): string | null => {
-    if (without && path.startsWith(without)) return 'ORDEAL_TEST_WITHOUT is set';
+    if (without?.split(' ').some((prefix) => prefix !== '' && path.startsWith(prefix)))
+      return 'ORDEAL_TEST_WITHOUT is set';
     return !recordings && path.startsWith('test/conformance/')
       ? 'ORDEAL_TEST_HISTORIES is not set'
       : null;
