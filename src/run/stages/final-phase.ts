@@ -93,7 +93,7 @@ async function readUntilRecovered(
       const to = cluster.clock.now();
       if (to - from < withinMs * 1e6) continue;
       const stall = stallExcuse(cluster.remote?.stalls() ?? [], { from, to });
-      const excuse = excuseOf(starvation.evidence, stall);
+      const excuse = excuseOf(starvation.evidence, stall ?? null);
       if (excuse === null && finalProgress(generator) !== null)
         reportUnreadableData(run, live, start, withinMs);
       return { ...round, limitMs: Math.max(round.limitMs, withinMs), excuse };

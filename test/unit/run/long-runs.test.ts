@@ -27,7 +27,8 @@ async function runCounters(
   settings: Partial<RunSpec>,
   interfere: Interfere,
   abilities: Partial<ClusterAbilities> = {},
-  wrapFinal = (generator) => generator,
+  wrapFinal = undefined,
+  system = {},
 ) {
   const spec = runSpec({
     system: 'sharded-counter',
@@ -43,15 +44,19 @@ async function runCounters(
   let isFinal = false;
   const { results } = await runTest(spec, {
     ...parts,
-    workload: {
-      ...parts.workload,
-      create(options) {
-        const work = parts.workload.create(options);
-        return { ...work, final: () => wrapFinal(work.final()) };
-      },
-    },
+    workload:
+      wrapFinal === undefined
+        ? parts.workload
+        : {
+            ...parts.workload,
+            create(options) {
+              const work = parts.workload.create(options);
+              return { ...work, final: () => wrapFinal(work.final()) };
+            },
+          },
     system: {
       ...parts.system,
+      ...system,
       implementation: { kind: 'program', create: echo },
       invariants: [],
       status: async () => ({ role: 'up', leader: null, details: {} }),
@@ -105,6 +110,21 @@ describe('final reads', () => {
     });
     const text = 'the final reads did not finish within 60 s';
     expect(results.doubts).toEqual([{ code: 'final-reads-failed', text }]);
+  });
+
+  it.each([
+    [Infinity, 'invalid'],
+    [30e9, 'valid'],
+  ])('with recoverWithin and a key that fails until %d ns are %s', async (until, verdict) => {
+    const { results } = await runCounters(
+      { timeLimitMs: 2_000, operationsPerKeyMax: 200 },
+      async ({ isFinal, key, clock }) =>
+        isFinal && key === 'k1' && clock.now() < until ? { type: 'fail', error } : null,
+      {},
+      undefined,
+      { clientNodes: (nodes) => nodes, recovery: { isApplication: false, withinMs: 50_000 } },
+    );
+    expect(results.verdict, JSON.stringify(results.doubts)).toBe(verdict);
   });
 
   it('are not dropped silently inside another generator', async () => {
