@@ -2,6 +2,6 @@
 
 import { copyProject, sweepIn } from './run-project.ts';
 
-export function sweep(flags) {
-  return sweepIn(copyProject('store'), `mapping --points events ${flags}`);
+export function sweep(flags, system = 'mapping') {
+  return sweepIn(copyProject('store'), `${system} --points events ${flags}`);
 }

@@ -6,6 +6,7 @@ import { sweep } from './event-sweep.ts';
 it('a sweep reduces a scenario to any power loss, and names the file', async () => {
   const { violations } = await sweep(
     '--runtime sim --rate 10 --option flaw=unsynced-id --only majority-loses-power',
+    'unsupervised',
   );
   expect(violations).toMatchObject([
     {

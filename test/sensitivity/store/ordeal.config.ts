@@ -127,6 +127,13 @@ export default defineConfig({
       // For the variant `primary-role`: roles cannot depend on an option.
       withRoles(`${name}-primary`, client, ['Primary', 'Secondary']),
     ]),
+    // A node that cannot start would boot hundreds of times, which is expensive to simulate.
+    defineSystem({
+      ...withRoles('unsupervised', clients.mapping, ['leader', 'follower']),
+      restartPolicy: undefined,
+      recoverWithin: '8s',
+      failoverWithin: '8s',
+    }),
     defineSystem({ ...raft, name: 'no-status' }),
     defineSystem({ ...raft, name: 'status-only', status }),
     defineSystem({ ...raft, name: 'proxied', nodes: 4, node: behindProxy }),
