@@ -17,7 +17,7 @@ export interface StandIn {
   /** Its folder in ../images. The image is `ordeal-stand-in/servers/NAME`. */
   readonly name: string;
   readonly debian?: readonly string[];
-  /** A package of Debian unstable, and the path to copy: Java archives, or a program that needs only libc. */
+  /** A package of Debian unstable, and its files to copy, separated by spaces. A program must need only libc. */
   readonly unstable?: { readonly name: string; readonly path: string };
   /** Keys of pins.json, and the paths to copy. The libraries of each copied file are added. */
   readonly conda?: { readonly packages: readonly string[]; readonly paths: readonly string[] };

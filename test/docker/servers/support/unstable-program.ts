@@ -23,7 +23,10 @@ export async function withUnstable(
   await execa(join(root, 'scripts/lab/unpack-unstable.sh'), [cwd, program.name]);
   const container = await engine.docker.createContainer({ Image: base });
   try {
-    const archive = execa('tar', ['--create', program.path], { cwd, buffer: { stdout: false } });
+    const archive = execa('tar', ['--create', '--dereference', ...program.path.split(' ')], {
+      cwd,
+      buffer: { stdout: false },
+    });
     await Promise.all([container.putArchive(archive.readable(), { path: '/' }), archive]);
     await container.commit(image);
   } finally {

@@ -14,8 +14,12 @@ export default {
   images: [
     {
       name: 'zookeeper',
-      debian: ['openjdk-17-jre-headless', 'util-linux'],
-      unstable: { name: 'libzookeeper-java', path: 'usr/share/java' },
+      debian: ['libzookeeper-java', 'openjdk-17-jre-headless', 'util-linux'],
+      // Only the server's own archives, because their dependencies there need a newer Java.
+      unstable: {
+        name: 'libzookeeper-java',
+        path: 'usr/share/java/zookeeper.jar usr/share/java/zookeeper-jute.jar',
+      },
     },
   ],
   unsafe: {
