@@ -17,8 +17,13 @@ export default {
       env: { APPENDFSYNC: 'no' },
       steps: scenarioNamed('all-lose-power').steps,
     },
-    // See docs/findings/redis-stale-promotion.md.
-    'stale-promotion': { steps: scenarioNamed('majority-loses-power').steps },
+    // See docs/findings/redis-stale-promotion.md. The Sentinels must not take the stale replica for dead.
+    'stale-promotion': {
+      steps: [
+        { inject: 'isolate', on: 'minority', from: 'leader' },
+        ...scenarioNamed('majority-loses-power').steps.slice(1),
+      ],
+    },
   },
   tls: {
     env: { SERVER_FLAGS: `${TLS} --tls-port 6379`, SENTINEL_FLAGS: `${TLS} --tls-port 26379` },
