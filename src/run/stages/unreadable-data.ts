@@ -9,6 +9,8 @@ import type { PreparedRun } from './prepare.ts';
 
 /** A key whose turn came late has too few attempts to rule out a passing error. */
 const ERRORS_MIN = 10;
+const CLIENT_FAILURES: readonly unknown[] = ['client-crashed', 'client-ended'];
+const OVERLOAD = /timed? ?out|deadline|too many requests|slow ?down|\b(429|504)\b/i;
 
 /** `start` is the position of the first final read. They were repeated for `limitMs`. */
 export function reportUnreadableData(
@@ -32,8 +34,8 @@ export function reportUnreadableData(
 }
 
 /**
- * The last error of a key that was read before `start`, but never from there on. A timeout does not
- * count, because a busy host or a large result can cause it.
+ * The last error of a key that was read before `start`, but never from there on. One timeout exempts
+ * the key: a busy host or a large result can cause it, and the other errors may be followers' refusals.
  */
 export function unservedRead(
   events: Iterable<Op>,
@@ -42,28 +44,25 @@ export function unservedRead(
 ): Op | undefined {
   const invokedAt = new Map<Op['process'], number>();
   const readable = new Set<string>();
-  const served = new Set<string>();
+  const exempt = new Set<string>();
   const streaks = new Map<string, readonly Op[]>();
   for (const op of events) {
     if (op.type === 'invoke') invokedAt.set(op.process, op.time);
     if (op.type === 'invoke' || op.key === undefined) continue;
     const request = `${op.f} ${op.key}`;
-    if (op.type === 'ok') (op.index < start ? readable : served).add(request);
+    if (op.type === 'ok') (op.index < start ? readable : exempt).add(request);
     else if (op.index >= start) {
       // A client or a proxy may have a shorter limit, and its own word for it.
       const isSlow = op.time - (invokedAt.get(op.process) ?? op.time) > (timeoutMs / 2) * 1e6;
-      const isTimeout =
-        isSlow || /timed? ?out|deadline|\b504\b/i.test(`${op.error?.code} ${op.error?.text}`);
-      streaks.set(
-        request,
-        isTimeout ? [] : [...(streaks.get(request) ?? []), op].slice(-ERRORS_MIN),
-      );
+      if (isSlow || OVERLOAD.test(`${op.error?.code} ${op.error?.text}`)) exempt.add(request);
+      if (CLIENT_FAILURES.includes(op.error?.code)) exempt.add(request);
+      streaks.set(request, [...(streaks.get(request) ?? []), op].slice(-ERRORS_MIN));
     }
   }
   const [, errors] =
     [...streaks].find(
       ([request, { length }]) =>
-        readable.has(request) && !served.has(request) && length === ERRORS_MIN,
+        readable.has(request) && !exempt.has(request) && length === ERRORS_MIN,
     ) ?? [];
   return errors?.at(-1);
 }
