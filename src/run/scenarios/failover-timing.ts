@@ -113,7 +113,7 @@ export class FailoverTiming {
   /** How long a quorum gets to serve again, if the config does not promise that it does. */
   get patienceMs(): number {
     const isLikely = this.hasFailedOver || !this.#scope.hasLeader;
-    return Math.max(this.of(USUAL_FAILOVERS), isLikely ? RESTART_MS : 0);
+    return isLikely ? this.restartMs : this.of(USUAL_FAILOVERS);
   }
 
   /**
@@ -131,7 +131,9 @@ export class FailoverTiming {
 
   /** How long a node gets to start and rejoin. */
   get restartMs(): number {
-    return Math.max(this.of(USUAL_FAILOVERS), RESTART_MS);
+    // The time of an eviction says little about that of a rejoin.
+    const statedMs = this.#scope.hasPeers ? (this.#declaredMs ?? 0) : 0;
+    return Math.max(this.of(USUAL_FAILOVERS), RESTART_MS, statedMs);
   }
 
   /** Call it if the whole limit has passed. Returns a reason for `unknown`, or adds a warning. */
@@ -182,6 +184,8 @@ export class FailoverTiming {
    * `failoverWithin`, which is an upper bound. A short wait does not show when the nodes notice a loss.
    */
   noteStall(tookMs: number): void {
+    // A gateway may send every client to the lost node, so the wait would measure their timeout.
+    if (this.#live.topology.map.gateways.length > 0) return;
     if (this.#declaredMs !== undefined && tookMs >= USUAL_FAILOVER_MS) this.noteFailover(tookMs);
   }
 

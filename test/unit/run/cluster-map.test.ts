@@ -121,17 +121,19 @@ describe('a declared group', () => {
   );
 
   it.each([
-    [45_000, 6_000, 6_000],
-    [45_000, 100, 45_000],
-    [undefined, 6_000, 2_500],
+    [45_000, 6_000, 6_000, 'abc'],
+    [45_000, 100, 45_000, 'abc'],
+    [undefined, 6_000, 2_500, 'abc'],
+    [45_000, 6_000, 45_000, 'd'],
   ])(
     'with a limit of %s ms and a stall of %i ms assumes failovers of %i ms',
-    (failoverWithinMs, stallMs, expected) => {
-      const { live } = observe('node node node', 'abc', [group('data', 'abc')]);
+    (failoverWithinMs, stallMs, expected, clients) => {
+      const { live } = observe('node node node node', clients, [group('data', 'abc')]);
       const system = { recovery: { failoverWithinMs } };
       const timing = new FailoverTiming({ dependencies: { system } }, live, new Scope(live));
       timing.noteStall(stallMs);
       expect(timing.of(1)).toBe(expected);
+      expect(timing.patienceMs).toBeGreaterThanOrEqual(failoverWithinMs ?? 0);
     },
   );
 });
