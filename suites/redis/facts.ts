@@ -5,6 +5,12 @@ import { advice } from './advice.ts';
 import { draft } from './draft.ts';
 import { services } from './services.ts';
 
+const STALE_PROMOTION = {
+  workload: 'set',
+  subject: 'promotion of a stale replica',
+  text: 'a failover can promote a replica that lacks acknowledged writes, even with WAIT, and no fault forces that choice (docs/servers/redis.md)',
+};
+
 export const facts: ServerFacts = {
   name: 'redis',
   title: 'Redis',
@@ -43,6 +49,7 @@ export const facts: ServerFacts = {
       sentinelUser: { summary: 'the user of sentinels that refuse the login of the servers' },
       sentinelPassword: { summary: 'the password of these sentinels', isSecret: true },
     },
+    unchecked: ({ deployment }) => (deployment ? [STALE_PROMOTION] : []),
     maintenance: {
       rewrite: { summary: 'rewrites the append-only file with BGREWRITEAOF' },
       save: { summary: 'writes a snapshot with BGSAVE' },
