@@ -11,6 +11,12 @@ export const advice: Readonly<Record<string, Advice>> = {
     text: 'With {value}, a server acknowledges a commit before it is on disk. Use the value 1 on every server.',
     source: JEPSEN,
   },
+  'pc-recovery': {
+    findings: ['lost-write', 'set-full/lost-element'],
+    faults: ['power', 'kill'],
+    text: 'With pc.recovery=true, crashed nodes can restore the cluster with the state of a stale node. Add pc.recovery=false to wsrep_provider_options, and bootstrap the most advanced node after an outage.',
+    source: 'https://mariadb.com/kb/en/wsrep_provider_options/#pcrecovery',
+  },
   'sync-wait': {
     findings: ['stale-read'],
     text: "With wsrep_sync_wait={value}, a read does not wait for the commits of other nodes. Set wsrep_sync_wait=1 on the servers, or the client's syncWait if your application sets it.",
@@ -26,7 +32,7 @@ export const advice: Readonly<Record<string, Advice>> = {
 
 export const ADVICE_VARIABLES: readonly string[] = [
   ...['innodb_flush_log_at_trx_commit', 'log_bin', 'sync_binlog', 'wsrep_on', 'wsrep_sync_wait'],
-  ...['group_replication_group_name', 'group_replication_consistency'],
+  ...['group_replication_group_name', 'group_replication_consistency', 'wsrep_provider_options'],
 ];
 
 /** The value to show for each advice that applies to a session with these variables. */
@@ -38,7 +44,11 @@ export function adviceFor(values: Readonly<Record<string, string>>): Record<stri
     ...(log_bin === 'ON' && sync_binlog !== '1' ? [`sync_binlog=${sync_binlog}`] : []),
   ];
   const isInGroup = Boolean(values['group_replication_group_name']);
+  const restores = /\bpc\.recovery = (true|yes|on|1)\b/i.test(
+    values['wsrep_provider_options'] ?? '',
+  );
   return {
+    ...(restores && { 'pc-recovery': 'true' }),
     ...(unsynced.length > 0 && { 'unsynced-commits': unsynced.join(' and ') }),
     // The lowest bit covers reads and the start of a transaction.
     ...(wsrep_on === 'ON' && Number(syncWait) % 2 === 0 && { 'sync-wait': syncWait }),

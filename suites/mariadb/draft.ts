@@ -75,11 +75,9 @@ function galera(members: readonly ServiceView[]): ServerDraft {
     notes.push(
       "After a restart of all nodes, Bitnami's image needs a forced bootstrap. Add that step as afterOutage: see docs/recovery.md.",
     );
-  else if (
-    !mentions(members, /wsrep[-_]recover|galera_recovery|d[-_]safe|pc\.recovery|xtradb-cluster/)
-  )
+  if (!mentions(members, /pc\.recovery/))
     notes.push(
-      'The mariadb image does not recover its position after a crash, so a restart of all nodes can lose writes. Start with the position from --wsrep-recover, or set pc.recovery=false.',
+      'By default, Galera restores its primary component after a crash, which can lose writes. To prevent that, set pc.recovery=false.',
     );
   return {
     client: { isolation: 'repeatable-read', ...(!isBitnami && { bootstrap: 'galera' }) },

@@ -43,6 +43,8 @@ it.each([
   [{ wsrep_on: 'OFF', wsrep_sync_wait: '0', log_bin: 'OFF', sync_binlog: '0' }, {}],
   [{ wsrep_on: 'ON', wsrep_sync_wait: '7', group_replication_consistency: 'EVENTUAL' }, {}],
   [{ wsrep_on: 'ON', wsrep_sync_wait: '6' }, { 'sync-wait': '6' }],
+  [{ wsrep_provider_options: 'gcache.recover = yes; pc.recovery = false; ' }, {}],
+  [{ wsrep_provider_options: 'pc.recovery = true; ' }, { 'pc-recovery': 'true' }],
   [{ log_bin: 'ON', sync_binlog: '0' }, { 'unsynced-commits': 'sync_binlog=0' }],
 ])('selects the advice for %j', (variables, expected) => {
   expect(adviceFor(variables)).toEqual(expected);

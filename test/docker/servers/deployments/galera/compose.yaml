@@ -9,6 +9,7 @@ x-node: &node
     --wsrep-on=ON
     --wsrep-sync-wait=${SYNC_WAIT:-1}
     --innodb-flush-log-at-trx-commit=${FLUSH:-1}
+    --wsrep-provider-options="gcache.size=4M;gcache.page_size=4M;pc.recovery=${PC_RECOVERY:-false}"
     ${FLAGS:-}
   environment: &environment
     MARIADB_ROOT_PASSWORD: kiln-root-secret

@@ -1,5 +1,6 @@
 // MariaDB Galera Cluster, in which every node takes writes.
 
+import { scenarioNamed } from '../../../../../nemeses/scenario/catalog.ts';
 import { mariadb } from '../../images/mariadb/stand-in.ts';
 import type { Deployment } from '../../support/deployment.ts';
 
@@ -18,6 +19,11 @@ export default {
       env: { SYNC_WAIT: '0' },
       steps: [{ inject: 'pause', on: 'minority' }, writes, { await: 'time', failovers: 0.5 }],
       flags: '--keys 1 --concurrency 30',
+    },
+    // See docs/findings/galera-stale-recovery.md. The safe side needs the operator's step.
+    'pc-recovery': {
+      env: { PC_RECOVERY: 'true' },
+      steps: scenarioNamed('majority-loses-power').steps.slice(0, -2),
     },
     'unsynced-commits': {
       env: { FLUSH: '2', FLAGS: '--innodb-flush-log-at-timeout=60' },
