@@ -2,12 +2,20 @@
 // only its home node.
 
 import { posix } from 'node:path';
-import { attempt, fail, type Outcome, type ServerDriver } from 'ordeal';
+import { attempt, type Call, fail, type Outcome, type ServerDriver } from 'ordeal';
 import { takeSnapshot } from './admin-server.ts';
 import { accessProblem, prepare } from './prepare.ts';
 import { readSettings } from './read-settings.ts';
 import { openSocket, Refusal, Session, throwUnless } from './session.ts';
 import { status, whyNotReady } from './status.ts';
+
+/**
+ * A session outlives a read's timeout, except in the final reads. A new one needs a quorum, so only
+ * an existing session gets stale replies from a paused leader that resumes.
+ */
+function readSignal({ signal, isFinal }: Call): AbortSignal | null {
+  return isFinal ? signal : null;
+}
 
 export const driver = {
   status,
@@ -23,16 +31,16 @@ export const driver = {
     /** An operation uses one session, so it sends nothing more after a timeout has closed that. */
     const run = async <T>(
       key: string,
-      signal: AbortSignal,
+      signal: AbortSignal | null,
       work: (session: Session, path: string) => Promise<T | Outcome<T>>,
     ): Promise<T | Outcome<T>> => {
       if (last === null || last.isOver) last = new Session(openSocket(links), links.options);
       const session = last;
       const close = (): void => session.close();
-      signal.addEventListener('abort', close);
+      signal?.addEventListener('abort', close);
       return attempt<T>(() => work(session, posix.join(prefix, key)), {
         definite: (error) => error instanceof Refusal,
-      }).finally(() => signal.removeEventListener('abort', close));
+      }).finally(() => signal?.removeEventListener('abort', close));
     };
     /** A node replies to a write, even a refused one, only after it has applied all earlier ones. */
     const catchUp = async (session: Session): Promise<void> => {
@@ -43,8 +51,8 @@ export const driver = {
     };
     return {
       register: {
-        read: (key, { signal }) =>
-          run(key, signal, async (session, path) => {
+        read: (key, call) =>
+          run(key, readSignal(call), async (session, path) => {
             await catchUp(session);
             const found = await session.find(path);
             return found && Number(found.data);
@@ -63,8 +71,8 @@ export const driver = {
       set: {
         add: (set, element, { signal }) =>
           run(set, signal, (session, path) => session.addChild(path, String(element))),
-        read: (set, { signal }) =>
-          run(set, signal, async (session, path) => {
+        read: (set, call) =>
+          run(set, readSignal(call), async (session, path) => {
             await catchUp(session);
             return (await session.children(path)).map(Number);
           }),
