@@ -3,6 +3,8 @@
 import { type Finding, idOf } from '../verdict/outcome.ts';
 import type { OtherViolation } from './types.ts';
 
+const OTHER_TRIGGER = 'For another trigger: ';
+
 export class FindingLog {
   readonly #findings = new Map<string, OtherViolation>();
 
@@ -14,10 +16,14 @@ export class FindingLog {
 
   /** Adds the occurrences of its id in all other runs. */
   complete<T extends OtherViolation>(violation: T): T {
-    return {
-      ...violation,
-      ...unionOf(violation, this.#findings.get(idOf(violation)) ?? violation),
-    };
+    const union = unionOf(violation, this.#findings.get(idOf(violation)) ?? violation);
+    // Advice on power losses must not read as the remedy for a loss after a partition.
+    const advice = union.advice?.map((text) =>
+      violation.advice?.includes(text) || text.startsWith(OTHER_TRIGGER)
+        ? text
+        : OTHER_TRIGGER + text,
+    );
+    return { ...violation, ...union, ...(advice && { advice: [...new Set(advice)] }) };
   }
 
   /** One for each id and each signature that `listed` lacks. Older consumers read only `signature`. */

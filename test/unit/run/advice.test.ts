@@ -41,5 +41,9 @@ it('shows the advice of all runs of a sweep with their finding', () => {
   const log = new FindingLog();
   log.add(withAdvice(finding('lost-write', 'power'), [ACKS, SYNC]));
   const violation = log.complete(withAdvice(finding('lost-write', 'partition'), [ACKS, SYNC]));
-  expect(findingFields(violation)[0]).toEqual(['Advice', ['Use acks.', 'Use fsync.']]);
+  expect(findingFields(violation)[0]).toEqual([
+    'Advice',
+    ['Use acks.', 'For another trigger: Use fsync.'],
+  ]);
+  expect(log.complete(violation)).toEqual(violation);
 });
