@@ -14,10 +14,10 @@ const UNCHECKED_LISTINGS = {
   text: "only the final listings were checked; to report listed objects that disappear, set the client's listings to trusted",
 };
 
-const STALE_LISTINGS = {
+const STALE_READS = {
   workload: 'set',
-  subject: 'stale listings',
-  text: 'workload set accepts a listing that omits an object, if a later one has it',
+  subject: 'stale reads',
+  text: 'workload set accepts a listing or a GET that misses an object, if a later one has it',
 };
 
 export const facts: ServerFacts = {
@@ -51,7 +51,8 @@ export const facts: ServerFacts = {
             message: `bucket: expected the name of a bucket, got "${bucket}"`,
             hint: 'use 3 to 63 lower-case letters, digits, dots and hyphens',
           },
-    unchecked: ({ listings }) => [listings === 'trusted' ? STALE_LISTINGS : UNCHECKED_LISTINGS],
+    unchecked: ({ listings }) =>
+      listings === 'trusted' ? [STALE_READS] : [STALE_READS, UNCHECKED_LISTINGS],
     maintenance: {
       'heal-or-vacuum': {
         summary: "heals Ordeal's objects in MinIO; compacts all volumes in SeaweedFS",

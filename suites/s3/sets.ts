@@ -7,19 +7,31 @@ import type { Bucket } from './bucket.ts';
 /** Reads a set within one operation's timeout, without a burst of connections. */
 const PARALLEL_READS = 8;
 
-/** By run and set: the elements that any client has stored or downloaded. */
-const confirmedByRun = new WeakMap<object, Map<string, Set<string>>>();
+/**
+ * A restarted MinIO node reconnects to its peers' drives every 15 s, and can deny a stored object
+ * until then. This is longer, but below the default limit of the final reads.
+ */
+const RECONNECT_MS = 18_000;
+
+/** What the clients of one run share. */
+interface Shared {
+  /** By set: the elements that any client has stored or downloaded. */
+  readonly confirmed: Map<string, Set<string>>;
+  finalSinceMs?: number;
+}
+
+const byRun = new WeakMap<object, Shared>();
 
 export class Sets {
   readonly #bucket: Bucket;
   readonly #trustsListings: boolean;
-  readonly #confirmed: Map<string, Set<string>>;
+  readonly #shared: Shared;
 
   constructor(bucket: Bucket, { run, options }: ClientLinks) {
     this.#bucket = bucket;
     this.#trustsListings = options['listings'] === 'trusted';
-    this.#confirmed = confirmedByRun.get(run) ?? new Map();
-    confirmedByRun.set(run, this.#confirmed);
+    this.#shared = byRun.get(run) ?? { confirmed: new Map() };
+    byRun.set(run, this.#shared);
   }
 
   async add(set: string, element: string, { signal }: Call): Promise<void> {
@@ -29,19 +41,31 @@ export class Sets {
 
   /** Only a final read downloads every object, because that takes one request for each. */
   async read(set: string, { signal, isFinal }: Call): Promise<readonly string[]> {
+    if (isFinal) return this.#readFinally(set, signal);
     const listed = await this.#bucket.list(`sets/${set}/`, signal);
-    if (this.#trustsListings) return isFinal ? this.#download(set, listed, signal) : listed;
+    if (this.#trustsListings) return listed;
     const confirmed = this.#confirmedIn(set);
-    if (!isFinal) {
-      const known = listed.filter((element) => confirmed.has(element));
-      const others = listed.filter((element) => !confirmed.has(element));
-      return [...known, ...(await this.#download(set, others, signal))];
-    }
-    const unlisted = [...confirmed].filter((element) => !listed.includes(element));
+    const known = listed.filter((element) => confirmed.has(element));
+    const others = listed.filter((element) => !confirmed.has(element));
+    return [...known, ...(await this.#download(set, others, signal))];
+  }
+
+  /** If it throws, the run repeats the read until the recovery limit. */
+  async #readFinally(set: string, signal: AbortSignal): Promise<readonly string[]> {
+    this.#shared.finalSinceMs ??= performance.now();
+    const isEarly = performance.now() - this.#shared.finalSinceMs < RECONNECT_MS;
+    const listed = await this.#bucket.list(`sets/${set}/`, signal);
+    const expected = [...this.#confirmedIn(set)].filter(
+      (element) => !this.#trustsListings || listed.includes(element),
+    );
+    const unlisted = expected.filter((element) => !listed.includes(element));
     const [omitted] = await this.#download(set, unlisted, signal);
-    // The run repeats the read until the recovery limit.
     if (omitted !== undefined) throw new Error(`the listing omits the stored element ${omitted}`);
-    return this.#download(set, listed, signal);
+    const found = await this.#download(set, listed, signal);
+    const missing = expected.find((element) => !found.includes(element));
+    if (isEarly && missing !== undefined)
+      throw new Error(`the element ${missing} is missing so far`);
+    return found;
   }
 
   /** Omits missing objects. One with wrong contents gives a name that is not a valid element. */
@@ -66,8 +90,8 @@ export class Sets {
   }
 
   #confirmedIn(set: string): Set<string> {
-    const elements = this.#confirmed.get(set) ?? new Set();
-    this.#confirmed.set(set, elements);
+    const elements = this.#shared.confirmed.get(set) ?? new Set();
+    this.#shared.confirmed.set(set, elements);
     return elements;
   }
 }

@@ -157,8 +157,8 @@ it.each([
 });
 
 it.each([
-  [{}, 'set', ['listings during faults']],
-  [{ listings: 'trusted' }, 'set', ['stale listings']],
+  [{}, 'set', ['stale reads', 'listings during faults']],
+  [{ listings: 'trusted' }, 'set', ['stale reads']],
   [{}, 'register', []],
 ])('names what the s3 client does not check with %j in %s', (settings, workload, subjects) => {
   const fields = { client: readyClient('s3', settings), workloads: ['set', 'register'] };

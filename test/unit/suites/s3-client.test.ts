@@ -92,13 +92,26 @@ it('omits a listed object whose write was rolled back', async () => {
   expect(await set.read('k', call)).toEqual([]);
 });
 
-it.each([
-  ['verified', error(404, 'NoSuchKey'), []],
-  ['trusted', [200, '1'], []],
-])('finally reads an object that a %s listing omits: %j', async (listings, reply, elements) => {
-  const { set } = await open([[200], [200, '<ListBucketResult/>'], reply], { listings });
+it('takes an object that a trusted final listing omits for lost', async () => {
+  const { set } = await open([[200], [200, '<ListBucketResult/>'], [200, '1']], {
+    listings: 'trusted',
+  });
   await set.add('k', 1, call);
-  expect(await set.read('k', final)).toEqual(elements);
+  expect(await set.read('k', final)).toEqual([]);
+});
+
+it.each([
+  ['listed', listing(1)],
+  ['unlisted', [200, '<ListBucketResult/>']],
+])('takes a stored object that is %s for lost only if it stays missing', async (_, page) => {
+  vi.useFakeTimers({ toFake: ['performance'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const denial = [page, error(404, 'NoSuchKey')];
+  const { set } = await open([[200], ...denial, ...denial]);
+  await set.add('k', 1, call);
+  await expect(set.read('k', final)).rejects.toThrow('missing so far');
+  vi.advanceTimersByTime(18_000);
+  expect(await set.read('k', final)).toEqual([]);
 });
 
 it('fails a final read while the listing omits a stored object', async () => {
