@@ -8,8 +8,9 @@ import type { Bucket } from './bucket.ts';
 const PARALLEL_READS = 8;
 
 /**
- * A restarted MinIO node reconnects to its peers' drives every 15 s, and can deny a stored object
- * until then. This is longer, but below the default limit of the final reads.
+ * A restarted MinIO node reconnects to its peers' drives every 15 s
+ * (`defaultMonitorConnectEndpointInterval`), and can deny a stored object until then. This is longer,
+ * but below the default limit of the final reads.
  */
 const RECONNECT_MS = 18_000;
 
@@ -17,6 +18,8 @@ const RECONNECT_MS = 18_000;
 interface Shared {
   /** By set: the elements that any client has stored or downloaded. */
   readonly confirmed: Map<string, Set<string>>;
+  /** By set: the corrupt objects that any client has downloaded, even in a read that then failed. */
+  readonly corrupt: Map<string, Set<string>>;
   finalSinceMs?: number;
 }
 
@@ -30,13 +33,13 @@ export class Sets {
   constructor(bucket: Bucket, { run, options }: ClientLinks) {
     this.#bucket = bucket;
     this.#trustsListings = options['listings'] === 'trusted';
-    this.#shared = byRun.get(run) ?? { confirmed: new Map() };
+    this.#shared = byRun.get(run) ?? { confirmed: new Map(), corrupt: new Map() };
     byRun.set(run, this.#shared);
   }
 
   async add(set: string, element: string, { signal }: Call): Promise<void> {
     await this.#bucket.put(`sets/${set}/${element}`, element, signal);
-    this.#confirmedIn(set).add(element);
+    elementsOf(set, this.#shared.confirmed).add(element);
   }
 
   /** Only a final read downloads every object, because that takes one request for each. */
@@ -44,7 +47,7 @@ export class Sets {
     if (isFinal) return this.#readFinally(set, signal);
     const listed = await this.#bucket.list(`sets/${set}/`, signal);
     if (this.#trustsListings) return listed;
-    const confirmed = this.#confirmedIn(set);
+    const confirmed = elementsOf(set, this.#shared.confirmed);
     const known = listed.filter((element) => confirmed.has(element));
     const others = listed.filter((element) => !confirmed.has(element));
     return [...known, ...(await this.#download(set, others, signal))];
@@ -55,7 +58,7 @@ export class Sets {
     this.#shared.finalSinceMs ??= performance.now();
     const isEarly = performance.now() - this.#shared.finalSinceMs < RECONNECT_MS;
     const listed = await this.#bucket.list(`sets/${set}/`, signal);
-    const expected = [...this.#confirmedIn(set)].filter(
+    const expected = [...elementsOf(set, this.#shared.confirmed)].filter(
       (element) => !this.#trustsListings || listed.includes(element),
     );
     const unlisted = expected.filter((element) => !listed.includes(element));
@@ -65,10 +68,10 @@ export class Sets {
     const missing = expected.find((element) => !found.includes(element));
     if (isEarly && missing !== undefined)
       throw new Error(`the element ${missing} is missing so far`);
-    return found;
+    return [...new Set([...found, ...elementsOf(set, this.#shared.corrupt)])];
   }
 
-  /** Omits missing objects. One with wrong contents gives a name that is not a valid element. */
+  /** Omits missing objects. */
   async #download(
     set: string,
     elements: readonly string[],
@@ -77,21 +80,24 @@ export class Sets {
     const found: string[] = [];
     for (let start = 0; start < elements.length; start += PARALLEL_READS) {
       const batch = elements.slice(start, start + PARALLEL_READS);
-      const objects = await Promise.all(
-        batch.map((element) => this.#bucket.get(`sets/${set}/${element}`, signal)),
-      );
-      for (const [index, element] of batch.entries()) {
-        const text = objects[index]?.text;
-        if (text === element) this.#confirmedIn(set).add(element);
-        if (text !== undefined) found.push(text === element ? element : `${element} (corrupt)`);
-      }
+      const objects = await Promise.all(batch.map((element) => this.#get(set, element, signal)));
+      found.push(...objects.filter((name) => name !== undefined));
     }
     return found;
   }
 
-  #confirmedIn(set: string): Set<string> {
-    const elements = this.#shared.confirmed.get(set) ?? new Set();
-    this.#shared.confirmed.set(set, elements);
-    return elements;
+  /** An object with wrong contents gives a name that is not a valid element. */
+  async #get(set: string, element: string, signal: AbortSignal): Promise<string | undefined> {
+    const text = (await this.#bucket.get(`sets/${set}/${element}`, signal))?.text;
+    if (text === undefined) return undefined;
+    const name = text === element ? element : `${element} (corrupt)`;
+    elementsOf(set, this.#shared[text === element ? 'confirmed' : 'corrupt']).add(name);
+    return name;
   }
+}
+
+function elementsOf(set: string, bySet: Map<string, Set<string>>): Set<string> {
+  const elements = bySet.get(set) ?? new Set();
+  bySet.set(set, elements);
+  return elements;
 }

@@ -114,6 +114,19 @@ it.each([
   expect(await set.read('k', final)).toEqual([]);
 });
 
+it.each([
+  ['listed', listing(1)],
+  ['unlisted', [200, '<ListBucketResult/>']],
+])(
+  'reports a corrupt object that is %s, even if the next attempt finds it intact',
+  async (_, page) => {
+    const { set } = await open([[200], page, [200, ''], listing(1), [200, '1']]);
+    await set.add('k', 1, call);
+    await expect(set.read('k', final)).rejects.toThrow();
+    expect(await set.read('k', final)).toEqual(expect.arrayContaining([1, -1]));
+  },
+);
+
 it('fails a final read while the listing omits a stored object', async () => {
   const { set } = await open([[200], [200, '<ListBucketResult/>'], [200, '1']]);
   await set.add('k', 1, call);
