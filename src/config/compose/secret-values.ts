@@ -7,6 +7,8 @@ export { isCredential, looksGenerated };
 
 /** A word, a number, or something as short as `v2` or `512mb`. */
 const ORDINARY_PART = /^([A-Z]?[a-z]{0,15}|[A-Z]{1,15}|\d+|[a-z\d]{1,5})$/;
+/** The name in a setting such as `forceSync=no`. */
+const SETTING_NAME = /(?<=^|[. ])[a-z]{3,15}(?:[A-Z][a-z]{2,15}){1,4}(?==[^=])/g;
 const DEFAULT_PASSWORD =
   /^(password|secret|example|default|postgres(ql)?|mysql|mariadb|mongo(db)?|redis|rabbitmq|elastic|root|admin|guest|test|true|false|Bearer|Basic)$/;
 const URL_PASSWORD = /:\/\/[^/@:\s]*:([^/@\s]+)@/g;
@@ -15,7 +17,10 @@ const ASSIGNMENT =
   /(?<![\w./-])([\w.-]{1,80})(?:["']? ?=|["']:|: ) *(?="([^"\n]{1,4096})"|'([^'\n]{1,4096})'|([^\s;&,"']{1,256}))/g;
 
 export function isOrdinary(value: string): boolean {
-  return value.split(/[-_.,:/= ]/).every((part) => ORDINARY_PART.test(part));
+  return value
+    .replace(SETTING_NAME, (name) => (isCredential(name) ? name : ''))
+    .split(/[-_.,:/= ]/)
+    .every((part) => ORDINARY_PART.test(part));
 }
 
 /** These protect nothing, and are common words in logs. */

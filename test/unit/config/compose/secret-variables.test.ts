@@ -95,3 +95,18 @@ it.each([secretFile('x'.repeat(70_000)), granted('secrets', { file: '.' })])(
   'notes a secret that it cannot hide (%#)',
   (project) => expect(read(project).notes.join()).toMatch(/the secret a is not .* not hidden/),
 );
+
+it.each([
+  ['forceSync=no', false],
+  ['zookeeper.forceSync=no tickTime=500', false],
+  ['keyStorePassword=abc', true],
+  ['correctHorseBattery', true],
+  ['correctHorseBattery==', true],
+  ['forceSync=4Dq81xLm0Zp7', true],
+])('decides whether the value %s in .env is hidden', (value, isHidden) => {
+  const { hides } = read({
+    app: { environment: { EXTRA: '$EXTRA' } },
+    files: { '.env': `EXTRA='${value}'` },
+  });
+  expect(hides(value)).toBe(isHidden);
+});
