@@ -78,7 +78,9 @@ export async function describeContract(name: string, parts?: readonly string[]) 
       });
       if (serverNamed(client).client.advice[id].isDocumented) continue;
       it(`passes after the advice ${id}`, async () => {
-        const { advice = [] } = await expectValid(variant, variant.safe);
+        const { advice = [], warnings } = await expectValid(variant, variant.safe);
+        if (variant.needsOperator)
+          expect(warnings.map(({ code }) => code)).toContain('operator-step');
         expect(advice.map((each) => each.id)).not.toContain(id);
       });
     }

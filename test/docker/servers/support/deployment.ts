@@ -25,6 +25,8 @@ export interface Trial {
   /** Further parameters of the scenario, such as its `group`. */
   readonly params?: object;
   readonly flags?: string;
+  /** With safe settings, the cluster recovers only through the driver's `afterOutage`. */
+  readonly needsOperator?: boolean;
 }
 
 export interface Deployment {

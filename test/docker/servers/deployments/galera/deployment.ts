@@ -20,10 +20,11 @@ export default {
       steps: [{ inject: 'pause', on: 'minority' }, writes, { await: 'time', failovers: 0.5 }],
       flags: '--keys 1 --concurrency 30',
     },
-    // See docs/findings/galera-stale-recovery.md. The safe side needs the operator's step.
+    // See docs/findings/galera-stale-recovery.md.
     'pc-recovery': {
       env: { PC_RECOVERY: 'true' },
       steps: scenarioNamed('majority-loses-power').steps.slice(0, -2),
+      needsOperator: true,
     },
     'unsynced-commits': {
       env: { FLUSH: '2', FLAGS: '--innodb-flush-log-at-timeout=60' },
