@@ -45,7 +45,7 @@ const longLog = { options: { snapshotEntries: 10, keepEntries: 1_000 } };
 test.each([
   ['no snapshot', behind, longLog],
   ['no new leader', [pauseAll, { await: 'failover' }], {}],
-  ['no node missed one', [pauseAll, writes], {}],
+  ['no write in a step that waits for one', [pauseAll, writes], {}],
   ['no read', [pauseAll, { await: 'reads' }], {}],
 ])('a scenario is not reached, with the limit "%s"', async (text, steps, parts) => {
   expect(await run(steps, parts)).toMatchObject({

@@ -44,7 +44,7 @@ function reasonFor(premise: Premise, { timing, snapshots }: StepParts): string {
     case 'quorum':
       return `the remaining majority served no write within ${formatDuration(timing.withinMs)}; ${PROMISED_REMEDY}`;
     case 'writes':
-      return 'the remaining nodes acknowledged no write, so no node missed one; if they need more time, raise `failoverWithin` or --rate';
+      return 'the remaining nodes acknowledged no write in a step that waits for one; if they need more time, raise `failoverWithin` or --rate';
     case 'reads':
       return 'the remaining nodes served no read; if they need more time, raise `failoverWithin` or --rate';
     case 'snapshot':
