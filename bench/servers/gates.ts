@@ -57,5 +57,6 @@ for (const each of cases) {
   const { violations }: SweepResults = JSON.parse(
     readFileSync(join(cwd, 'runs/latest/sweep.json'), 'utf8'),
   );
-  for (const { text, advice = [] } of violations) console.log(`  ${text}. ${advice.join(' ')}`);
+  for (const { text, advice = [], otherAdvice = [] } of violations)
+    console.log(`  ${text}. ${[...advice, ...otherAdvice].join(' ')}`);
 }

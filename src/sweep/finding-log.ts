@@ -3,8 +3,6 @@
 import { type Finding, idOf } from '../verdict/outcome.ts';
 import type { OtherViolation } from './types.ts';
 
-const OTHER_TRIGGER = 'For another trigger: ';
-
 export class FindingLog {
   readonly #findings = new Map<string, OtherViolation>();
 
@@ -16,14 +14,13 @@ export class FindingLog {
 
   /** Adds the occurrences of its id in all other runs. */
   complete<T extends OtherViolation>(violation: T): T {
-    const union = unionOf(violation, this.#findings.get(idOf(violation)) ?? violation);
-    // Advice on power losses must not read as the remedy for a loss after a partition.
-    const advice = union.advice?.map((text) =>
-      violation.advice?.includes(text) || text.startsWith(OTHER_TRIGGER)
-        ? text
-        : OTHER_TRIGGER + text,
+    const { advice = [], ...union } = unionOf(
+      violation,
+      this.#findings.get(idOf(violation)) ?? violation,
     );
-    return { ...violation, ...union, ...(advice && { advice: [...new Set(advice)] }) };
+    // Advice on power losses must not read as the remedy for a loss after a partition.
+    const otherAdvice = advice.filter((text) => !violation.advice?.includes(text));
+    return { ...violation, ...union, ...(otherAdvice.length > 0 && { otherAdvice }) };
   }
 
   /** One for each id and each signature that `listed` lacks. Older consumers read only `signature`. */
@@ -51,7 +48,11 @@ function unionOf(
   const id = findings.find((each) => each.id)?.id;
   const signatures = [...new Set(findings.flatMap(signaturesOf))];
   const alsoFits = [...new Set(findings.flatMap((each) => each.alsoFits ?? []))];
-  const advice = [...new Set(findings.flatMap((each) => each.advice ?? []))];
+  const advice = [
+    ...new Set(
+      findings.flatMap(({ advice = [], otherAdvice = [] }) => [...advice, ...otherAdvice]),
+    ),
+  ];
   // An entry that is limited to some faults must not accept an occurrence without any.
   const occurrences = findings.flatMap((each) =>
     each.faultKinds?.length ? each.faultKinds : [[]],

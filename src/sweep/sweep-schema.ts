@@ -83,6 +83,7 @@ const occurrences = {
   alsoFits: list(text),
   faultKinds: list(list(text)),
   advice: list(text),
+  otherAdvice: list(text),
 };
 
 const violation = object(

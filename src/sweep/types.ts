@@ -99,6 +99,8 @@ interface Occurrences {
   readonly faultKinds?: readonly (readonly string[])[];
   /** The settings that permit it, each with its remedy. */
   readonly advice?: readonly string[];
+  /** The advice for its other triggers in a sweep. */
+  readonly otherAdvice?: readonly string[];
 }
 
 /** One distinct violation. */

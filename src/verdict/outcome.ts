@@ -24,6 +24,8 @@ export interface Finding {
   readonly faultKinds?: readonly (readonly string[])[];
   /** The settings that permit it, each with its remedy. */
   readonly advice?: readonly string[];
+  /** The advice for its other triggers in a sweep. */
+  readonly otherAdvice?: readonly string[];
   readonly text: string;
   readonly damage?: Damage;
   /** In a sweep without checks, the actions that have this damage. */

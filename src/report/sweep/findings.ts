@@ -128,14 +128,15 @@ export function diagnosisTexts({
 }
 
 export function findingFields(
-  finding: Pick<Finding, 'signature' | 'id' | 'alsoFits' | 'advice' | 'damage'>,
+  finding: Pick<Finding, 'signature' | 'id' | 'alsoFits' | 'advice' | 'otherAdvice' | 'damage'>,
   gate?: AppliedGate,
 ): readonly Field[] {
-  const { alsoFits, advice, damage } = finding;
+  const { alsoFits, advice: own = [], otherAdvice = [], damage } = finding;
+  const advice = [...own, ...otherAdvice.map((text) => `For another trigger: ${text}`)];
   const gated = gate?.findings.find((each) => idOf(each) === idOf(finding));
   const acceptance = gated && acceptanceText(gated);
   const fields: Field[] = [['Id', [idOf(finding)]]];
-  if (advice) fields.unshift(['Advice', advice]);
+  if (advice.length > 0) fields.unshift(['Advice', advice]);
   if (alsoFits) fields.push(['Also fits', [alsoFits.join(', ')]]);
   if (acceptance) fields.push(['Known', [acceptance]]);
   if (damage === undefined) return fields;
