@@ -75,7 +75,7 @@ export class Operations {
 
   read<T>(call: Call, work: (find: Find) => Promise<T>): Promise<T | Outcome<T>> {
     const { onHome, ...routed } = call;
-    const kinds = onHome ? (['home'] as const) : READS_FROM[this.#preference];
+    const kinds = onHome ? (['home'] as const) : READS_FROM[this.#preferenceOf(call)];
     return this.#routing.run<T>(kinds, call.signal, async (target, wanted) => {
       const { client, hello } = target;
       // A delayed member lags on purpose.
@@ -129,8 +129,14 @@ export class Operations {
     this.#routing.close();
   }
 
-  #finder({ client, hello }: Target, { onHome, timeoutMs }: Call): Find {
-    const readPreference = this.#preference;
+  /** A write that a lagging secondary omits from a final read would count as lost. */
+  #preferenceOf({ isFinal }: Call): ReadPreferenceMode {
+    return isFinal ? 'primary' : this.#preference;
+  }
+
+  #finder({ client, hello }: Target, call: Call): Find {
+    const { onHome, timeoutMs } = call;
+    const readPreference = this.#preferenceOf(call);
     // A standalone server has no other read concern.
     const isLocal = !isRouter(hello) && (onHome || hello.setName === undefined);
     const isWeakened = this.#level === 'linearizable' && readPreference !== 'primary';

@@ -1,11 +1,11 @@
 // The decisions of the MongoDB driver that need no server.
 
 import { MongoServerError } from 'mongodb';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { accessProblem, isRejected } from '../../../suites/mongodb/errors.ts';
 import { facts } from '../../../suites/mongodb/facts.ts';
-import { writeOptionsOf } from '../../../suites/mongodb/operations.ts';
-import { suits } from '../../../suites/mongodb/routing.ts';
+import { Operations, writeOptionsOf } from '../../../suites/mongodb/operations.ts';
+import { Routing, suits } from '../../../suites/mongodb/routing.ts';
 import { type Hello, statusFrom, whyNotReady } from '../../../suites/mongodb/status.ts';
 
 const hello = (fields: Partial<Hello>): Hello => ({ localTime: new Date(0), ...fields });
@@ -40,6 +40,21 @@ it('keeps a client on its own router, and away from hidden members', () => {
   expect([true, false].map((isHome) => suits(router, 'primary', isHome))).toEqual([true, false]);
   expect(suits(secondary, 'secondary', false)).toBe(true);
   expect(suits({ ...secondary, hidden: true }, 'secondary', true)).toBe(false);
+});
+
+it.each([
+  [{}, 'secondary'],
+  [{ isFinal: true }, 'primary'],
+  [{ isFinal: true, onHome: true }, 'primary'],
+])('sends the read %j through a router to a %s', async (call, readPreference) => {
+  const collection = vi.fn(() => ({ findOne: async () => null }));
+  const target = { hello: router, client: { db: () => ({ collection }) } };
+  const run = vi.spyOn(Routing.prototype, 'run');
+  run.mockImplementation(([wanted], _, work) => work(target, wanted));
+  onTestFinished(() => run.mockRestore());
+  const options = { readConcern: 'majority', readPreference: 'secondary' };
+  await new Operations({ options }).read(call, (find) => find('k'));
+  expect(collection).toHaveBeenCalledWith('values', expect.objectContaining({ readPreference }));
 });
 
 it('takes "not primary" from a router as indeterminate', () => {
