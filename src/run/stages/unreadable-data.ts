@@ -10,7 +10,8 @@ import type { PreparedRun } from './prepare.ts';
 /** A key whose turn came late has too few attempts to rule out a passing error. */
 const ERRORS_MIN = 10;
 const CLIENT_FAILURES: readonly unknown[] = ['client-crashed', 'client-ended'];
-const OVERLOAD = /timed? ?out|deadline|too many requests|slow ?down|\b(429|504)\b/i;
+/** Excludes `SlowDownRead`, with which an object store reports a lost read quorum, and numbers in paths. */
+const OVERLOAD = /timed? ?out|deadline|too many requests|slow ?down\b|(?<!\/)\b(429|504)\b/i;
 
 /** `start` is the position of the first final read. They were repeated for `limitMs`. */
 export function reportUnreadableData(
