@@ -7,8 +7,9 @@ export { isCredential, looksGenerated };
 
 /** A word, a number, or something as short as `v2` or `512mb`. */
 const ORDINARY_PART = /^([A-Z]?[a-z]{0,15}|[A-Z]{1,15}|\d+|[a-z\d]{1,5})$/;
-/** The name in a setting such as `forceSync=no`. */
-const SETTING_NAME = /(?<=^|[. ])[a-z]{3,15}(?:[A-Z][a-z]{2,15}){1,4}(?==[^=])/g;
+/** The name of a switch or a small number, as in `forceSync=no`. */
+const SETTING_NAME =
+  /(?<=^|[. ])[a-z]{3,15}(?:[A-Z][a-z]{2,15}){1,4}(?==(?:yes|no|true|false|on|off|\d{1,5})(?: |$))/g;
 const DEFAULT_PASSWORD =
   /^(password|secret|example|default|postgres(ql)?|mysql|mariadb|mongo(db)?|redis|rabbitmq|elastic|root|admin|guest|test|true|false|Bearer|Basic)$/;
 const URL_PASSWORD = /:\/\/[^/@:\s]*:([^/@\s]+)@/g;

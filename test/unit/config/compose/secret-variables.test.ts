@@ -99,7 +99,8 @@ it.each([secretFile('x'.repeat(70_000)), granted('secrets', { file: '.' })])(
 it.each([
   ['forceSync=no', false],
   ['zookeeper.forceSync=no tickTime=500', false],
-  ['keyStorePassword=abc', true],
+  ['keyStorePassword=1234', true],
+  ['licenseKey=ABCD-EFGH-1234-WXYZ', true],
   ['correctHorseBattery', true],
   ['correctHorseBattery==', true],
   ['forceSync=4Dq81xLm0Zp7', true],
