@@ -31,8 +31,9 @@ export const driver = {
       attempt(async () => {
         await post(links, 'kv/put', put(own(key), value), signal);
       });
-    const pairsIn = async (directory: string, { signal }: Call): Promise<Pair[]> => {
-      const request = { ...rangeOf(links, directory), serializable };
+    const pairsIn = async (directory: string, { signal, isFinal }: Call): Promise<Pair[]> => {
+      // An element that a lagging member omits from a final read would count as lost.
+      const request = { ...rangeOf(links, directory), serializable: serializable && !isFinal };
       return [...((await post(links, 'kv/range', request, signal)).kvs ?? [])];
     };
     return {

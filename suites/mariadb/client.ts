@@ -12,6 +12,7 @@ import {
   type Read,
   type Write,
 } from 'ordeal';
+import { catchUp } from './catch-up.ts';
 import type { Connection } from './connection.ts';
 import { Session } from './session.ts';
 import { ELEMENTS, LISTS, REGISTERS } from './tables.ts';
@@ -75,7 +76,12 @@ export function client(links: Links): ClientDefinition<Workloads> {
     },
     set: {
       add: (set, element, call) => run(change(ADD, set, element), call),
-      read: (set, call) => run(readSet(set), call),
+      read: (set, call) =>
+        run(async (connection) => {
+          // With several nodes, the run repeats the final reads until they agree.
+          if (call.isFinal && links.nodes.length === 1) await catchUp(connection);
+          return readSet(set)(connection);
+        }, call),
     },
     register: {
       read: (key, call) => run(readRegister(key), call),

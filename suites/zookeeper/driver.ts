@@ -74,6 +74,8 @@ export const driver = {
         read: (set, call) =>
           run(set, readSignal(call), async (session, path) => {
             await catchUp(session);
+            // An element that a lagging node omits from a final read would count as lost.
+            if (reads === 'local' && call?.isFinal) await session.sync(prefix);
             return (await session.children(path)).map(Number);
           }),
       },

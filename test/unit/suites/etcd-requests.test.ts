@@ -17,13 +17,13 @@ import { slowTest } from '../../support/tiers.ts';
 
 const call = { signal: new AbortController().signal };
 
-async function clientOf(listener: RequestListener, options = {}) {
+async function clientOf(listener: RequestListener, options = {}, workload = 'revisions') {
   const server = createServer(listener);
   await once(server.listen(0, '127.0.0.1'), 'listening');
   onTestFinished(() => void server.close().closeAllConnections());
   const url = () => `http://127.0.0.1:${server.address().port}`;
   const links = { home: 'a', nodes: ['a'], addresses: {}, options: {}, url };
-  return (await readyClient('etcd', options)(links)).revisions;
+  return (await readyClient('etcd', options)(links))[workload];
 }
 
 it.each([
@@ -41,6 +41,17 @@ it.each([
   const { success, compare = [] } = bodies.get('/v3/kv/txn');
   expect(success.some((step) => step.request_range?.revision === 5)).toBe(readsPast);
   expect(compare.length > 0).toBe(readsPast);
+});
+
+it.each([false, true])('reads a set serializably unless the read is final: %s', async (isFinal) => {
+  const bodies = [];
+  const listener = async (request, response) => {
+    bodies.push(await json(request));
+    response.end('{}');
+  };
+  const set = await clientOf(listener, { reads: 'serializable' }, 'set');
+  await set.read('k', { ...call, isFinal });
+  expect(bodies).toMatchObject([{ serializable: !isFinal }]);
 });
 
 const header = { revision: '7' };

@@ -6,6 +6,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { logTemplate } from '../../../src/run/scenarios/log-template.ts';
 import { adviceFor } from '../../../suites/mariadb/advice.ts';
 import { mostAdvanced, positionIn } from '../../../suites/mariadb/bootstrap-galera.ts';
+import { catchUp } from '../../../suites/mariadb/catch-up.ts';
 import { client } from '../../../suites/mariadb/client.ts';
 import { facts } from '../../../suites/mariadb/facts.ts';
 import { whyNotReady } from '../../../suites/mariadb/status.ts';
@@ -81,4 +82,24 @@ it.each([
       () => 'info',
     ),
   ).toBe(expected);
+});
+
+const GALERA = { wsrep_on: 'ON', wsrep_cluster_status: 'Primary' };
+it.each([
+  [{ read_only: 'OFF' }, /^$/],
+  [{ read_only: 'ON' }, /got the role replica$/],
+  [{ ...GALERA, wsrep_local_state_comment: 'Joined' }, /got the role apart$/],
+  [{ ...GALERA, wsrep_local_state_comment: 'Synced' }, /^COMMIT,SET wsrep_sync_wait = 1,START/],
+])('makes a final read current on a server with %j', async (values, expected) => {
+  const rows = Object.entries(values).map(([name, value]) => ({
+    Variable_name: name,
+    Value: value,
+  }));
+  const steps = [];
+  const query = async (sql) => {
+    if (!sql.startsWith('SHOW')) steps.push(sql);
+    return sql.includes('WHERE') ? rows : [];
+  };
+  await catchUp({ query }).catch(({ message }) => steps.push(message));
+  expect(steps.join()).toMatch(expected);
 });

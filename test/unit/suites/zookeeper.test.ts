@@ -10,7 +10,7 @@ import { parseStatus } from '../../../suites/zookeeper/status.ts';
 const call = { signal: new AbortController().signal };
 
 /** The server replies with each error code in turn, starting with the handshake, and then closes. */
-async function clientOf(...codes: number[]) {
+async function clientOf(codes: number[], reads = 'written') {
   const server = createServer((socket) =>
     socket.on('data', () => {
       const code = codes.shift();
@@ -23,7 +23,7 @@ async function clientOf(...codes: number[]) {
   ).listen(0, '127.0.0.1');
   await once(server, 'listening');
   const address = () => ({ host: '127.0.0.1', port: server.address().port });
-  const client = driver.client({ address, options: { prefix: '/ordeal', reads: 'written' } });
+  const client = driver.client({ address, options: { prefix: '/ordeal', reads } });
   onTestFinished(() => {
     client.close();
     server.close();
@@ -36,7 +36,7 @@ it.each([
   ['no-auth', [0, -102]],
   ['no-node', [0, -101, -101]],
 ])('reports %s as a definite failure', async (code, replies) => {
-  const { set } = await clientOf(...replies);
+  const { set } = await clientOf([...replies]);
   expect(await set.add('k', 1, call)).toMatchObject({ type: 'fail', error: { code } });
 });
 
@@ -44,12 +44,20 @@ it.each([
   ['a closed connection', [0]],
   ['an expired session', [0, -112]],
 ])('leaves a write indeterminate after %s', async (_, replies) => {
-  const { set } = await clientOf(...replies);
+  const { set } = await clientOf([...replies]);
   await expect(set.add('k', 1, call)).rejects.toThrow();
 });
 
+it.each([
+  [false, [0, -101]],
+  [true, [0, 0, -101]],
+])('syncs before a local read only if it is final: %s', async (isFinal, replies) => {
+  const { set } = await clientOf(replies, 'local');
+  expect([await set.read('k', { ...call, isFinal }), replies]).toEqual([[], []]);
+});
+
 it('reads an empty set if the prefix is lost', async () => {
-  const { set } = await clientOf(0, -101, -101);
+  const { set } = await clientOf([0, -101, -101]);
   expect(await set.read('k', call)).toEqual([]);
 });
 
