@@ -5,6 +5,12 @@ import { advice } from './advice.ts';
 import { draft } from './draft.ts';
 import { services } from './services.ts';
 
+const AUTOMATIC_ACKS = {
+  workload: 'total-queue',
+  subject: 'losses during deliveries',
+  text: 'with acks: auto, each dequeue that timed out excuses one lost message; use acks: manual',
+};
+
 export const facts: ServerFacts = {
   name: 'rabbitmq',
   title: 'RabbitMQ',
@@ -40,6 +46,7 @@ export const facts: ServerFacts = {
         choices: ['manual', 'auto'],
       },
     },
+    unchecked: ({ acks }) => (acks === 'auto' ? [AUTOMATIC_ACKS] : []),
     maintenance: {
       'roll-wal': {
         summary: 'moves messages from the write-ahead log to segment files, with rabbitmqctl',

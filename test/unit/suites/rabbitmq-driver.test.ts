@@ -5,6 +5,7 @@ import { expect, it } from 'vitest';
 import { accessProblem, isMissingQueue } from '../../../suites/rabbitmq/connect.ts';
 import { queueOf } from '../../../suites/rabbitmq/declare.ts';
 import { draft } from '../../../suites/rabbitmq/draft.ts';
+import { facts } from '../../../suites/rabbitmq/facts.ts';
 import {
   composite,
   decode,
@@ -67,4 +68,9 @@ it.each([
 ])('drafts the type of queue that %s applies to', (settings, client) => {
   const services = [{ settings, replicas: 3 }] as never;
   expect(draft(services, services).client).toEqual(client);
+});
+
+it('names the losses that automatic acknowledgements excuse as a limit', () => {
+  expect(facts.client.unchecked({})).toEqual([]);
+  expect(facts.client.unchecked({ acks: 'auto' })).toMatchObject([{ workload: 'total-queue' }]);
 });
