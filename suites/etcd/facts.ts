@@ -41,6 +41,7 @@ export const facts: ServerFacts = {
       members: {
         summary: 'the number of members that must have joined at the start',
         isCount: true,
+        isStrict: true,
       },
       reads: {
         summary: 'how reads are served',

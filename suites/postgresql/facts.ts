@@ -50,6 +50,7 @@ export const facts: ServerFacts = {
       standbys: {
         summary: 'the number of standbys that must be streaming at the start',
         isCount: true,
+        isStrict: true,
       },
       isolation: {
         summary: 'the isolation level of transactions',

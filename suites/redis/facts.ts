@@ -35,6 +35,7 @@ export const facts: ServerFacts = {
       deployment: {
         summary: 'the shape that the servers must have before the run starts',
         choices: ['replicated', 'cluster'],
+        isStrict: true,
       },
       reads: {
         summary: 'which nodes serve register reads',

@@ -18,7 +18,7 @@ import { type DriverHooks, driverHooks } from './driver-hooks.ts';
 import { prepareCluster, SETUP_MS } from './prepare-cluster.ts';
 import type { Server, ServerDriver } from './server-driver.ts';
 import type { ReadyClient, ServerFacts } from './server-facts.ts';
-import { checkSettings } from './settings.ts';
+import { checkSettings, checkStrictSettings } from './settings.ts';
 import { problemOf, type Survey } from './survey.ts';
 
 /** The bundled database clients, by name. */
@@ -95,7 +95,8 @@ export function readyClientWith(
     check() {
       if (known === undefined) return unknownClient(name);
       return (
-        checkTls(options['tls']) ?? (known.otherOptions ? null : checkSettings(facts, options))
+        checkTls(options['tls']) ??
+        (known.otherOptions ? checkStrictSettings : checkSettings)(facts, options)
       );
     },
     ...(known?.roles !== undefined && {

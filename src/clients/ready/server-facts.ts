@@ -47,7 +47,7 @@ export interface ReadyClient {
 export interface ClientFacts extends ReadyClient {
   /** Its settings, besides `user`, `password`, `port`, `tls` and `maintenance`. */
   readonly settings?: Readonly<Record<string, ClientSetting>>;
-  /** The defaults of further options. With them, `readyClient` does not check a config's options. */
+  /** The defaults of further options. With them, `readyClient` checks only the strict settings. */
   readonly otherOptions?: JsonObject;
   /** Returns the problem of a combination of settings, or null. */
   readonly checkSettings?: (settings: JsonObject) => { message: string; hint: string } | null;
@@ -103,6 +103,8 @@ export interface ClientSetting {
   readonly choices?: readonly string[];
   /** Whether it must be a whole number. */
   readonly isCount?: boolean;
+  /** Its value is checked even if the client has `otherOptions`. */
+  readonly isStrict?: boolean;
   /** Whether its value is hidden in logs and reports. */
   readonly isSecret?: boolean;
 }

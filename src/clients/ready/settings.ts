@@ -34,6 +34,18 @@ export function checkSettings(facts: ServerFacts, settings: JsonObject): ClientP
   return problem ? { field: facts.name, ...problem } : null;
 }
 
+/** For a client with `otherOptions`, whose remaining options may have any name and value. */
+export function checkStrictSettings(
+  facts: ServerFacts,
+  settings: JsonObject,
+): ClientProblem | null {
+  const problems = Object.entries(settings).map(([field, value]) => {
+    const isStrict = field === 'maintenance' || facts.client?.settings?.[field]?.isStrict;
+    return isStrict && value !== undefined ? checkSetting(facts, field, value) : null;
+  });
+  return problems.find((problem) => problem !== null) ?? null;
+}
+
 function checkSetting(
   { name, client }: ServerFacts,
   field: string,

@@ -239,3 +239,13 @@ it('waits in the setup for a standby that does not have the role yet', async () 
   await setup;
   expect(isBehind).toHaveBeenCalledOnce();
 });
+
+it.each([
+  ['etcd', { maintenance: 'true' }, 'maintenance'],
+  ['etcd', { members: 'three' }, 'members'],
+  ['postgresql', { standbys: 'two' }, 'standbys'],
+  ['redis', { deployment: 'sentinel' }, 'deployment'],
+  ['etcd', { members: 3, compaction: false, custom: 1 }, undefined],
+])('checks the strict settings of %s in %j', (name, options, field) => {
+  expect(readyClient(name, options).check()?.field).toBe(field);
+});
