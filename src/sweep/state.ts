@@ -448,10 +448,11 @@ export class SweepState {
     const unmatched = (ending === 'complete' ? ledger.unmatchedInShard : []).map(
       (flag) => `this shard saw no point that matches ${flag}; check its spelling`,
     );
+    const unsafe = violations.length === 0 ? this.warnings.unsafeSettings : [];
     return {
       verdict: violations.length > 0 ? 'invalid' : gaps.length > 0 ? 'unknown' : 'valid',
       ...{ system, runtime, seed, selection, ending, reasons, gaps, violations },
-      notes: [...new Set([...this.notes, ...unmatched])],
+      notes: [...new Set([...this.notes, ...unmatched, ...unsafe])],
       ...(others.length > 0 && { otherViolations: others }),
       ...(this.regressions.size > 0 && { regressions: [...this.regressions.values()] }),
       ...(nemesis && { nemesis }),

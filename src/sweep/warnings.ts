@@ -5,6 +5,8 @@ import type { FinishedRun } from './sweep-runs.ts';
 import type { SweepResults, SweepRun, SweepWarning } from './types.ts';
 
 export class Warnings {
+  /** Notes for a sweep without a violation, whose faults may have missed the effect of a setting. */
+  readonly unsafeSettings: Set<string> = new Set();
   readonly #warnings = new Map<string, SweepWarning>();
   readonly #notes: Set<string>;
 
@@ -30,7 +32,9 @@ export class Warnings {
   }
 
   observe({ results }: FinishedRun, purpose: SweepRun['purpose']): void {
-    const { warnings = [], verdict, scenarios } = results;
+    const { warnings = [], verdict, scenarios, advice = [] } = results;
+    for (const { findings, text } of advice.filter(({ isDocumented }) => !isDocumented))
+      this.unsafeSettings.add(`a setting permits ${findings[0]}: ${text}`);
     for (const warning of warnings) {
       const scope = scopeInSweep(warning.code);
       if (scope === 'sweep') this.note(warning);

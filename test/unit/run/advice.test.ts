@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import { findingFields } from '../../../src/report/sweep/findings.ts';
 import { withAdvice } from '../../../src/run/advice.ts';
 import { FindingLog } from '../../../src/sweep/finding-log.ts';
+import { Warnings } from '../../../src/sweep/warnings.ts';
 
 const source = 'https://example.com';
 const ACKS = { findings: ['lost-write'], text: 'Use acks.', source };
@@ -46,4 +47,10 @@ it('shows the advice of all runs of a sweep with their finding', () => {
     ['Use acks.', 'For another trigger: Use fsync.'],
   ]);
   expect(log.complete(violation)).toEqual(violation);
+});
+
+it('notes the unsafe settings of a run that passed', () => {
+  const warnings = new Warnings(null, new Set());
+  warnings.observe({ results: { verdict: 'valid', advice: [ACKS, ALWAYS] } }, 'control');
+  expect([...warnings.unsafeSettings]).toEqual(['a setting permits lost-write: Use acks.']);
 });
