@@ -96,9 +96,10 @@ export const scenarios: readonly Scenario[] = [
     leaders: WITHOUT_LEADER,
   },
   {
+    // A later write can sync an earlier one by accident. `majority-loses-power` has the full load.
     name: 'all-lose-power',
     clause: 'all nodes lose power at once',
-    steps: [writes, { inject: 'power', on: 'all' }, instant],
+    steps: [{ await: 'writes', idle: true }, { inject: 'power', on: 'all' }, instant],
     leaders: WITHOUT_LEADER,
   },
   {

@@ -18,7 +18,7 @@ import { faultsIn, stepFaultRecords, unaimedFields } from './step-faults.ts';
 const FIELDS: Readonly<Record<string, readonly string[]>> = {
   inject: ['on', 'from'],
   heal: ['only'],
-  await: ['failovers', 'restart'],
+  await: ['failovers', 'restart', 'idle'],
   promote: [],
   race: [],
 };
@@ -88,6 +88,8 @@ function stepProblems(
     if (name === 'failovers' && 'await' in step && !['failover', 'time'].includes(step.await))
       return { field: path, message: `does not apply to ${step.await}` };
     if (name === 'restart' && 'await' in step && step.await !== 'snapshot')
+      return { field: path, message: `does not apply to ${step.await}` };
+    if (name === 'idle' && 'await' in step && step.await !== 'writes')
       return { field: path, message: `does not apply to ${step.await}` };
     if (value !== 'there' || hasThere) return [];
     return { field: path, message: 'can be "there" only in the steps of a trigger' };

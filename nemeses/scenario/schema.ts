@@ -32,6 +32,7 @@ const step = objectSchema(
     await: { enum: stepConditions },
     failovers: { type: 'number', minimum: 0, maximum: 100 },
     restart: { type: 'boolean' },
+    idle: { type: 'boolean' },
     promote: role,
     race: role,
   },

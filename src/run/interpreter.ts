@@ -20,6 +20,9 @@ const GRACE_MS = 2_000;
 /** How long an operation takes at least that fails because its client reached no node. */
 const NO_CLIENT_PAUSE_MS = 100;
 
+/** How soon held clients notice their release. It is short compared with a restart. */
+const HOLD_POLL_MS = 20;
+
 /** The threads of a run and the processes in them; lives through all phases. */
 export interface Threads {
   /** By thread: the process it stands for. */
@@ -53,6 +56,8 @@ export interface InterpreterOptions {
   readonly onHome?: boolean | undefined;
   /** Sets `Invocation.isFinal`. */
   readonly isFinal?: boolean;
+  /** No operation begins while this is true. It gets the number of operations in progress. */
+  readonly isHeld?: (open: number) => boolean;
   /** Replaces clients between operations after a membership change. */
   readonly renewal?: Pick<ClientRenewal, 'isNeeded' | 'isDue'>;
   /** Longest time from invoke to completion. */
@@ -134,6 +139,10 @@ class Interpreter {
       this.#renewClients();
       const context = this.#context(clock.now());
       if (this.#isAborted || context.time >= deadline) return false;
+      if (this.#options.isHeld?.(this.#busy.size)) {
+        await this.#wait(Math.min(context.time + HOLD_POLL_MS * 1e6, deadline));
+        continue;
+      }
       const step = this.#generator.next(context);
       if (step.kind === 'done') return true;
       if (step.kind === 'pending') {

@@ -14,8 +14,12 @@ const writes = { await: 'writes' };
 async function run(steps, parts = {}, registry = bundled) {
   const plan = [{ id: 's1', kind: 'scenario', at: 0, until: 60_000, params: { steps } }];
   const spec = runSpec({ nodes: 3, rate: 20, timeLimitMs: 60_000, plan, ...parts });
-  const { results } = await simulate(spec, { registry });
-  return { ...results, note: scenarioNotes(spec, results)[0].text };
+  const history = [];
+  const { results } = await simulate(spec, {
+    registry,
+    observer: { op: (op) => history.push(op) },
+  });
+  return { ...results, history, note: scenarioNotes(spec, results)[0].text };
 }
 
 test('a partition without another side makes the run unknown', async () => {
@@ -34,6 +38,22 @@ test('the wiped node has data, and is the `follower` of later steps', async () =
   const { verdict, faults } = await run(steps, { system: 'gossip', workload: 'g-set' });
   const [wiped, paused] = faults.map(({ evidence }) => evidence.summary.match(/n\d/)[0]);
   expect([verdict, wiped]).toEqual(['valid', paused]);
+});
+
+test('with `idle`, a fault follows a write that ran alone, and the load then resumes', async () => {
+  const steps = [
+    { ...writes, idle: true },
+    { inject: 'power', on: 'all' },
+  ];
+  const { verdict, history, faults } = await run(steps, { rate: 2_000 });
+  const before = history.filter(
+    (op) => op.process !== 'nemesis' && op.time <= faults[0].injectedAt,
+  );
+  const { process, f } = before.at(-1);
+  expect(f).not.toBe('read');
+  expect(before.slice(-2)).toMatchObject([{ process, type: 'invoke' }, { type: 'ok' }]);
+  expect(before.filter(({ type }) => type === 'invoke')).toHaveLength(before.length / 2);
+  expect(verdict).toBe('valid');
 });
 
 const pauseAll = { inject: 'pause', on: 'all' };

@@ -72,6 +72,8 @@ export interface AwaitStep {
   readonly failovers?: number;
   /** After a `snapshot`, restarts the serving nodes, which drops the log that they hold in memory. */
   readonly restart?: boolean;
+  /** After `writes`, one more runs alone, and the clients stay idle during the next injections. */
+  readonly idle?: boolean;
 }
 
 /** Tries to make a node the leader, so that clients see its copy of the data. */

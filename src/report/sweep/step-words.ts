@@ -97,13 +97,16 @@ function stepText(step: ScenarioStep, hasRoles: boolean, race: RaceParams): stri
   return step.heal === 'all' ? `Heal all ${faults}` : `Heal the ${faults} of ${nodes(step.heal)}`;
 }
 
-function waitText({ await: condition, failovers, restart }: AwaitStep, hasRoles: boolean): string {
+function waitText(
+  { await: condition, failovers, restart, idle }: AwaitStep,
+  hasRoles: boolean,
+): string {
   const time = `${(failovers ?? 1) === 1 ? '' : `${failovers} times `}the duration of a failover`;
   switch (condition) {
     case 'time':
       return `Wait for ${time}`;
     case 'writes':
-      return 'Wait for some acknowledged writes';
+      return `Wait for some acknowledged writes${idle ? ', and stop the clients after the last one' : ''}`;
     case 'reads':
       return 'Wait for some successful reads';
     case 'snapshot':

@@ -65,6 +65,8 @@ export class RunClients {
   timeoutMs: number;
   /** Whether the final reads have begun. */
   isFinal = false;
+  /** Set while a scenario limits the load. */
+  hold: InterpreterOptions['isHeld'];
   readonly #parts: RunClientsParts;
   readonly #threads: Threads;
   readonly #conduct: ClientConduct;
@@ -176,6 +178,7 @@ export class RunClients {
       signal: end === undefined ? signal : AbortSignal.any([signal, end]),
       mayAbandon,
       isFinal: this.isFinal,
+      isHeld: (open) => this.hold?.(open) ?? false,
       ...overrides,
     });
   }

@@ -94,12 +94,18 @@ export class Steps {
 
   /** Ends with a recovery. After the signal, it only completes the injections and healings in progress. */
   async perform(steps: readonly ScenarioStep[], signal: AbortSignal): Promise<void> {
-    for (const group of grouped([...steps, { heal: 'all' }, { await: 'recovery' }])) {
-      if (this.#settlingMs > 0 && group.some((step) => 'inject' in step))
-        await sleep(this.#parts.live.cluster.clock, this.#settlingMs, signal);
-      if (signal.aborted || this.obstacle !== null) return;
-      await allEnded(group.map((step) => this.#perform(step, signal)));
-      if (this.#change === 'left' && group.some((step) => 'await' in step)) this.#change = 'none';
+    const { waits } = this.#parts;
+    try {
+      for (const group of grouped([...steps, { heal: 'all' }, { await: 'recovery' }])) {
+        if (this.#settlingMs > 0 && group.some((step) => 'inject' in step))
+          await sleep(this.#parts.live.cluster.clock, this.#settlingMs, signal);
+        if (signal.aborted || this.obstacle !== null) return;
+        if (!group.some((step) => 'inject' in step)) waits.resumeLoad();
+        await allEnded(group.map((step) => this.#perform(step, signal)));
+        if (this.#change === 'left' && group.some((step) => 'await' in step)) this.#change = 'none';
+      }
+    } finally {
+      waits.resumeLoad();
     }
   }
 
@@ -157,7 +163,7 @@ export class Steps {
   }
 
   #await(
-    { await: condition, failovers, restart }: AwaitStep,
+    { await: condition, failovers, restart, idle }: AwaitStep,
     signal: AbortSignal,
   ): Promise<unknown> {
     const { live, timing } = this.#parts;
@@ -166,7 +172,7 @@ export class Steps {
         return sleep(live.cluster.clock, timing.of(failovers ?? 1), signal);
       case 'writes':
       case 'reads':
-        return this.#awaitOperations(condition, signal);
+        return this.#awaitOperations(condition, signal, idle);
       case 'snapshot':
         return this.#awaitSnapshot(restart === true, signal);
       case 'recovery':
@@ -176,10 +182,15 @@ export class Steps {
     }
   }
 
-  async #awaitOperations(kind: 'writes' | 'reads', signal: AbortSignal): Promise<void> {
+  async #awaitOperations(
+    kind: 'writes' | 'reads',
+    signal: AbortSignal,
+    idle = false,
+  ): Promise<void> {
     const { waits, timing } = this.#parts;
     if (this.#isStalled || (await this.#serves(kind, signal)))
       await waits[kind](OPERATIONS - 1, timing.writesMs, signal);
+    if (idle) await waits.lastWrite(timing.writesMs, signal);
   }
 
   /** Waits for one successful operation, as a premise. */

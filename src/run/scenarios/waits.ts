@@ -1,5 +1,6 @@
 // Waits for the reactions of a cluster during a scenario.
 
+import { isBuiltIn } from '../../../workloads/index.ts';
 import { OVER, sleep, within } from '../../base/clock.ts';
 import { messageOf } from '../../base/errors.ts';
 import type { Op } from '../../history/types.ts';
@@ -77,6 +78,30 @@ export class Waits {
     }, end.signal);
     const holds = (): boolean => seen >= count && !(needsLeader && faults.leader === null);
     return this.until(holds, limitMs, signal).finally(() => end.abort(OVER));
+  }
+
+  /**
+   * Runs one operation at a time until a write succeeds, and then none until `resumeLoad`. Locks and
+   * custom workloads keep their load, because a delayed client could lose its lease.
+   */
+  async lastWrite(limitMs: number, signal: AbortSignal): Promise<void> {
+    const { workload } = this.#run.dependencies;
+    if (!isBuiltIn(workload) || Object.values(workload.operations).some(({ lock }) => lock)) return;
+    const { clients, reactions } = this.#live;
+    const end = new AbortController();
+    let isDone = false;
+    reactions.watchWrites((_, op) => {
+      isDone ||= changesState(op, workload.operations) && this.#scope.includes(op);
+    }, end.signal);
+    clients.hold = (open) => isDone || open > 0;
+    // The operations in progress must end first.
+    await this.until(() => isDone, clients.timeoutMs + limitMs, signal).finally(() =>
+      end.abort(OVER),
+    );
+  }
+
+  resumeLoad(): void {
+    this.#live.clients.hold = undefined;
   }
 
   /** Waits for new reads on available nodes. In a workload without reads, any operation counts. */

@@ -1,14 +1,7 @@
 // Four MinIO nodes behind nginx.
 
+import { scenarioNamed } from '../../../../../nemeses/scenario/catalog.ts';
 import type { Deployment } from '../../support/deployment.ts';
-
-const outage = [
-  { await: 'writes' },
-  { inject: 'power', on: 'all' },
-  { await: 'time', failovers: 0.01 },
-  { heal: 'all' },
-  { await: 'recovery' },
-];
 
 export default {
   client: 's3',
@@ -23,9 +16,7 @@ export default {
   unsafe: {
     'minio-osync': {
       env: { OSYNC: 'off' },
-      // A later write commits the previous one, so the loss needs a moment without any.
-      steps: [...outage, ...outage, ...outage],
-      flags: '--rate 3',
+      steps: scenarioNamed('all-lose-power').steps,
     },
   },
   tls: { env: { SCHEME: 'https' } },
