@@ -58,6 +58,8 @@ export interface InterpreterOptions {
   readonly isFinal?: boolean;
   /** No operation begins while this is true. It gets the number of operations in progress. */
   readonly isHeld?: (open: number) => boolean;
+  /** Returns the operation to perform in place of a generated one. */
+  readonly replace?: (op: GeneratedOp) => GeneratedOp;
   /** Replaces clients between operations after a membership change. */
   readonly renewal?: Pick<ClientRenewal, 'isNeeded' | 'isDue'>;
   /** Longest time from invoke to completion. */
@@ -153,7 +155,7 @@ class Interpreter {
         await this.#wait(Math.min(step.op.time, deadline));
       } else {
         this.#generator = step.rest;
-        this.#invoke(step.op, context);
+        this.#invoke(this.#options.replace?.(step.op) ?? step.op, context);
       }
     }
   }

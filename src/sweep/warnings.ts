@@ -33,8 +33,11 @@ export class Warnings {
 
   observe({ results }: FinishedRun, purpose: SweepRun['purpose']): void {
     const { warnings = [], verdict, scenarios, advice = [] } = results;
-    for (const { findings, text } of advice.filter(({ isDocumented }) => !isDocumented))
-      this.unsafeSettings.add(`a setting permits ${findings[0]}: ${text}`);
+    for (const { findings, text } of advice.filter(({ isDocumented }) => !isDocumented)) {
+      // A signature belongs to one checker, and the stated guarantee may allow its anomaly.
+      const id = findings.find((each) => !each.includes('/'));
+      if (id !== undefined) this.unsafeSettings.add(`a setting permits ${id}: ${text}`);
+    }
     for (const warning of warnings) {
       const scope = scopeInSweep(warning.code);
       if (scope === 'sweep') this.note(warning);

@@ -56,6 +56,23 @@ test('with `idle`, a fault follows a write that ran alone, and the load then res
   expect(verdict).toBe('valid');
 });
 
+test.each([1, 2, 3, 4, 5, 6])(
+  'with `idle`, no write hides the last one (seed %i)',
+  async (seed) => {
+    const steps = [
+      { ...writes, idle: true },
+      { inject: 'power', on: 'all' },
+    ];
+    const { history, faults } = await run(steps, { seed });
+    const done = history.filter(({ type, f }) => type === 'ok' && f !== undefined);
+    const last = done.findLast(({ time, f }) => f !== 'read' && time <= faults[0].injectedAt);
+    const next = done.find(
+      ({ index, key, f }) => index > last.index && key === last.key && f !== 'cas',
+    );
+    expect(next.f).toBe('read');
+  },
+);
+
 const pauseAll = { inject: 'pause', on: 'all' };
 const behind = [{ inject: 'isolate', on: 'follower' }, { await: 'snapshot' }];
 const shortLog = { options: { snapshotEntries: 10, keepEntries: 1 } };

@@ -67,6 +67,8 @@ export class RunClients {
   isFinal = false;
   /** Set while a scenario limits the load. */
   hold: InterpreterOptions['isHeld'];
+  /** Set while a scenario protects a key from being overwritten. */
+  replace: InterpreterOptions['replace'];
   readonly #parts: RunClientsParts;
   readonly #threads: Threads;
   readonly #conduct: ClientConduct;
@@ -179,6 +181,7 @@ export class RunClients {
       mayAbandon,
       isFinal: this.isFinal,
       isHeld: (open) => this.hold?.(open) ?? false,
+      replace: (op) => this.replace?.(op) ?? op,
       ...overrides,
     });
   }

@@ -190,7 +190,7 @@ export class Steps {
     const { waits, timing } = this.#parts;
     if (this.#isStalled || (await this.#serves(kind, signal)))
       await waits[kind](OPERATIONS - 1, timing.writesMs, signal);
-    if (idle) await waits.lastWrite(timing.writesMs, signal);
+    if (idle && !(await waits.lastWrite(timing.patienceMs, signal))) this.#unmet.add('writes');
   }
 
   /** Waits for one successful operation, as a premise. */

@@ -81,23 +81,48 @@ export class Waits {
   }
 
   /**
-   * Runs one operation at a time until a write succeeds, and then none until `resumeLoad`. Locks and
-   * custom workloads keep their load, because a delayed client could lose its lease.
+   * Runs one operation at a time until a write succeeds, and then none until `resumeLoad`. False if
+   * none succeeded. Locks and custom workloads keep their load, because a delayed client could lose
+   * its lease.
    */
-  async lastWrite(limitMs: number, signal: AbortSignal): Promise<void> {
+  async lastWrite(limitMs: number, signal: AbortSignal): Promise<boolean> {
     const { workload } = this.#run.dependencies;
-    if (!isBuiltIn(workload) || Object.values(workload.operations).some(({ lock }) => lock)) return;
-    const { clients, reactions } = this.#live;
+    const { clients, reactions, topology } = this.#live;
+    const { operations } = workload;
+    // A dequeue also changes the state, but stores no value.
+    const stores = (op: Pick<Op, 'f' | 'value'>): boolean =>
+      changesState(op, operations) && operations[op.f]?.takes !== null;
+    if (!isBuiltIn(workload) || Object.values(operations).some(({ lock }) => lock)) return true;
+    if (topology.mayServeOnlyOthers || !Object.keys(operations).some((f) => stores({ f })))
+      return true;
     const end = new AbortController();
-    let isDone = false;
+    let last: Op | undefined;
     reactions.watchWrites((_, op) => {
-      isDone ||= changesState(op, workload.operations) && this.#scope.includes(op);
+      if (stores(op) && this.#scope.includes(op)) last = op;
     }, end.signal);
-    clients.hold = (open) => isDone || open > 0;
+    clients.hold = (open) => last !== undefined || open > 0;
     // The operations in progress must end first.
-    await this.until(() => isDone, clients.timeoutMs + limitMs, signal).finally(() =>
+    await this.until(() => last !== undefined, clients.timeoutMs + limitMs, signal).finally(() =>
       end.abort(OVER),
     );
+    if (last !== undefined && operations.write?.key && operations.read?.key)
+      this.#readBeforeOverwriting(last);
+    return last !== undefined;
+  }
+
+  /** The next write of a register would hide the loss of this one, so clients read its key first. */
+  #readBeforeOverwriting({ key }: Op): void {
+    const { clients, recording } = this.#live;
+    const { recorder } = recording;
+    let next = recorder.history.length;
+    clients.replace = (op) => {
+      for (const { type, f, key: read } of recorder.history.slice(next)) {
+        next++;
+        if (type === 'ok' && f === 'read' && read === key) clients.replace = undefined;
+      }
+      const { value: _, ...rest } = op;
+      return clients.replace && op.f === 'write' && op.key === key ? { ...rest, f: 'read' } : op;
+    };
   }
 
   resumeLoad(): void {

@@ -51,6 +51,7 @@ it('shows the advice of all runs of a sweep with their finding', () => {
 
 it('notes the unsafe settings of a run that passed', () => {
   const warnings = new Warnings(null, new Set());
-  warnings.observe({ results: { verdict: 'valid', advice: [ACKS, ALWAYS] } }, 'control');
+  const isolation = { ...ACKS, findings: ['list-append/G2-item'] };
+  warnings.observe({ results: { verdict: 'valid', advice: [ACKS, ALWAYS, isolation] } }, 'control');
   expect([...warnings.unsafeSettings]).toEqual(['a setting permits lost-write: Use acks.']);
 });
