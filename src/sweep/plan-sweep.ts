@@ -13,6 +13,7 @@ import type { Chosen } from '../spec/choose-parts.ts';
 import { makeSpec, type PlannedRun, settingNotes } from '../spec/make-spec.ts';
 import { requireVariables } from '../system/variables.ts';
 import { chooseKinds, type SweptKinds, withStepLevels } from './choose-kinds.ts';
+import { type ClusterMeter, createMeter } from './cluster-meter.ts';
 import { affordableJobs } from './jobs.ts';
 import type { SweepRequest } from './request.ts';
 import { requiredLevels } from './required-levels.ts';
@@ -33,7 +34,11 @@ export interface PlannedSweep
   readonly directory: string;
   readonly selection: PointSelection;
   readonly timeLimitMs: number;
+  /** Whether that is only the upper limit of a budget that follows from measurements. */
+  readonly derivesBudget: boolean;
   readonly jobs: number;
+  /** If set, its measurement of the first cluster replaces `jobs`. */
+  readonly meter?: ClusterMeter | undefined;
   readonly bail: boolean;
   readonly fingerprint: string;
   readonly software: Software | undefined;
@@ -43,7 +48,7 @@ export interface PlannedSweep
 
 /** Ten minutes: a default that fits into a CI job. `--resume` continues an unfinished sweep. */
 export const TIME_LIMIT_MS = 600_000;
-/** That level ends with its last scenario. On two cores, a cluster that starts in a minute needs about half of this. */
+/** The most that this level gets without `--budget`. It fits into the timeout of the CI recipes. */
 const SCENARIOS_LIMIT_MS = 1_800_000;
 
 export async function planSweep(
@@ -81,6 +86,8 @@ export async function planSweep(
   for (const text of opened.notes) observer.warning?.(text);
   if ('successor' in opened)
     return planSweep({ ...request, settings: { ...settings, resume: opened.successor } }, observer);
+  const derivesBudget = settings.timeLimitMs === undefined && String(levels) === 'scenarios';
+  const derivesJobs = events !== undefined && settings.jobs === undefined && runtime.name !== 'sim';
   return {
     chosen: { ...chosen, request: { ...chosen.request, metrics: chosen.request.metrics ?? false } },
     ...{ runtime, signal, planned, kinds, events, unavailable, isApplication },
@@ -99,8 +106,9 @@ export async function planSweep(
       levels: withStepLevels(levels, { kinds, events }),
     },
     notes: [...planned.notes, ...notes, ...opened.notes],
-    timeLimitMs:
-      settings.timeLimitMs ?? (String(levels) === 'scenarios' ? SCENARIOS_LIMIT_MS : TIME_LIMIT_MS),
+    timeLimitMs: settings.timeLimitMs ?? (derivesBudget ? SCENARIOS_LIMIT_MS : TIME_LIMIT_MS),
+    derivesBudget,
+    meter: derivesJobs ? createMeter(runtime) : undefined,
     jobs:
       runtime.name === 'sim'
         ? 1

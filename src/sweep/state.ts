@@ -17,6 +17,7 @@ import { CheckerVerdicts } from './checker-verdicts.ts';
 import { Costs } from './costs.ts';
 import { Decisions } from './decisions.ts';
 import type { ClusterFacts } from './events/cluster-facts.ts';
+import type { FirstCluster } from './events/first-runs.ts';
 import { resumedCluster, resumedPoints } from './events/resumed-cluster.ts';
 import { untestedFailovers } from './events/untested-failovers.ts';
 import { FootprintFindings } from './footprint-findings.ts';
@@ -68,6 +69,9 @@ export class SweepState {
   readonly races: RaceLevel | undefined;
   readonly clock: Clock;
   readonly jobs: number;
+  readonly costs: Costs;
+  /** The level `scenarios` may lower it once its first cluster has been measured. */
+  budgetMs: number;
   /** Aborted by the user, by `bail` and by an error. */
   readonly signal: AbortSignal;
   /** Undefined until the search for points is complete. */
@@ -76,6 +80,8 @@ export class SweepState {
   cluster: ClusterFacts | undefined;
   /** The run that measured a failover, until it has been counted as its scenario's first turn. */
   rehearsal: FinishedRun | undefined;
+  /** The same run if it is still in progress, until it has its next scenario. */
+  firstCluster: FirstCluster | undefined;
   /** The name of the first run that lacked a promised failover. */
   missedFailoverIn: string | undefined;
   /** Why the search for points did not succeed. */
@@ -123,6 +129,8 @@ export class SweepState {
     const races = sweep.events?.races;
     this.races = races && new RaceLevel(races, sweep, this.ledger, this.warnings);
     const costs = new Costs(jobs, sweep.runtime.name === 'sim');
+    this.costs = costs;
+    this.budgetMs = sweep.timeLimitMs;
     this.levels = new LevelPlan(
       this.ledger,
       selection,
@@ -188,7 +196,7 @@ export class SweepState {
   }
 
   get #leftMs(): number {
-    return this.#startedMs + this.sweep.timeLimitMs - hostMonotonicMs();
+    return this.#startedMs + this.budgetMs - hostMonotonicMs();
   }
 
   /** How long a new run may inject faults, if it must also start and end within the time limit. */
@@ -205,7 +213,7 @@ export class SweepState {
   }
 
   get hasEnded(): boolean {
-    return this.isLate || this.signal.aborted;
+    return this.isLate || this.signal.aborted || this.obstacles.length > 0;
   }
 
   /** A crash is not a violation if a restart policy makes up for it, but the user should know. */
@@ -330,6 +338,10 @@ export class SweepState {
 
   announceMap(): void {
     if (this.cluster?.map) this.#observer.cluster?.(this.cluster.map);
+  }
+
+  announcePlan(text: string): void {
+    this.#observer.plan?.(text);
   }
 
   announceLevels(): void {

@@ -9,9 +9,11 @@ export class Warnings {
   readonly unsafeSettings: Set<string> = new Set();
   readonly #warnings = new Map<string, SweepWarning>();
   readonly #notes: Set<string>;
+  #hasRunWorkload: boolean;
 
   constructor(stored: SweepResults | null, notes: Set<string>) {
     this.#notes = notes;
+    this.#hasRunWorkload = stored?.runs.some(({ verdict }) => verdict === 'valid') ?? false;
     for (const warning of stored?.warnings ?? [])
       if (scopeInSweep(warning.code) !== 'attempt') this.add(warning);
   }
@@ -38,10 +40,13 @@ export class Warnings {
       const id = findings.find((each) => !each.includes('/'));
       if (id !== undefined) this.unsafeSettings.add(`a setting permits ${id}: ${text}`);
     }
+    // A sweep of a real cluster may have no run without faults.
+    const isFirst = !this.#hasRunWorkload && scenarios !== undefined;
+    this.#hasRunWorkload ||= verdict === 'valid';
     for (const warning of warnings) {
       const scope = scopeInSweep(warning.code);
       if (scope === 'sweep') this.note(warning);
-      if (scope === 'workload' && purpose === 'control') this.add(warning);
+      if (scope === 'workload' && (purpose === 'control' || isFirst)) this.add(warning);
     }
     if (verdict !== 'valid' || scenarios === undefined) return;
     // Scenarios run the whole workload, for longer than the control.

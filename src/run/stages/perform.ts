@@ -110,8 +110,9 @@ function listenerOf({ dependencies, serviceUse }: PreparedRun): RecordMessage | 
 }
 
 function clusterSpecOf(run: PreparedRun): ClusterSpec {
-  const { spec, dependencies, runId, plan, invariants, spares, versions } = run;
-  const { system, directory, watchClients, needs = [] } = dependencies;
+  const { spec, dependencies, runId, invariants, spares, versions } = run;
+  const { system, directory, watchClients, needs = [], reserve = [] } = dependencies;
+  const plan = [...run.plan, ...reserve];
   const nodes = nodeNames(spec);
   const main = declaredMap(system, nodes, spec.options)?.groups[0];
   return {

@@ -110,7 +110,7 @@ export async function prepareRun(
   const parts = { nodes: nodeNames(spec), nemeses, system, intensity };
   const plan = makePlan(spec, parts);
   const withoutHttp = planWithoutHttp(spec, parts, capabilities);
-  const possible = [...plan, ...(withoutHttp?.plan ?? [])];
+  const possible = [...plan, ...(withoutHttp?.plan ?? []), ...(dependencies.reserve ?? [])];
   checkCapabilities(possible, capabilities, runtime.name);
   const nonce = spec.runtime === 'attach' ? randomSeed() : undefined;
   const work = createWork(workload, spec, random, nonce);
@@ -128,7 +128,7 @@ export async function prepareRun(
     plan,
     withoutHttp,
     points: pointRunOf(spec, dependencies, plan),
-    scenarios: scenarioRunOf(plan, dependencies),
+    scenarios: scenarioRunOf(possible, dependencies),
     inapplicableNemeses: [],
     spares: sparesFor(possible, system, nodeNames(spec)),
     versions: versionsFor(possible, system),
