@@ -24,7 +24,7 @@ import { faultsOf } from '../violations.ts';
 import { unreachedAfter, whyUnreached } from './cluster-facts.ts';
 import { hasLeaderIn } from './cluster-groups.ts';
 import type { EventFault, EventTask } from './event-runs.ts';
-import { hasSeveralElections, Repetitions } from './repetitions.ts';
+import { Repetitions } from './repetitions.ts';
 import { faultsOfScenario, needsOwnCluster } from './scenario-points.ts';
 import { mainFindingsOf, symptomOf } from './symptoms.ts';
 import { TriggerSearch } from './trigger-search.ts';
@@ -70,16 +70,12 @@ export class EventOutcomes {
     return { point: { ...point, scenario }, effect, turn };
   }
 
+  /** Whether an earlier result requires this task to be the only one of its run. */
   runsAlone(task: EventTask): boolean {
     const findings = this.#alone.get(keyOf(task)) ?? [];
     const isExplained =
       findings.length > 0 && findings.every((each) => this.#state.violations.explains(each));
-    return (
-      (this.#alone.has(keyOf(task)) && !isExplained) ||
-      needsOwnCluster(task.point) ||
-      this.#isHardToRepeat(task) ||
-      this.#willFail(task)
-    );
+    return (this.#alone.has(keyOf(task)) && !isExplained) || this.#willFail(task);
   }
 
   /** The other tasks of its run would have to be repeated. */
@@ -97,16 +93,6 @@ export class EventOutcomes {
     return (
       this.repetitions.isPremature(task) ||
       kinds.some((kind) => stepFaultRecords[kind].stops && needsRestartAfter(kind, task))
-    );
-  }
-
-  /** Such a scenario may fail only once, so that run must identify it. */
-  #isHardToRepeat({ point }: EventTask): boolean {
-    if (point.phase !== 'scenario' || this.#state.sweep.runtime.name === 'sim') return false;
-    return (
-      !point.hasNoRoles &&
-      hasSeveralElections(point.scenario) &&
-      faultsOfScenario(point).includes('kill')
     );
   }
 
