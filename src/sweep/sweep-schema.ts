@@ -179,6 +179,11 @@ const cluster = object(
   },
 );
 
+const writeGap = object(
+  { ms: time, fromMs: time, untriedMs: time },
+  { isOpen: { const: true }, shards: { enum: ['key', 'any'] } },
+);
+
 const survey = object(
   { scenario: text },
   { operation: text, rare: list(object({ name: text, sites: positive })), files: list(text) },
@@ -257,6 +262,8 @@ export const sweepSchema: JsonObject = {
         }),
       ),
       cluster: map,
+      scenarios: list(object({ name: text, run, id: text, isReached: flag }, { writeGap })),
+      writeOperations: list(text),
       guarantee: object(
         { text },
         {
