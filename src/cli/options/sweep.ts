@@ -136,7 +136,7 @@ export const sweepOptions = {
   invariants: runOptions.invariants,
   ...reportOptions,
   out,
-  verbose: { ...runOptions.verbose, summary: 'list every point and every similar fault' },
+  verbose: { ...runOptions.verbose, summary: 'print the full result, with every point and limit' },
   json,
 };
 

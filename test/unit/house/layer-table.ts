@@ -846,6 +846,9 @@ export const layers: readonly Layer[] = [
     files: 'src/report/sweep/',
     values: [
       ...base,
+      'checkers/diagnosis/hypotheses.ts',
+      'checkers/diagnosis/summary.ts',
+      'checkers/group-by.ts',
       'nemeses/parts/point-words.ts',
       'nemeses/scenario/race-words.ts',
       'nemeses/scenario/words.ts',
@@ -910,6 +913,7 @@ export const layers: readonly Layer[] = [
     ],
     types: [
       'src/campaign/types.ts',
+      'src/faults/vocabulary/scenario.ts',
       'src/history/',
       'src/run/',
       'src/runtime/observation/message-trace.ts',
