@@ -80,7 +80,7 @@ it('lets an idle job take over the faults of a slow run, and tries each once', a
   expect([triggers.length, new Set(triggers.map((each) => JSON.stringify(each))).size]).toEqual([
     6, 6,
   ]);
-  expect(clock.now()).toBe(20e9);
+  expect(clock.now()).toBe(20_001e6);
 });
 
 it('identifies restarts between elections as the cause of a violation that does not recur', async () => {
