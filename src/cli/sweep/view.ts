@@ -7,6 +7,7 @@ import { levelResultText } from '../../report/sweep/words.ts';
 import { levelSize } from '../../sweep/coverage-limits.ts';
 import type { SweepObserver, SweepProgress } from '../../sweep/types.ts';
 import { describeMap } from '../../system/cluster-map.ts';
+import { idOf } from '../../verdict/outcome.ts';
 import { type Standing, showWork } from '../long-work.ts';
 import type { Output } from '../output.ts';
 
@@ -56,6 +57,7 @@ export function startSweepView(output: Output, clock: Clock = createRealClock())
       ...(!isLog && { below: [[span('dim', `       ${activity}`)]] }),
     };
   };
+  const accepted = new Set<string>();
   const printed = new Set<string>();
   const printOnce = (style: Style, label: string, text: string): void => {
     if (!printed.has(label + text)) output.progress([span(style, label.padEnd(6)), ` ${text}`]);
@@ -82,7 +84,14 @@ export function startSweepView(output: Output, clock: Clock = createRealClock())
       }
     },
     suspect: (text) => printOnce('unknown', 'suspect', text),
-    violation: ({ text }) => printOnce('invalid', 'found', text),
+    seen: (violation, isAccepted) => {
+      if (isAccepted) accepted.add(idOf(violation));
+      printOnce(isAccepted ? 'dim' : 'invalid', isAccepted ? 'known' : 'seen', violation.text);
+    },
+    violation: (violation) => {
+      if (accepted.has(idOf(violation))) printOnce('dim', 'known', violation.text);
+      else printOnce('invalid', 'found', violation.text);
+    },
     warning: (text) => printOnce('unknown', 'note', text),
   };
   return { observer, close: showWork(output, 'sweep', standing, clock).close };

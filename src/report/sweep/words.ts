@@ -94,6 +94,7 @@ export function confirmationText(violation: SweepViolation): string {
   if (faults.length === 0) return 'observed without a fault';
   if (faults.some(({ point }) => point.kind === 'events')) {
     if (isConfirmed) return 'occurred with this scenario alone on a fresh cluster';
+    if (violation.appearedIn) return 'observed, but not confirmed; `ordeal shrink` confirms it';
     return faults.length === 1
       ? 'observed, but not confirmed on a fresh cluster'
       : `observed in a run of ${faults.length} scenarios, but not confirmed with one of them alone`;

@@ -29,10 +29,11 @@ const PREMISES: Readonly<Record<Premise, readonly [cause: string, remedy: string
 
 /** These follow the subjects. The text of any other limit is short, or cannot be derived from its code. */
 const CAUSES: Readonly<Partial<Record<CoverageLimit['code'], string>>> = {
-  'level-not-covered': 'not finished; raise --budget, or select one with --level',
-  'maintenance-failed': 'maintenance failed; see the error in the report, and check the command',
+  'level-not-covered': 'level not finished; raise --budget, or continue with --resume and --level',
+  'maintenance-failed':
+    'maintenance command failed; check that it works while a node is down (see the report)',
   'sync-assumed':
-    'power losses kept some unsynced data; see the report, and `disks.syncFirstStart` if you set it',
+    'power losses kept some unsynced data (see the report); if `disks.syncFirstStart` is set, try without it',
   'files-outside-volumes':
     'storage faults miss files outside volumes (see the report); move any data into a volume',
 };

@@ -46,7 +46,6 @@ export function sweepScreen(
 ): Line[] {
   const { results, gate, page, directory, resume } = sweep;
   const rows = [
-    ...acceptedRows(sweep),
     ...unsafeRows(results, details),
     ...(results.suspects ?? []).map((text) => warningRow('suspect', text, 'suspects')),
     ...gapRows(relevantLimits(results), details),
@@ -56,7 +55,14 @@ export function sweepScreen(
   if (headlineOf(sweep).style === 'valid') {
     const head = [verdictLine(sweep), ...factLines(results)];
     const foot = [...labelled(page === null ? 'files' : 'report', page ?? directory), took];
-    return [...head, ...fitRows([...rows, ...entries], PASS_LINES_MAX - heightOf(head) - 1), foot];
+    return [
+      ...head,
+      ...fitRows(
+        [...acceptedRows(sweep), ...entries, ...rows],
+        PASS_LINES_MAX - heightOf(head) - 1,
+      ),
+      foot,
+    ];
   }
   const violations = violationLines(sweep, details.evidence);
   const commands = [
@@ -70,7 +76,7 @@ export function sweepScreen(
       ...reasonLines(sweep),
       ...entries.map(({ line }) => line),
       ...factLines(results),
-      ...fitRows(rows, LIST_LINES_MAX),
+      ...fitRows([...acceptedRows(sweep), ...rows], LIST_LINES_MAX),
     ],
     suggestionLines(gate),
     [
@@ -144,7 +150,7 @@ function acceptedRows({ gate }: PrintedSweep): readonly Row[] {
     const reason = [known?.reason, known?.issue].filter(Boolean).join(', ');
     return {
       line: labelled('accepted', head + clip(reason, TEXT_COLUMNS - head.length)),
-      name: `accepted ${id}`,
+      name: 'accepted findings',
     };
   });
 }
