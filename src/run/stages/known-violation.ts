@@ -53,14 +53,15 @@ export async function showsViolation(run: PreparedRun, live: LiveRun): Promise<b
 export async function prefixShowsViolation(
   prefix: History,
   work: PreparedRun['work'],
+  now: () => number = hostMonotonicMs,
 ): Promise<boolean> {
   const history = withOpenCallsEnded(prefix);
   const checkers = untallied(work).checkers.filter((checker) => checker !== recoveryChecker);
   const results = await runCheckers(checkers, history, {
     timeMsMax: CHECK_MS,
-    deadline: hostMonotonicMs() + CHECK_MS,
+    deadline: now() + CHECK_MS,
     memoryBytesMax: DEFAULT_CHECK_MEMORY_BYTES,
-    now: hostMonotonicMs,
+    now,
   });
   return Object.values(results).some((result, index) => {
     if (result.verdict !== 'invalid') return false;

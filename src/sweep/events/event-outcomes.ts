@@ -125,8 +125,11 @@ export class EventOutcomes {
       for (const decision of decisions)
         if ('fault' in decision && decision.fault === keyOf(task))
           this.#schedule(decision, task, run, index);
-    if (decisions.some(({ kind }) => kind === 'violated'))
-      await this.#triggers.examine(run, (tasks[0] as EventTask).turn);
+    const violated = decisions.flatMap((each) => (each.kind === 'violated' ? each.fault : []));
+    const cause = faultsOf(run).find((fault) => violated.includes(keyOf(fault)));
+    if (cause === undefined) return;
+    if (tasks.length > 1 || state.acceptance.endsSweep(run)) state.violations.attribute(run, cause);
+    else await this.#triggers.examine(run, (tasks[0] as EventTask).turn);
   }
 
   /** For a fault whose cluster could not be started. */
@@ -142,8 +145,10 @@ export class EventOutcomes {
       ...noted,
       isFirstWithoutFailover: run.name === state.missedFailoverIn,
       kind: 'scenarios',
+      skipsConfirmation: this.#skipsConfirmation(run),
       planned: tasks.map((task, index) => ({
         fault: keyOf(task),
+        isPlain: task.point.phase === 'scenario',
         isAtMoment: splitEvent(task.point.event ?? '')[0] === 'moment',
         unreached: whyUnreached(cluster, task, run.results.scenarios?.[index]),
         hasMoreTurns:
@@ -154,6 +159,12 @@ export class EventOutcomes {
       topology: cluster?.topology,
       isRequested: this.#isRequested,
     };
+  }
+
+  #skipsConfirmation(run: FinishedRun): boolean {
+    const ids = mainFindingsOf(run.results).map(idOf);
+    const isWaived = ids.length > 0 && ids.every((id) => !this.#triggers.isNeeded(id, run));
+    return isWaived || this.#state.acceptance.endsSweep(run);
   }
 
   #schedule(decision: Decision, task: EventTask, run: FinishedRun, index: number): void {
@@ -211,12 +222,14 @@ export class EventOutcomes {
     if (isOfPower && state.cluster) state.cluster = { ...state.cluster, storesNothing: true };
   }
 
-  #noteLikelyCause(task: EventTask, { results }: FinishedRun): void {
+  #noteLikelyCause(task: EventTask, run: FinishedRun): void {
     const state = this.#state;
+    const { results } = run;
     const findings = mainFindingsOf(results);
     state.decisions.likelyCauses.set(keyOf(task), findings);
     const fresh = findings.find((each) => !state.violations.explains(each));
-    if (fresh) state.announceSuspect(`${symptomOf(fresh, results)}, possibly`, keyOf(task));
+    if (fresh && !this.#skipsConfirmation(run))
+      state.announceSuspect(`${symptomOf(fresh, results)}, possibly`, keyOf(task));
   }
 }
 
