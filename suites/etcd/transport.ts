@@ -4,30 +4,32 @@ import http, { type ClientRequest, type IncomingMessage } from 'node:http';
 import https from 'node:https';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Links, SecretLinks } from 'ordeal';
+import { IDLE_MS, requestPlain, type SingleRequest } from './plain-connection.ts';
 
 /** The links to one member. */
 export type MemberLinks = Pick<Links, 'url'> & Partial<Links & SecretLinks>;
 
-/** Closes idle connections, because the address of a node may soon belong to another cluster. */
-const POOL = { keepAlive: true, timeout: 4_000 };
+const POOL = { keepAlive: true, timeout: IDLE_MS };
 const plainAgent = new http.Agent(POOL);
 /** By TLS settings, because a reused connection is not verified again. */
 const secureAgents = new WeakMap<object, https.Agent>();
 
-export interface GatewayRequest {
-  readonly path: string;
-  /** Absent for a GET request. */
-  readonly body?: object;
+export interface GatewayRequest extends SingleRequest {
   /** A message that follows the body: periodically until the request ends, or else once. */
   readonly followUp?: { readonly body: object; readonly everyMs?: number } | undefined;
-  readonly token?: string;
-  readonly signal?: AbortSignal | undefined;
 }
 
-/**
- * An error of etcd has its status code as `grpc`. Avoids `fetch`, which would take almost half of
- * Ordeal's processor time in a sweep.
- */
+/** Returns the whole body of the response. An error of etcd has its status code as `grpc`. */
+export async function fetchText(links: MemberLinks, request: SingleRequest): Promise<string> {
+  const url = links.url('client');
+  if (links.tls !== undefined || !url.startsWith('http:'))
+    return textOf(await send(links, request));
+  const { status, text } = await requestPlain(url, request);
+  if (status !== 200) throw errorOf(status, text);
+  return text;
+}
+
+/** As `fetchText`, but returns the body as a stream. `fetch` would need far more CPU time. */
 export async function send(
   links: MemberLinks,
   { path, body, followUp, token, signal }: GatewayRequest,
@@ -64,11 +66,14 @@ export async function send(
   });
   response.setEncoding('utf8');
   if (response.statusCode === 200) return response;
-  const text = await textOf(response);
-  if (!text.startsWith('{')) throw new Error(`HTTP ${response.statusCode}: ${text.trim()}`);
+  throw errorOf(response.statusCode, await textOf(response));
+}
+
+function errorOf(status: number | undefined, text: string): Error {
+  if (!text.startsWith('{')) return new Error(`HTTP ${status}: ${text.trim()}`);
   // A streaming call nests its error.
   const { code, message, error } = JSON.parse(text);
-  throw Object.assign(new Error(message ?? error?.message), { grpc: code });
+  return Object.assign(new Error(message ?? error?.message), { grpc: code });
 }
 
 async function repeat(request: ClientRequest, body: object, everyMs: number): Promise<void> {
@@ -78,7 +83,7 @@ async function repeat(request: ClientRequest, body: object, everyMs: number): Pr
   }
 }
 
-export async function textOf(response: IncomingMessage): Promise<string> {
+async function textOf(response: IncomingMessage): Promise<string> {
   let text = '';
   for await (const chunk of response) text += chunk;
   return text;
