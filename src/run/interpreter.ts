@@ -288,10 +288,12 @@ class Interpreter {
   }
 
   #setTimer(until: number): void {
-    const { clock } = this.#options;
+    const { clock, reusesTimer } = this.#options;
     this.#cancelTimer();
     this.#timerUntil = until;
-    this.#timer = clock.setTimer((until - clock.now()) / 1e6, () => {
+    const delayMs = (until - clock.now()) / 1e6;
+    // The host rounds a delay down, and a timer that fires early must be set again.
+    this.#timer = clock.setTimer(reusesTimer ? Math.ceil(delayMs) : delayMs, () => {
       this.#timerUntil = null;
       this.#goOn?.();
     });

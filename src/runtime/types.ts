@@ -150,6 +150,11 @@ export interface ClusterSpec {
   readonly startWithinMs?: number | undefined;
   /** The nodes with `afterStart`. Their health checks may fail until it has run, after `start`. */
   readonly hookedNodes?: readonly NodeId[] | undefined;
+  /**
+   * The plan waits for each clock fault to begin, as a scenario does. The runtime may then start
+   * its tools for a node's clock on demand.
+   */
+  readonly mayDelayClockFaults?: boolean;
   /** The initial contents of the volumes, from a cluster of the same servers and runtime. */
   readonly snapshot?: VolumeSnapshot | undefined;
   /** Replaced in the nodes' logs. */

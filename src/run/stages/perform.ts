@@ -1,5 +1,6 @@
 // The second stage of a run: starts the cluster, drives it, and always stops it.
 
+import { scenarioOf } from '../../../nemeses/index.ts';
 import { hostTimestamp } from '../../base/clock.ts';
 import { hook } from '../../base/hook.ts';
 import type { JsonObject } from '../../base/json.ts';
@@ -146,6 +147,8 @@ function clusterSpecOf(run: PreparedRun): ClusterSpec {
     ...invariants.listener,
     startWithinMs: system.recovery?.startWithinMs,
     hookedNodes: system.afterStart && (system.afterStart.nodes ?? nodes),
+    mayDelayClockFaults:
+      run.scenarios !== null && !plan.some((fault) => scenarioOf(fault)?.trigger),
     gate: run.points?.gate ?? run.scenarios?.gate,
     secrets: dependencies.secrets,
     onAssertion: run.assertions.record,
