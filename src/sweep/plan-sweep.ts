@@ -23,7 +23,7 @@ import type { SweepObserver, SweepResults } from './types.ts';
 
 export interface PlannedSweep
   extends SweptKinds,
-    Pick<SweepRequest, 'chosen' | 'runtime' | 'signal' | 'untested' | 'skipped'> {
+    Pick<SweepRequest, 'chosen' | 'runtime' | 'signal' | 'untested' | 'skipped' | 'policy'> {
   readonly execute: typeof executeRun;
   /** Absent if this system cannot start from a snapshot. */
   readonly prepare?: typeof prepareSnapshot | undefined;
@@ -113,6 +113,7 @@ export async function planSweep(
       runtime.name === 'sim'
         ? 1
         : (settings.jobs ?? affordableJobs(Boolean(events), planned.spec.nodes)),
+    policy: request.policy,
     bail: settings.bail === true,
   };
 }

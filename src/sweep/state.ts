@@ -13,6 +13,7 @@ import type { RunSpec } from '../run/types.ts';
 import { unreachedWarning } from '../run/warnings.ts';
 import { obstaclesOfControl } from '../verdict/assess/discovery.ts';
 import { lacksFailover, withRecurrence } from '../verdict/assess/failover.ts';
+import { Acceptance } from './acceptance.ts';
 import { CheckerVerdicts } from './checker-verdicts.ts';
 import { Costs } from './costs.ts';
 import { Decisions } from './decisions.ts';
@@ -59,6 +60,7 @@ export class SweepState {
   readonly levels: LevelPlan;
   readonly checkers: CheckerVerdicts;
   readonly runs: SweepRuns;
+  readonly acceptance: Acceptance;
   readonly violations: Violations;
   readonly decisions: Decisions = new Decisions(this);
   readonly gaps: Gaps;
@@ -145,6 +147,7 @@ export class SweepState {
       faults === null && level !== 'core' ? level : [],
     );
     this.checkers = new CheckerVerdicts(this.ledger, stored);
+    this.acceptance = new Acceptance(sweep);
     this.violations = new Violations(stored, this.ledger, () => this.#elapsedMs);
     this.#footprints = sweep.hasFootprints ? new FootprintFindings(this.ledger, sweep) : undefined;
     this.runs = new SweepRuns(
@@ -164,7 +167,9 @@ export class SweepState {
           this.warnings.note({ code: 'start-abandoned', text, subject }),
         onFinished: (run, purpose) => {
           this.checkers.observe(run, purpose);
-          this.violations.observe(run);
+          for (const each of this.violations.observe(run))
+            if (sweep.events) observer.seen?.(each, this.acceptance.accepts([each]));
+          if (this.acceptance.endsSweep(run)) this.#end.abort();
           this.warnings.observe(run, purpose);
           this.races?.observe(run);
           if (this.#footprints) this.#footprints.observe(run);
@@ -416,7 +421,8 @@ export class SweepState {
   announce(violations: readonly SweepViolation[]): void {
     this.save();
     for (const each of violations) this.#observer.violation?.(each, this.sweep.directory);
-    if (this.sweep.bail && violations.length > 0) this.#end.abort();
+    if (!this.sweep.bail || violations.length === 0) return;
+    if (!this.acceptance.accepts([...violations, ...this.violations.others])) this.#end.abort();
   }
 
   /** Ends all runs. The first error is kept. */

@@ -1,6 +1,7 @@
 // The first scenario of a sweep, and the run without faults. A real cluster saves that run: it serves
 // without faults before its first scenario, and continues with the others if all is well.
 
+import { findingsOfRun } from '../../run/findings.ts';
 import type { ScenariosSoFar } from '../../run/types.ts';
 import { wasOverloaded } from '../../verdict/assess/causes.ts';
 import { lacksFailover } from '../../verdict/assess/failover.ts';
@@ -43,7 +44,10 @@ export async function runFirstScenario(
     run.next = (soFar) => new Promise((resume) => resolve({ run, soFar, resume }));
   });
   const first = await Promise.race([passed, run.finished]);
-  return first === null || 'resume' in first || (await passesWithoutFaults(state)) ? first : null;
+  if (first === null || 'resume' in first || state.acceptance.endsSweep(first)) return first;
+  const { results } = first;
+  const isAccepted = results.doubts.length === 0 && state.acceptance.waives(findingsOfRun(results));
+  return isAccepted || (await passesWithoutFaults(state)) ? first : null;
 }
 
 export async function passesWithoutFaults(state: SweepState): Promise<boolean> {
