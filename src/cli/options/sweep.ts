@@ -70,7 +70,7 @@ export const sweepOptions = {
     summary: 'time limit of the whole sweep; runs in progress are then checked',
     shown: '10m; 30m for --level scenarios',
   },
-  bail: flagRow('stop after the first confirmed violation', group),
+  bail: flagRow('stop at the first violation', group),
   only: valueRow<readonly string[] | undefined>({
     group,
     placeholder: 'id|text',
