@@ -100,6 +100,7 @@ const violation = object(
   },
   {
     ...occurrences,
+    appearedIn: fault,
     diagnosis: object({ title: text, summary: text }),
     damage,
     recurrence: object({ failed: positive, clusters: positive }),

@@ -32,7 +32,7 @@ export interface SweepSettings {
   readonly levels?: readonly SweepLevel[] | undefined;
   /** Limits the whole sweep. Runs in progress get 35 s more for their checks. Default: 10 minutes, or 30 for the level `scenarios` alone. */
   readonly timeLimitMs?: number | undefined;
-  /** Stops after the first confirmed violation. */
+  /** Stops at the first violation. Except at the level `scenarios`, it is confirmed first. */
   readonly bail?: boolean | undefined;
   /** Only the points with one of these ids, or with one of these texts in their description. */
   readonly only?: readonly string[] | undefined;
@@ -117,6 +117,8 @@ export interface SweepViolation extends Occurrences {
   readonly faults: readonly PointFault[];
   /** Whether these faults alone reproduced it on a fresh cluster. */
   readonly isConfirmed: boolean;
+  /** Only for an unconfirmed violation of a cluster: the one of `faults` in which it appeared. */
+  readonly appearedIn?: PointFault;
   /** Only for scenarios and events. */
   readonly recurrence?: Recurrence;
   /** Whether the sweep had the time to try the simpler triggers. Only for scenarios and events. */
@@ -342,6 +344,8 @@ export interface SweepObserver {
   levels?(levels: readonly LevelResult[]): void;
   /** Called as soon as a check stays broken after a fault, before its confirmation. */
   suspect?(text: string): void;
+  /** Called once for each id in a sweep of a cluster, when a run first shows it. */
+  seen?(violation: SweepViolation, isAccepted: boolean): void;
   violation?(violation: SweepViolation, directory: string): void;
   warning?(text: string): void;
 }
