@@ -23,6 +23,9 @@ import { ifReadable } from './if-readable.ts';
 import { readStatuses } from './node-lines.ts';
 import { readOperationsAt } from './stored-events.ts';
 
+/** An anomaly may name thousands of operations, whose marks would merge into a line. */
+const MARKED_MAX = 12;
+
 interface ReadRun extends MeasuredRun {
   readonly directory: string;
   readonly nodes: readonly string[];
@@ -71,7 +74,8 @@ function violationOf(directory: string, results: RunResults): StripViolation | n
   if (finding === undefined) return null;
   const { kind, ops } = finding.anomaly;
   const history = readOperationsAt(join(directory, RunFile.history), ops);
-  return { kind, time: violationTime(history, results) };
+  const operations = history.filter(({ type }) => type !== 'invoke').slice(0, MARKED_MAX);
+  return { kind, operations, time: violationTime(history, results) };
 }
 
 function stripOf({ id, writeGap }: SweptScenario, run: ReadRun): ScenarioStrip | null {

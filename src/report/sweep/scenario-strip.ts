@@ -18,7 +18,7 @@ import { roleTone } from '../html/role-tone.ts';
 import type { Span } from '../operations.ts';
 import { writeGapTime } from './write-gap-words.ts';
 
-const HEIGHTS = { lane: 16, fault: 20, writes: 26 };
+const HEIGHTS = { lane: 16, fault: 20, violation: 24, writes: 26 };
 /** About four pixels each on a desktop. It bounds the size of a strip at any rate. */
 const INTERVALS = 240;
 /** This many labels fit on a phone. */
@@ -30,6 +30,8 @@ const LABELLED_MIN = 4;
 export interface StripViolation {
   readonly kind: string;
   readonly time: number | null;
+  /** The completions of its first operations, such as the write that was lost. */
+  readonly operations: readonly { readonly time: number; readonly f: string }[];
 }
 
 export interface ScenarioStrip extends ScenarioActivity {
@@ -52,7 +54,7 @@ interface Lane {
 export function scenarioStrip(strip: ScenarioStrip, isViolated: boolean): Markup {
   const { span, violation } = strip;
   const time = violation?.time ?? null;
-  const at = time !== null && time >= span.from && time <= span.to ? percent(span, time) : null;
+  const at = time !== null && isWithin(span, time) ? percent(span, time) : null;
   const lanes = [
     ...(violation && (isViolated || at !== null) ? [violationLane(violation, span, at)] : []),
     ...faultLanes(strip),
@@ -65,16 +67,25 @@ export function scenarioStrip(strip: ScenarioStrip, isViolated: boolean): Markup
   return markup`<div class="lanes">${lanes.map((lane) => row(lane, mark))}${row(timeLane(span), null)}</div>`;
 }
 
-function violationLane({ kind, time }: StripViolation, span: Span, at: number | null): Lane {
+function violationLane(
+  { kind, time, operations }: StripViolation,
+  span: Span,
+  at: number | null,
+): Lane {
   const isEarlier = time !== null && time < span.from;
   const where = at !== null ? '' : isEarlier ? ', before this strip' : ', after this strip';
   const label = time === null ? kind : `${kind} at ${formatMoment(time)}${where}`;
   const x = at ?? (isEarlier ? 0 : 100);
+  const dots = operations.map(
+    (each) =>
+      isWithin(span, each.time) &&
+      markup`<circle cx="${percent(span, each.time)}%" cy="18" r="3.5"><title>${each.f} at ${formatMoment(each.time)}</title></circle>`,
+  );
   return {
     name: markup`<b class="fact-invalid">violation</b>`,
     label,
-    height: HEIGHTS.lane,
-    content: markup`<text class="violated" x="${x}%" dx="${x > 50 ? -5 : 5}" y="12" text-anchor="${x > 50 ? 'end' : 'start'}">${label}</text>`,
+    height: HEIGHTS.violation,
+    content: markup`<g class="violated">${dots}${caption(label, Math.min(100, x + 0.5), x - 0.5)}</g>`,
   };
 }
 
@@ -86,11 +97,16 @@ function faultLanes({ faults, span }: ScenarioStrip): readonly Lane[] {
     const spans = same.map((each) => ({ from: each.injectedAt, to: each.healedAt }));
     const label = `${text}: ${spans.map(spanText).join(', ')}`;
     const [left, right] = [percent(span, injectedAt), percent(span, healedAt)];
-    const anchor = left > 50 ? markup`x="${right}%" text-anchor="end"` : markup`x="${left}%"`;
     const bars = spans.map((each) => markup`<rect ${extent(span, each)} y="13" height="5"/>`);
-    const content = markup`<g class="band ${kind}"><title>${label}</title>${bars}<text ${anchor} y="10">${resolvedText(resolved)}</text></g>`;
+    const content = markup`<g class="band ${kind}"><title>${label}</title>${bars}${caption(resolvedText(resolved), left, right)}</g>`;
     return { name: kind, label, height: HEIGHTS.fault, content };
   });
+}
+
+/** Begins at `left` or ends at `right`. On a narrow screen, it needs the whole lane instead. */
+function caption(text: string, left: number, right: number): Markup {
+  const anchor = left > 50 ? markup`x="${right}%" text-anchor="end"` : markup`x="${left}%"`;
+  return markup`<text class="wide" ${anchor} y="10">${text}</text><text class="narrow" y="10">${text}</text>`;
 }
 
 function nodeLanes({ nodes, states, map, span }: ScenarioStrip): readonly Lane[] {
@@ -161,6 +177,10 @@ function timeLane(span: Span): Lane {
   });
   const axis = markup`<line class="tick" x2="100%"/>`;
   return { name: '', label: spanText(span), height: HEIGHTS.lane, content: [axis, content] };
+}
+
+function isWithin({ from, to }: Span, time: number): boolean {
+  return time >= from && time <= to;
 }
 
 function percent({ from, to }: Span, time: number): number {

@@ -3,8 +3,8 @@
 import { formatElapsed } from '../../base/duration.ts';
 import type { WriteGap } from '../../sweep/types.ts';
 
-/** A smaller share does not change what a reader concludes from the time. */
-const UNTRIED_SHARE = 0.25;
+/** A smaller share changes no conclusion, and a shorter pause is usual between two writes. */
+const UNTRIED = { share: 0.25, ms: 250 };
 
 /** "12.3s", or "at least 12.3s". */
 export function writeGapTime({ ms, isOpen }: WriteGap): string {
@@ -19,7 +19,9 @@ export function writeGapSubject({ shards }: WriteGap): string {
 
 /** Null unless the load, and not the cluster, may account for much of the time. */
 export function writeGapCaveat({ ms, untriedMs }: WriteGap): string | null {
-  return untriedMs > UNTRIED_SHARE * ms ? `none was sent for ${formatElapsed(untriedMs)}` : null;
+  return untriedMs > Math.max(UNTRIED.ms, UNTRIED.share * ms)
+    ? `none was sent for ${formatElapsed(untriedMs)}`
+    : null;
 }
 
 /** "2.1s without a successful write (none was sent for 1.8s)". */
