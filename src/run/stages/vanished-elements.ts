@@ -10,7 +10,8 @@ interface Call {
 
 /**
  * Whether the latest read on every serving node lacks an acknowledged element. One of these reads
- * must contain a newer element, because a gateway may send all of them to a replica that lags.
+ * must contain a newer element, because a gateway may send all of them to a replica that lags. One
+ * must follow the last fault, because a system may return a part of a set during it.
  */
 export function hasVanishedElement(history: History): boolean {
   const calls = callsOf(history);
@@ -18,20 +19,26 @@ export function hasVanishedElement(history: History): boolean {
     calls.flatMap(({ result }) => (result.f === 'read' ? [[result.node, result] as const] : [])),
   );
   const nodes = [...lastReads.values()].filter(({ type }) => type === 'ok').map(({ node }) => node);
+  const healed = history.findLast(({ process }) => process === 'nemesis')?.index ?? -1;
   const succeeded = calls.filter(({ result }) => result.type === 'ok');
   return [...new Set(succeeded.map(({ result }) => result.key))].some((key) =>
     hasVanishedFrom(
       succeeded.filter(({ result }) => result.key === key),
       nodes,
+      healed,
     ),
   );
 }
 
-function hasVanishedFrom(calls: readonly Call[], nodes: readonly Op['node'][]): boolean {
+function hasVanishedFrom(
+  calls: readonly Call[],
+  nodes: readonly Op['node'][],
+  healed: number,
+): boolean {
   const reads = nodes.flatMap(
     (node) => calls.findLast(({ result }) => result.f === 'read' && result.node === node) ?? [],
   );
-  if (reads.length < nodes.length) return false;
+  if (reads.length < nodes.length || reads.every(({ invoked }) => invoked < healed)) return false;
   const textOf = (value: Json | undefined): string => canonicalJson(value ?? null);
   const returned = new Set(
     reads.flatMap(({ result: { value } }) => (Array.isArray(value) ? value.map(textOf) : [])),

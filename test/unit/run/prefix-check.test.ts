@@ -12,6 +12,7 @@ const call = (node, f, value) =>
   }));
 const read = (node, value) => call(node, 'read', value);
 const added = [call(1, 'add', 1), call(1, 'add', 2)];
+const heal = { type: 'info', process: 'nemesis', f: 'heal', value: null };
 const [openWrite] = call(1, 'write', 1);
 
 it.each([
@@ -21,6 +22,7 @@ it.each([
   ['set', 'an element that no node returns', [...added, read(1, [2]), read(2, [2])], true],
   ['set', 'an element that one node returns', [...added, read(1, [1, 2]), read(2, [2])], false],
   ['set', 'a node that was not read again', [read(1, []), ...added, read(2, [2])], false],
+  ['set', 'a partial read during a fault', [...added, read(1, [2]), heal], false],
   ['set', 'replicas that all lag', [...added, read(1, [1]), read(2, [])], false],
   ['set', 'an element that was never added', [...added, read(1, [1, 2, 3])], true],
 ])('%s: %s', async (workload, _, calls, expected) => {
