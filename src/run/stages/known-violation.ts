@@ -4,7 +4,7 @@
 import type { Checker } from '../../../checkers/checker.ts';
 import { isProven } from '../../../checkers/proven-anomalies.ts';
 import { recoveryChecker } from '../../../checkers/recovery.ts';
-import { hostMonotonicMs } from '../../base/clock.ts';
+import { hostMonotonicMs, sleep } from '../../base/clock.ts';
 import { isInMemory } from '../../history/recorded-history.ts';
 import type { History, Op } from '../../history/types.ts';
 import { needsCompleteRun, untallied } from '../judge.ts';
@@ -18,6 +18,8 @@ import { hasVanishedElement } from './vanished-elements.ts';
 
 /** All clusters' clients share this thread. This is an eighth of an operation's default timeout. */
 const CHECK_MS = 250;
+/** At a sweep's default load, each node's copy of a set is read about every two seconds. */
+const MORE_READS = { rounds: 8, intervalMs: 500 };
 const SET_CHECKERS: readonly string[] = ['set', 'set-full'];
 
 /** Always false in an exploring run, which needs a result for each of its faults. */
@@ -44,17 +46,23 @@ export function isKnownInvalid(run: PreparedRun, live: LiveRun): boolean {
  */
 export async function showsViolation(run: PreparedRun, live: LiveRun): Promise<boolean> {
   if (isKnownInvalid(run, live)) return true;
-  const { history } = live.recording.recorder;
   // Only the probes know whether the effects that a rule expects may still arrive.
-  return !run.work.probes && isInMemory(history) && prefixShowsViolation(history, run.work);
+  if (run.work.probes) return false;
+  for (let round = 0; ; round++) {
+    const { history } = live.recording.recorder;
+    if (!isInMemory(history) || live.signals.work.aborted) return false;
+    const answer = await prefixShowsViolation(history, run.work);
+    if (answer !== 'maybe' || round === MORE_READS.rounds) return answer === 'yes';
+    await sleep(live.cluster.clock, MORE_READS.intervalMs, live.signals.work);
+  }
 }
 
-/** Ignores the anomalies that the rest of the history may resolve. */
+/** Ignores the anomalies that the rest of the history may resolve. `maybe` needs more reads. */
 export async function prefixShowsViolation(
   prefix: History,
   work: PreparedRun['work'],
   now: () => number = hostMonotonicMs,
-): Promise<boolean> {
+): Promise<'yes' | 'maybe' | 'no'> {
   const history = withOpenCallsEnded(prefix);
   const checkers = untallied(work).checkers.filter((checker) => checker !== recoveryChecker);
   const results = await runCheckers(checkers, history, {
@@ -63,15 +71,15 @@ export async function prefixShowsViolation(
     memoryBytesMax: DEFAULT_CHECK_MEMORY_BYTES,
     now,
   });
-  return Object.values(results).some((result, index) => {
-    if (result.verdict !== 'invalid') return false;
+  let hasIncompleteSet = false;
+  for (const [index, result] of Object.values(results).entries()) {
+    if (result.verdict !== 'invalid') continue;
     const checker = checkers[index] as Checker;
-    return (
-      !needsCompleteRun(checker, work) ||
-      result.anomalies.some((anomaly) => isProven(checker.name, anomaly, history.length)) ||
-      (SET_CHECKERS.includes(checker.name) && hasVanishedElement(prefix))
-    );
-  });
+    const hasProof = result.anomalies.some((each) => isProven(checker.name, each, history.length));
+    if (hasProof || !needsCompleteRun(checker, work)) return 'yes';
+    hasIncompleteSet ||= SET_CHECKERS.includes(checker.name);
+  }
+  return hasIncompleteSet ? hasVanishedElement(prefix) : 'no';
 }
 
 /** A copy in which the operations in progress are indeterminate. */

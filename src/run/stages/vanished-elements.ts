@@ -9,11 +9,11 @@ interface Call {
 }
 
 /**
- * Whether the latest read on every serving node lacks an acknowledged element. One of these reads
- * must contain a newer element, because a gateway may send all of them to a replica that lags. One
- * must follow the last fault, because a system may return a part of a set during it.
+ * Whether the latest read on every serving node lacks an acknowledged element. `maybe`: only the
+ * nodes that were read since the last fault lack it. Earlier reads alone prove nothing, because a
+ * system may return a part of a set during a fault.
  */
-export function hasVanishedElement(history: History): boolean {
+export function hasVanishedElement(history: History): 'yes' | 'maybe' | 'no' {
   const calls = callsOf(history);
   const lastReads = new Map(
     calls.flatMap(({ result }) => (result.f === 'read' ? [[result.node, result] as const] : [])),
@@ -21,24 +21,22 @@ export function hasVanishedElement(history: History): boolean {
   const nodes = [...lastReads.values()].filter(({ type }) => type === 'ok').map(({ node }) => node);
   const healed = history.findLast(({ process }) => process === 'nemesis')?.index ?? -1;
   const succeeded = calls.filter(({ result }) => result.type === 'ok');
-  return [...new Set(succeeded.map(({ result }) => result.key))].some((key) =>
-    hasVanishedFrom(
-      succeeded.filter(({ result }) => result.key === key),
-      nodes,
-      healed,
-    ),
-  );
+  let isPossible = false;
+  for (const key of new Set(succeeded.map(({ result }) => result.key))) {
+    const own = succeeded.filter(({ result }) => result.key === key);
+    const reads = nodes.flatMap(
+      (node) => own.findLast(({ result }) => result.f === 'read' && result.node === node) ?? [],
+    );
+    const recent = reads.filter(({ invoked }) => invoked > healed);
+    if (!lackElement(recent, own)) continue;
+    if (reads.length === nodes.length && lackElement(reads, own)) return 'yes';
+    isPossible = true;
+  }
+  return isPossible ? 'maybe' : 'no';
 }
 
-function hasVanishedFrom(
-  calls: readonly Call[],
-  nodes: readonly Op['node'][],
-  healed: number,
-): boolean {
-  const reads = nodes.flatMap(
-    (node) => calls.findLast(({ result }) => result.f === 'read' && result.node === node) ?? [],
-  );
-  if (reads.length < nodes.length || reads.every(({ invoked }) => invoked < healed)) return false;
+/** One read must contain a newer element, because all of them may come from replicas that lag. */
+function lackElement(reads: readonly Call[], calls: readonly Call[]): boolean {
   const textOf = (value: Json | undefined): string => canonicalJson(value ?? null);
   const returned = new Set(
     reads.flatMap(({ result: { value } }) => (Array.isArray(value) ? value.map(textOf) : [])),

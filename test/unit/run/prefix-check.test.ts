@@ -16,15 +16,20 @@ const heal = { type: 'info', process: 'nemesis', f: 'heal', value: null };
 const [openWrite] = call(1, 'write', 1);
 
 it.each([
-  ['register', 'a stale read', [call(1, 'write', 1), read(2, null)], true],
-  ['register', 'a read of a write in progress', [openWrite, read(2, 1)], false],
-  ['queue', 'a message before the drain', [call(1, 'enqueue', 1)], false],
-  ['set', 'an element that no node returns', [...added, read(1, [2]), read(2, [2])], true],
-  ['set', 'an element that one node returns', [...added, read(1, [1, 2]), read(2, [2])], false],
-  ['set', 'a node that was not read again', [read(1, []), ...added, read(2, [2])], false],
-  ['set', 'a partial read during a fault', [...added, read(1, [2]), heal], false],
-  ['set', 'replicas that all lag', [...added, read(1, [1]), read(2, [])], false],
-  ['set', 'an element that was never added', [...added, read(1, [1, 2, 3])], true],
+  ['register', 'a stale read', [call(1, 'write', 1), read(2, null)], 'yes'],
+  ['register', 'a read of a write in progress', [openWrite, read(2, 1)], 'no'],
+  ['queue', 'a message before the drain', [call(1, 'enqueue', 1)], 'no'],
+  ['set', 'an element that no node returns', [...added, read(1, [2]), read(2, [2])], 'yes'],
+  ['set', 'an element that one node returns', [...added, read(1, [1, 2]), read(2, [2])], 'no'],
+  [
+    'set',
+    'a node that was not read again',
+    [...added, read(1, [1, 2]), heal, read(2, [2])],
+    'maybe',
+  ],
+  ['set', 'a partial read during a fault', [...added, read(1, [2]), heal], 'no'],
+  ['set', 'replicas that all lag', [...added, read(1, [1]), read(2, [])], 'no'],
+  ['set', 'an element that was never added', [...added, read(1, [1, 2, 3])], 'yes'],
 ])('%s: %s', async (workload, _, calls, expected) => {
   const history = calls.flat().map((op, index) => ({ ...op, index, time: index }));
   const work = workloads
