@@ -7,7 +7,7 @@ import { isRight } from './wrong-clocks.ts';
 
 /** Access to the processes of one server. */
 export interface ClockPatch {
-  /** Does the slow part of the first skew, so that it does not count as time under the setting. */
+  /** See `Clocks.prepare`. */
   prepareClock?(): Promise<void>;
   /** Also applies to later processes. Returns why a process could not be patched, or null. */
   setClock(setting: ClockSetting): Promise<string | null>;
@@ -34,8 +34,8 @@ export function createServerClocks(
 ): Clocks {
   const applied = new Map<NodeId, Applied>();
   return {
+    prepare: async (id) => patchOf(id).prepareClock?.(),
     async setClock(id, state) {
-      if (!isRight(state)) await patchOf(id).prepareClock?.();
       const [setting, since] = [{ ...state, sinceMs: wallMs() }, clock.now()];
       applied.delete(id);
       applied.set(id, { setting, since, refusal: await patchOf(id).setClock(setting) });
