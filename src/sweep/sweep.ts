@@ -93,11 +93,13 @@ async function tryFaults(state: SweepState): Promise<void> {
       !isExtended && isSettled && groups.every(({ hasWork, isDriving }) => !hasWork && !isDriving);
     if (isFirstPause) {
       isExtended = true;
-      state.ledger.beginOptional();
+      if (state.ledger.counts.pending === 0) state.ledger.beginOptional();
     }
     if (isExtended) state.extendLevels();
     skipRepeatedFaults(state);
-    for (const group of groups) if (mayStart(group)) group.start().forEach(start);
+    const urgent = steps.filter(({ priority }) => priority === 'core');
+    for (const group of new Set([...urgent, ...groups]))
+      if (mayStart(group)) group.start().forEach(start);
     if (isFirstPause && state.levels.wantsSearch) start(discoverRest(state));
     if (tasks.size === 0) return;
     const woken = new Promise<void>((resolve) => {
