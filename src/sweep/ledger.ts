@@ -310,7 +310,7 @@ export class Ledger {
 
   /** The faults of a group's next run. The order is `core`, the others that `valid` needs, the rest. */
   pending(group: FaultGroup): readonly string[] {
-    const required = requiredLevels(this.#selection);
+    const required = requiredLevels(this.#selection, this.#settings);
     const needed = preferred(
       this.#waiting(group),
       ({ key, level }) => required.includes(level) || this.#suspects.has(key),

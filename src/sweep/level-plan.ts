@@ -36,7 +36,7 @@ export class LevelPlan {
     this.#ledger = ledger;
     this.#named = selection.levels;
     this.#estimateMs = estimateMs;
-    this.required = requiredLevels(selection);
+    this.required = requiredLevels(selection, ledger.settings);
     this.dropOptional();
   }
 

@@ -3,6 +3,7 @@
 import {
   ordinaryLevels,
   type PointSelection,
+  type Scope,
   type SweepLevel,
   sweepLevels,
 } from '../run/points/types.ts';
@@ -16,9 +17,14 @@ export function includesCore({ levels }: PointSelection): boolean {
   return levels?.some((level) => level !== 'scenarios' && level !== 'races') ?? true;
 }
 
-export function requiredLevels({ levels, points, only }: PointSelection): readonly SweepLevel[] {
+export function requiredLevels(
+  { levels, points, only }: PointSelection,
+  { isApplication }: Pick<Scope, 'isApplication'> = { isApplication: false },
+): readonly SweepLevel[] {
   if (levels === undefined) {
     if (only) return ordinaryLevels;
+    // An application's `core` consists of calls, so this only leaves the files out of a default sweep.
+    if (isApplication && points?.every((kind) => kind === 'calls')) return ['core'];
     const hasSteps = points?.some((kind) => kind !== 'events');
     return hasSteps ? ordinaryLevels.filter((level) => level !== 'more-events') : ['core'];
   }
