@@ -13,10 +13,12 @@ import type { RunSpec } from '../run/types.ts';
 import { unreachedWarning } from '../run/warnings.ts';
 import { obstaclesOfControl } from '../verdict/assess/discovery.ts';
 import { lacksFailover, withRecurrence } from '../verdict/assess/failover.ts';
+import { Acceptance } from './acceptance.ts';
 import { CheckerVerdicts } from './checker-verdicts.ts';
 import { Costs } from './costs.ts';
 import { Decisions } from './decisions.ts';
 import type { ClusterFacts } from './events/cluster-facts.ts';
+import type { FirstCluster } from './events/first-runs.ts';
 import { resumedCluster, resumedPoints } from './events/resumed-cluster.ts';
 import { untestedFailovers } from './events/untested-failovers.ts';
 import { FootprintFindings } from './footprint-findings.ts';
@@ -58,6 +60,7 @@ export class SweepState {
   readonly levels: LevelPlan;
   readonly checkers: CheckerVerdicts;
   readonly runs: SweepRuns;
+  readonly acceptance: Acceptance;
   readonly violations: Violations;
   readonly decisions: Decisions = new Decisions(this);
   readonly gaps: Gaps;
@@ -68,6 +71,9 @@ export class SweepState {
   readonly races: RaceLevel | undefined;
   readonly clock: Clock;
   readonly jobs: number;
+  readonly costs: Costs;
+  /** The level `scenarios` may lower it once its first cluster has been measured. */
+  budgetMs: number;
   /** Aborted by the user, by `bail` and by an error. */
   readonly signal: AbortSignal;
   /** Undefined until the search for points is complete. */
@@ -76,6 +82,8 @@ export class SweepState {
   cluster: ClusterFacts | undefined;
   /** The run that measured a failover, until it has been counted as its scenario's first turn. */
   rehearsal: FinishedRun | undefined;
+  /** The same run if it is still in progress, until it has its next scenario. */
+  firstCluster: FirstCluster | undefined;
   /** The name of the first run that lacked a promised failover. */
   missedFailoverIn: string | undefined;
   /** Why the search for points did not succeed. */
@@ -123,6 +131,8 @@ export class SweepState {
     const races = sweep.events?.races;
     this.races = races && new RaceLevel(races, sweep, this.ledger, this.warnings);
     const costs = new Costs(jobs, sweep.runtime.name === 'sim');
+    this.costs = costs;
+    this.budgetMs = sweep.timeLimitMs;
     this.levels = new LevelPlan(
       this.ledger,
       selection,
@@ -137,6 +147,7 @@ export class SweepState {
       faults === null && level !== 'core' ? level : [],
     );
     this.checkers = new CheckerVerdicts(this.ledger, stored);
+    this.acceptance = new Acceptance(sweep);
     this.violations = new Violations(stored, this.ledger, () => this.#elapsedMs);
     this.#footprints = sweep.hasFootprints ? new FootprintFindings(this.ledger, sweep) : undefined;
     this.runs = new SweepRuns(
@@ -156,7 +167,9 @@ export class SweepState {
           this.warnings.note({ code: 'start-abandoned', text, subject }),
         onFinished: (run, purpose) => {
           this.checkers.observe(run, purpose);
-          this.violations.observe(run);
+          for (const each of this.violations.observe(run))
+            if (sweep.events) observer.seen?.(each, this.acceptance.accepts([each]));
+          if (this.acceptance.endsSweep(run)) this.#end.abort();
           this.warnings.observe(run, purpose);
           this.races?.observe(run);
           if (this.#footprints) this.#footprints.observe(run);
@@ -188,7 +201,7 @@ export class SweepState {
   }
 
   get #leftMs(): number {
-    return this.#startedMs + this.sweep.timeLimitMs - hostMonotonicMs();
+    return this.#startedMs + this.budgetMs - hostMonotonicMs();
   }
 
   /** How long a new run may inject faults, if it must also start and end within the time limit. */
@@ -205,7 +218,7 @@ export class SweepState {
   }
 
   get hasEnded(): boolean {
-    return this.isLate || this.signal.aborted;
+    return this.isLate || this.signal.aborted || this.obstacles.length > 0;
   }
 
   /** A crash is not a violation if a restart policy makes up for it, but the user should know. */
@@ -332,6 +345,10 @@ export class SweepState {
     if (this.cluster?.map) this.#observer.cluster?.(this.cluster.map);
   }
 
+  announcePlan(text: string): void {
+    this.#observer.plan?.(text);
+  }
+
   announceLevels(): void {
     this.#observer.levels?.(this.levels.results);
   }
@@ -404,7 +421,8 @@ export class SweepState {
   announce(violations: readonly SweepViolation[]): void {
     this.save();
     for (const each of violations) this.#observer.violation?.(each, this.sweep.directory);
-    if (this.sweep.bail && violations.length > 0) this.#end.abort();
+    if (!this.sweep.bail || violations.length === 0) return;
+    if (!this.acceptance.accepts([...violations, ...this.violations.others])) this.#end.abort();
   }
 
   /** Ends all runs. The first error is kept. */

@@ -24,7 +24,7 @@ import { faultsOf } from '../violations.ts';
 import { unreachedAfter, whyUnreached } from './cluster-facts.ts';
 import { hasLeaderIn } from './cluster-groups.ts';
 import type { EventFault, EventTask } from './event-runs.ts';
-import { hasSeveralElections, Repetitions } from './repetitions.ts';
+import { Repetitions } from './repetitions.ts';
 import { faultsOfScenario, needsOwnCluster } from './scenario-points.ts';
 import { mainFindingsOf, symptomOf } from './symptoms.ts';
 import { TriggerSearch } from './trigger-search.ts';
@@ -70,16 +70,12 @@ export class EventOutcomes {
     return { point: { ...point, scenario }, effect, turn };
   }
 
+  /** Whether an earlier result requires this task to be the only one of its run. */
   runsAlone(task: EventTask): boolean {
     const findings = this.#alone.get(keyOf(task)) ?? [];
     const isExplained =
       findings.length > 0 && findings.every((each) => this.#state.violations.explains(each));
-    return (
-      (this.#alone.has(keyOf(task)) && !isExplained) ||
-      needsOwnCluster(task.point) ||
-      this.#isHardToRepeat(task) ||
-      this.#willFail(task)
-    );
+    return (this.#alone.has(keyOf(task)) && !isExplained) || this.#willFail(task);
   }
 
   /** The other tasks of its run would have to be repeated. */
@@ -97,16 +93,6 @@ export class EventOutcomes {
     return (
       this.repetitions.isPremature(task) ||
       kinds.some((kind) => stepFaultRecords[kind].stops && needsRestartAfter(kind, task))
-    );
-  }
-
-  /** Such a scenario may fail only once, so that run must identify it. */
-  #isHardToRepeat({ point }: EventTask): boolean {
-    if (point.phase !== 'scenario' || this.#state.sweep.runtime.name === 'sim') return false;
-    return (
-      !point.hasNoRoles &&
-      hasSeveralElections(point.scenario) &&
-      faultsOfScenario(point).includes('kill')
     );
   }
 
@@ -139,8 +125,11 @@ export class EventOutcomes {
       for (const decision of decisions)
         if ('fault' in decision && decision.fault === keyOf(task))
           this.#schedule(decision, task, run, index);
-    if (decisions.some(({ kind }) => kind === 'violated'))
-      await this.#triggers.examine(run, (tasks[0] as EventTask).turn);
+    const violated = decisions.flatMap((each) => (each.kind === 'violated' ? each.fault : []));
+    const cause = faultsOf(run).find((fault) => violated.includes(keyOf(fault)));
+    if (cause === undefined) return;
+    if (tasks.length > 1 || state.acceptance.endsSweep(run)) state.violations.attribute(run, cause);
+    else await this.#triggers.examine(run, (tasks[0] as EventTask).turn);
   }
 
   /** For a fault whose cluster could not be started. */
@@ -156,8 +145,10 @@ export class EventOutcomes {
       ...noted,
       isFirstWithoutFailover: run.name === state.missedFailoverIn,
       kind: 'scenarios',
+      skipsConfirmation: this.#skipsConfirmation(run),
       planned: tasks.map((task, index) => ({
         fault: keyOf(task),
+        isPlain: task.point.phase === 'scenario',
         isAtMoment: splitEvent(task.point.event ?? '')[0] === 'moment',
         unreached: whyUnreached(cluster, task, run.results.scenarios?.[index]),
         hasMoreTurns:
@@ -168,6 +159,12 @@ export class EventOutcomes {
       topology: cluster?.topology,
       isRequested: this.#isRequested,
     };
+  }
+
+  #skipsConfirmation(run: FinishedRun): boolean {
+    const ids = mainFindingsOf(run.results).map(idOf);
+    const isWaived = ids.length > 0 && ids.every((id) => !this.#triggers.isNeeded(id, run));
+    return isWaived || this.#state.acceptance.endsSweep(run);
   }
 
   #schedule(decision: Decision, task: EventTask, run: FinishedRun, index: number): void {
@@ -225,12 +222,14 @@ export class EventOutcomes {
     if (isOfPower && state.cluster) state.cluster = { ...state.cluster, storesNothing: true };
   }
 
-  #noteLikelyCause(task: EventTask, { results }: FinishedRun): void {
+  #noteLikelyCause(task: EventTask, run: FinishedRun): void {
     const state = this.#state;
+    const { results } = run;
     const findings = mainFindingsOf(results);
     state.decisions.likelyCauses.set(keyOf(task), findings);
     const fresh = findings.find((each) => !state.violations.explains(each));
-    if (fresh) state.announceSuspect(`${symptomOf(fresh, results)}, possibly`, keyOf(task));
+    if (fresh && !this.#skipsConfirmation(run))
+      state.announceSuspect(`${symptomOf(fresh, results)}, possibly`, keyOf(task));
   }
 }
 
