@@ -73,7 +73,7 @@ export class GroupSweep implements GroupTurn {
     return this.#group === 'waits';
   }
 
-  get priority(): GroupTurn['priority'] {
+  get priority(): NonNullable<GroupTurn['priority']> {
     const { levels, ledger } = this.#state;
     const pending = this.#pending;
     if (pending.some((trial) => ledger.goesFirst(trial))) return 'core';
