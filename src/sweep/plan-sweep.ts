@@ -64,12 +64,12 @@ export async function planSweep(
       : { directory: settings.resume, results: readSweep(settings.resume) };
   const stored = earlier?.results ?? null;
   const { points, only, shard } = stored?.selection ?? settings;
+  const isApplication = system.recovery?.isApplication === true;
   // A resumed sweep can add levels, but not drop one that it requires.
-  const kept = stored === null ? [] : requiredLevels(stored.selection);
+  const kept = stored === null ? [] : requiredLevels(stored.selection, { isApplication });
   const levels = settings.levels
     ? [...new Set([...kept, ...settings.levels])]
     : stored?.selection.levels;
-  const isApplication = system.recovery?.isApplication === true;
   const capabilities = await runtime.capabilities(nodeKindOf(system, chosen));
   const seed = stored?.seed ?? chosen.request.seed ?? randomSeed();
   const planned = baseRun(chosen, runtime, seed);

@@ -43,6 +43,7 @@ import type {
 import { unsweptParts } from './unswept.ts';
 import { Violations } from './violations.ts';
 import { Warnings } from './warnings.ts';
+import { ScenarioRuns } from './write-gaps/scenario-runs.ts';
 
 /** The time limit applies only between simulated runs, so they are kept short. */
 const SIMULATED_FAULTS_MAX = 100;
@@ -91,6 +92,7 @@ export class SweepState {
   failure: { readonly error: unknown } | null = null;
   readonly sweep: PlannedSweep;
   readonly #footprints: FootprintFindings | undefined;
+  readonly #scenarios: ScenarioRuns;
   readonly #observer: SweepObserver;
   readonly #end = new AbortController();
   readonly #startedMs = hostMonotonicMs();
@@ -150,6 +152,7 @@ export class SweepState {
     this.acceptance = new Acceptance(sweep);
     this.violations = new Violations(stored, this.ledger, () => this.#elapsedMs);
     this.#footprints = sweep.hasFootprints ? new FootprintFindings(this.ledger, sweep) : undefined;
+    this.#scenarios = new ScenarioRuns(sweep);
     this.runs = new SweepRuns(
       {
         ...sweep,
@@ -172,6 +175,7 @@ export class SweepState {
           if (this.acceptance.endsSweep(run)) this.#end.abort();
           this.warnings.observe(run, purpose);
           this.races?.observe(run);
+          this.#scenarios.observe(run);
           if (this.#footprints) this.#footprints.observe(run);
           else this.#noteCrashes(run);
           if (run.results.explored !== undefined) this.#learn(run.results.explored);
@@ -463,6 +467,7 @@ export class SweepState {
       ),
     ];
     const reasons = reasonsOf(gaps);
+    const decided = this.provisional.results;
     const unmatched = (ending === 'complete' ? ledger.unmatchedInShard : []).map(
       (flag) => `this shard saw no point that matches ${flag}; check its spelling`,
     );
@@ -475,6 +480,7 @@ export class SweepState {
       ...(this.regressions.size > 0 && { regressions: [...this.regressions.values()] }),
       ...(nemesis && { nemesis }),
       ...(this.cluster?.map && { cluster: this.cluster.map }),
+      ...this.#scenarios.results({ violations, runs: runs.finished, points: decided.points }),
       ...(footprints && { footprints }),
       ...(this.races && { rareFunctions: this.races.coverage }),
       warnings: this.warnings.all,
@@ -485,7 +491,7 @@ export class SweepState {
       ...(Object.keys(this.checkers.all).length > 0 && checkedGuarantee(planned.spec)),
       runs: [...runs.finished],
       durationMs: this.#elapsedMs,
-      ...this.provisional.results,
+      ...decided,
       resume: {
         fingerprint,
         software: this.sweep.software,

@@ -1,5 +1,6 @@
 // Collects the warnings of a sweep and of its runs, and restores them for `--resume`.
 
+import { permittedId } from '../system/advice.ts';
 import { scopeInSweep } from '../verdict/assess/warnings.ts';
 import type { FinishedRun } from './sweep-runs.ts';
 import type { SweepResults, SweepRun, SweepWarning } from './types.ts';
@@ -35,10 +36,9 @@ export class Warnings {
 
   observe({ results }: FinishedRun, purpose: SweepRun['purpose']): void {
     const { warnings = [], verdict, scenarios, advice = [] } = results;
-    for (const { findings, text } of advice.filter(({ isDocumented }) => !isDocumented)) {
-      // A signature belongs to one checker, and the stated guarantee may allow its anomaly.
-      const id = findings.find((each) => !each.includes('/'));
-      if (id !== undefined) this.unsafeSettings.add(`a setting permits ${id}: ${text}`);
+    for (const each of advice) {
+      const id = permittedId(each);
+      if (id !== undefined) this.unsafeSettings.add(`a setting permits ${id}: ${each.text}`);
     }
     // A sweep of a real cluster may have no run without faults.
     const isFirst = !this.#hasRunWorkload && scenarios !== undefined;

@@ -184,7 +184,7 @@ async function perform(
   }
   // The premise of a trigger is its event.
   const premises = outcome.outcome === 'performed' && !params.trigger ? steps.unmet : [];
-  const unmet = describeUnmet(premises, parts);
+  const unmet = describeUnmet(premises, parts, run.dependencies.system.snapshotRemedy);
   if (unmet !== undefined) reportUnmet(run, fault, unmet);
   return {
     ...{ id: fault.id, ...outcome, from, until: live.recording.recorder.history.length },

@@ -3,6 +3,7 @@
 import { isBuiltIn } from '../../../workloads/index.ts';
 import { nextPoll, OVER, within } from '../../base/clock.ts';
 import { messageOf } from '../../base/errors.ts';
+import { hook } from '../../base/hook.ts';
 import type { Op } from '../../history/types.ts';
 import type { NodeId } from '../../node/types.ts';
 import { appliesTo } from '../../system/maintenance.ts';
@@ -100,7 +101,7 @@ export class Waits {
     reactions.watchWrites((_, op) => {
       if (stores(op) && this.#scope.includes(op)) last = op;
     }, end.signal);
-    clients.hold = (open) => last !== undefined || open > 0;
+    hook(clients, 'hold', (open) => last !== undefined || open > 0);
     // The operations in progress must end first.
     await this.until(() => last !== undefined, clients.timeoutMs + limitMs, signal).finally(() =>
       end.abort(OVER),
@@ -115,14 +116,14 @@ export class Waits {
     const { clients, recording } = this.#live;
     const { recorder } = recording;
     let next = recorder.history.length;
-    clients.replace = (op) => {
+    hook(clients, 'replace', (op) => {
       for (const { type, f, key: read } of recorder.history.slice(next)) {
         next++;
         if (type === 'ok' && f === 'read' && read === key) clients.replace = undefined;
       }
       const { value: _, ...rest } = op;
       return clients.replace && op.f === 'write' && op.key === key ? { ...rest, f: 'read' } : op;
-    };
+    });
   }
 
   resumeLoad(): void {
