@@ -18,7 +18,6 @@ import { CheckerVerdicts } from './checker-verdicts.ts';
 import { Costs } from './costs.ts';
 import { Decisions } from './decisions.ts';
 import type { ClusterFacts } from './events/cluster-facts.ts';
-import type { FirstCluster } from './events/first-runs.ts';
 import { resumedCluster, resumedPoints } from './events/resumed-cluster.ts';
 import { untestedFailovers } from './events/untested-failovers.ts';
 import { FootprintFindings } from './footprint-findings.ts';
@@ -83,8 +82,6 @@ export class SweepState {
   cluster: ClusterFacts | undefined;
   /** The run that measured a failover, until it has been counted as its scenario's first turn. */
   rehearsal: FinishedRun | undefined;
-  /** The same run if it is still in progress, until it has its next scenario. */
-  firstCluster: FirstCluster | undefined;
   /** The name of the first run that lacked a promised failover. */
   missedFailoverIn: string | undefined;
   /** Why the search for points did not succeed. */

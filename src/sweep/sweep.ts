@@ -9,6 +9,7 @@ import { sweepGap } from '../verdict/assess/gaps.ts';
 import { Confirmer } from './confirmer.ts';
 import { discover, discoverRest } from './discovery.ts';
 import { EventSweep } from './events/event-sweep.ts';
+import type { FirstCluster } from './events/first-runs.ts';
 import { learnFromScenarios } from './events/learning.ts';
 import { mustWait } from './group-order.ts';
 import { GroupSweep } from './group-sweep.ts';
@@ -44,8 +45,8 @@ export async function runSweep(
 /** Leaves an error in `state.failure`. */
 export async function performRuns(state: SweepState): Promise<void> {
   try {
-    await discover(state);
-    if (state.hasPoints) await tryFaults(state);
+    const firstCluster = await discover(state);
+    if (state.hasPoints) await tryFaults(state, firstCluster);
   } catch (error) {
     state.fail(error);
   }
@@ -54,14 +55,14 @@ export async function performRuns(state: SweepState): Promise<void> {
 }
 
 /** Starts each group's next run as soon as it may. One group can find work for another. */
-async function tryFaults(state: SweepState): Promise<void> {
+async function tryFaults(state: SweepState, firstCluster: FirstCluster | undefined): Promise<void> {
   const confirmer = new Confirmer(state);
   const [first, ...others] = state.sweep.hasFootprints
     ? lanesOf(state.ledger.points, state.jobs, availableParallelism(), state.hasSlowActions)
     : [];
   const groups = faultGroups.map((group) =>
     group === 'events'
-      ? new EventSweep(state)
+      ? new EventSweep(state, firstCluster)
       : new GroupSweep(state, confirmer, group, group === 'calls' ? first : undefined),
   );
   groups.push(...others.map((lane) => new GroupSweep(state, confirmer, 'calls', lane)));

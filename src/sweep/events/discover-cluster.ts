@@ -24,18 +24,60 @@ import { namesOnlyScenarios, scenarioPoint } from './scenario-points.ts';
 
 const NO_FAILOVER = 'no other node took over from the leader, so failover was not tested';
 
-export async function discoverCluster(state: SweepState, events: PlannedEvents): Promise<void> {
+/** Returns the first cluster, if it waits for its next scenario. */
+export async function discoverCluster(
+  state: SweepState,
+  events: PlannedEvents,
+): Promise<FirstCluster | undefined> {
   const { scenarios } = events;
   const first = scenarios.find(({ isRehearsal }) => isRehearsal) ?? scenarios[0];
   if (first === undefined) {
     state.obstacles = [sweepGap('no scenario applies to this system and its nemeses')];
-    return;
+    return undefined;
   }
-  const task = { point: scenarioPoint(first.name, true), effect: 'scenario', turn: 0 } as const;
-  const begun = await runFirstScenario(state, task, events);
-  const ended = begun && 'resume' in begun ? await keepCluster(state, begun, events, first) : begun;
-  const rehearsal = ended && (await confirmFailover(state, task, ended));
-  if (rehearsal === null) return;
+  const begun = await runFirstScenario(state, taskOf(first, true), events);
+  const isRunning = begun !== null && 'resume' in begun;
+  if (isRunning && adoptRunning(state, begun, events, first)) return begun;
+  const ended = isRunning ? await finish(state, begun) : begun;
+  const rehearsal = ended && (await confirmFailover(state, taskOf(first, true), ended));
+  if (rehearsal !== null) adoptFinished(state, rehearsal, events, first);
+  return undefined;
+}
+
+function taskOf({ name }: Scenario, hasLeader: boolean): EventTask {
+  return { point: scenarioPoint(name, hasLeader), effect: 'scenario', turn: 0 };
+}
+
+/** False if the sweep does not include its scenario, as with `--only` or in another shard. */
+function adoptRunning(
+  state: SweepState,
+  { run: { batch }, soFar }: FirstCluster,
+  events: PlannedEvents,
+  first: Scenario,
+): boolean {
+  state.costs.noteScenarios(1, batch.progress.finishedMs);
+  adoptCluster(state, soFar, events, first);
+  state.save();
+  batch.tasks[0] = taskOf(first, state.cluster?.hasLeader === true);
+  return state.ledger.pending('events').includes(keyOf(batch.tasks[0]));
+}
+
+/** Null if the sweep has ended, or the run without faults has failed. */
+async function finish(
+  state: SweepState,
+  { run, resume }: FirstCluster,
+): Promise<FinishedRun | null> {
+  resume(undefined);
+  const ended = await run.finished;
+  return ended?.results.verdict === 'valid' || (await passesWithoutFaults(state)) ? ended : null;
+}
+
+function adoptFinished(
+  state: SweepState,
+  rehearsal: FinishedRun,
+  events: PlannedEvents,
+  first: Scenario,
+): void {
   state.obstacles = obstaclesOfFirstScenario(rehearsal);
   const [record] = rehearsal.results.scenarios ?? [];
   if (record === undefined) return;
@@ -45,29 +87,6 @@ export async function discoverCluster(state: SweepState, events: PlannedEvents):
   if (rehearsal.results.verdict === 'unknown') return;
   const point = scenarioPoint(first.name, record.hasLeader);
   state.rehearsal = { ...rehearsal, faults: [{ point, effect: 'scenario' }] };
-}
-
-/** Hands the cluster to the sweep, and returns null. It ends instead if its scenario is not selected. */
-async function keepCluster(
-  state: SweepState,
-  cluster: FirstCluster,
-  events: PlannedEvents,
-  first: Scenario,
-): Promise<FinishedRun | null> {
-  const { run, soFar, resume } = cluster;
-  state.costs.noteScenarios(1, run.batch.progress.finishedMs);
-  adoptCluster(state, soFar, events, first);
-  const point = scenarioPoint(first.name, state.cluster?.hasLeader === true);
-  const task = { point, effect: 'scenario', turn: 0 } as const;
-  run.batch.tasks[0] = task;
-  if (!state.hasEnded && state.ledger.pending('events').includes(keyOf(task))) {
-    state.firstCluster = cluster;
-    state.save();
-    return null;
-  }
-  resume(undefined);
-  const ended = await run.finished;
-  return ended?.results.verdict === 'valid' || (await passesWithoutFaults(state)) ? ended : null;
 }
 
 /** Plans the sweep by its first scenario. */

@@ -9,7 +9,7 @@ import type { FinishedRun } from '../sweep-runs.ts';
 import { Batch } from './batches.ts';
 import { EventOutcomes } from './event-outcomes.ts';
 import type { EventFault, EventTask } from './event-runs.ts';
-import { explainFirstCluster } from './first-runs.ts';
+import { explainFirstCluster, type FirstCluster } from './first-runs.ts';
 import { learnFromScenarios } from './learning.ts';
 import { Placement } from './placement.ts';
 import { plannedScenario } from './plan-events.ts';
@@ -27,16 +27,18 @@ export class EventSweep {
   /** Each includes the examination of its run's violations. */
   readonly #running = new Set<Promise<unknown>>();
   #changed = new AbortController();
+  #firstCluster: FirstCluster | undefined;
 
-  constructor(state: SweepState) {
+  constructor(state: SweepState, firstCluster?: FirstCluster) {
+    this.#firstCluster = firstCluster;
     this.#state = state;
     this.#outcomes = new EventOutcomes(state);
     this.#placement = new Placement(state, this.#outcomes);
   }
 
   get hasWork(): boolean {
-    const { hasEnded, ledger, firstCluster, rehearsal } = this.#state;
-    if ((firstCluster ?? rehearsal) !== undefined) return true;
+    const { hasEnded, ledger, rehearsal } = this.#state;
+    if ((this.#firstCluster ?? rehearsal) !== undefined) return true;
     return !hasEnded && ledger.pending('events').length > 0;
   }
 
@@ -70,9 +72,9 @@ export class EventSweep {
 
   #continueFirstCluster(): void {
     const state = this.#state;
-    if (state.firstCluster === undefined) return;
-    const { run, resume } = state.firstCluster;
-    state.firstCluster = undefined;
+    if (this.#firstCluster === undefined) return;
+    const { run, resume } = this.#firstCluster;
+    this.#firstCluster = undefined;
     for (const task of run.batch.tasks) state.noteInjected(task);
     const explained = run.finished.then(async (ended) => {
       if (ended !== null) await explainFirstCluster(state, ended);
