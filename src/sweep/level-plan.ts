@@ -25,7 +25,7 @@ export class LevelPlan {
   readonly #isBegun: (trial: Trial) => boolean;
   readonly #named: readonly SweepLevel[] | undefined;
   /** `--points calls` asks for all of their faults, so no estimate leaves out a level. */
-  readonly #triesAll: boolean;
+  readonly triesAll: boolean;
   readonly #estimateMs: (trials: readonly Trial[]) => number;
 
   constructor(
@@ -37,7 +37,7 @@ export class LevelPlan {
     this.#isBegun = isBegun;
     this.#ledger = ledger;
     this.#named = selection.levels;
-    this.#triesAll = selection.points?.includes('calls') === true;
+    this.triesAll = !selection.levels && selection.points?.includes('calls') === true;
     this.#estimateMs = estimateMs;
     this.required = requiredLevels(selection, ledger.settings);
     this.dropOptional();
@@ -61,7 +61,7 @@ export class LevelPlan {
       const whole = [...levels, level].filter((each) => each !== 'more-events');
       const fits =
         level === 'more-events' ||
-        this.#triesAll ||
+        this.triesAll ||
         this.#estimateMs(this.#left(whole)) < OPTIMISM * leftMs;
       if (fits && this.#left([level]).length > 0) levels = [...levels, level];
     }

@@ -284,7 +284,9 @@ export class SweepState {
         ...(isRestored && { isRestored }),
         ...(tlsServers && { tlsServers }),
         ...(undecryptable && { undecryptable }),
-        ...(this.levels.required.includes('second-faults') && { awaitsDelays: true }),
+        ...((this.levels.triesAll || this.levels.required.includes('second-faults')) && {
+          awaitsDelays: true,
+        }),
         scope: ledger.scope,
         faultsMax: runtime.name === 'sim' ? Math.min(faultsMax, SIMULATED_FAULTS_MAX) : faultsMax,
         settled: [...ledger.withheld(group), ...withheld],
