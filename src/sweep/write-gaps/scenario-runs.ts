@@ -108,17 +108,17 @@ export function isScenario(fault: Pick<PointFault, 'point'> | undefined, name: s
   return fault?.point.phase === 'scenario' && fault.point.scenario === name;
 }
 
-/** One for each scenario that the sweep lists, or that is the trigger of a violation. */
+/** One for each scenario that the sweep has not skipped, or that is the trigger of a violation. */
 export function chooseRuns(
   all: readonly SweptScenario[],
   { violations, runs, points }: Decided,
 ): readonly SweptScenario[] {
   const verdicts = new Map(runs.map(({ directory, verdict }) => [directory, verdict]));
   return [...groupBy(all, ({ name }) => name)].flatMap(([name, candidates]) => {
-    const swept = points.find((each) => isScenario(each, name));
+    const status = points.find((each) => isScenario(each, name))?.trials.scenario ?? 'skipped';
     const shownIn = violations.filter((each) => isFoundIn(each, name)).map(({ run }) => run);
-    if (swept === undefined && shownIn.length === 0) return [];
-    const verdict = swept?.trials.scenario === 'violated' ? 'invalid' : 'valid';
+    if (status === 'skipped' && shownIn.length === 0) return [];
+    const verdict = status === 'violated' ? 'invalid' : 'valid';
     const preferences: readonly ((each: SweptScenario) => boolean | number)[] = [
       ({ run }) => shownIn.includes(run),
       ({ run }) => verdicts.get(run) === verdict,
