@@ -48,6 +48,9 @@ import {
   SUSPECTS_TITLE,
 } from './words.ts';
 
+/** More would push the findings and the scenarios off the first screen. */
+const LIMITS_SHOWN_MAX = 4;
+
 export interface LinkedSweep extends ReportedSweep, DrawnSweep {
   /** Absent or null if the sweep has not stored its arguments. */
   readonly resumeCommand?: string | null;
@@ -115,10 +118,14 @@ function summarySection(sweep: LinkedSweep): Markup {
     entry('Scope', findingSummaries(sweep)),
     delayed !== null && entry('Races', [delayed]),
     entry('Incomplete', gapTexts(sweep).map(codeSpans)),
-    entry('Limits', limits),
+    entry('Limits', limits.length > LIMITS_SHOWN_MAX ? [foldedLimits(limits)] : limits),
     isResumable(results) && entry('Resume', [resume([])]),
     levelFlags.length > 0 && entry('Extend', [resume(levelFlags)]),
   ]}</dl></section>`;
+}
+
+function foldedLimits(limits: readonly Content[]): Markup {
+  return markup`<details><summary>${count(limits.length, 'limit')} of this test</summary><ul>${limits.map((limit) => markup`<li>${limit}</li>`)}</ul></details>`;
 }
 
 function listSection(title: string, texts: readonly string[]): Content {

@@ -61,10 +61,13 @@ export function scenarioStrip(strip: ScenarioStrip, isViolated: boolean): Markup
     ...nodeLanes(strip),
     ...writeLanes(strip),
   ];
-  const mark = at !== null && markup`<line class="mark" x1="${at}%" x2="${at}%" y2="100%"/>`;
+  // In the first lane, the line begins below its caption.
+  const mark = (place: number): Content =>
+    at !== null &&
+    markup`<line class="mark" x1="${at}%" x2="${at}%" y1="${place === 0 ? 12 : 0}" y2="100%"/>`;
   const row = ({ name, label, height, content }: Lane, overlay: Content): Markup => markup`
 <span>${name}</span><svg class="node-strip" height="${height}" role="img" aria-label="${label}">${content}${overlay}</svg>`;
-  return markup`<div class="lanes">${lanes.map((lane) => row(lane, mark))}${row(timeLane(span), null)}</div>`;
+  return markup`<div class="lanes">${lanes.map((lane, place) => row(lane, mark(place)))}${row(timeLane(span), null)}</div>`;
 }
 
 function violationLane(
@@ -118,7 +121,7 @@ function nodeLanes({ nodes, states, map, span }: ScenarioStrip): readonly Lane[]
     const content = changes.map((state, place) => {
       const bar = { from: state.time, to: changes[place + 1]?.time ?? span.to };
       const tone = roleTone(state);
-      return markup`<svg ${extent(span, bar)}><title>${changeText(state)}</title><rect class="${tone}" y="1" width="100%" height="14"/>${widthOf(span, bar) >= LABELLED_MIN && markup`<text x="3" y="12">${roleText(state)}</text>`}</svg>`;
+      return markup`<svg ${extent(span, bar)}><title>${changeText(state)}</title><rect class="${tone}" y="1" width="100%" height="14"/>${place > 0 && markup`<path class="tick" d="M.5 1v14"/>`}${widthOf(span, bar) >= LABELLED_MIN && markup`<text x="3" y="12">${roleText(state)}</text>`}</svg>`;
     });
     const name = markup`${node}${map && markup` <i>${groupLabel(map, node)}</i>`}`;
     return { name, label: rolesLabel(changes), height: HEIGHTS.lane, content };

@@ -37,7 +37,7 @@ interface Row {
 
 const LEGEND = markup`<details class="hint"><summary>How to read a strip, and what its time measures</summary>
 <p>The lanes show the faults, each node's role as it was polled, and the writes. Successful writes are drawn when they were acknowledged, and the others when they were sent. A frame marks the longest time without a successful write. A vertical line marks the run's leading violation, and dots mark its operations. The axis gives the time since the start of the run.</p>
-<p>That time begins when a write is in progress, or all clients are blocked, and ends when any node acknowledges a write, even one that is later lost. It includes the time for which the scenario keeps a quorum away, so it is not always the length of a failover.</p>
+<p>That time begins when a write is in progress, or all clients are blocked, and ends when any node acknowledges a write, even one that is later lost. It includes the time for which the scenario keeps a quorum away, and any wait for <code>afterOutage</code>, so it is not always the length of a failover.</p>
 <p><b>At least</b>: no write ended it. <b>None was sent</b>: the clients were blocked until their timeout, or the rate was low, so the cluster may have been available sooner. <b>To one key</b>: with shards, each key is measured separately. Of several runs of a scenario, the strip shows that of its violation, or else the one with the longest time.</p></details>`;
 
 export function scenariosSection(sweep: DrawnSweep): Markup {
