@@ -23,9 +23,10 @@ interface Reading extends Usage {
   readonly host: Host;
 }
 
-/** Call it before the first cluster starts. */
+/** Call it before the first cluster starts. It measures only once, which may be in a regression test. */
 export function createMeter(runtime: Runtime, local: Host = localHost()): ClusterMeter {
-  return async (end) => {
+  let result: ReturnType<ClusterMeter> | undefined;
+  const measure: ClusterMeter = async (end) => {
     const first = await read(runtime, local);
     await end;
     const last = await read(runtime, local);
@@ -35,6 +36,7 @@ export function createMeter(runtime: Runtime, local: Host = localHost()): Cluste
     const cpuMs = last.cpuMs - (last.cpuMs < first.cpuMs ? 0 : first.cpuMs);
     return { size: { memoryBytes, cores: cpuMs / (last.atMs - first.atMs) }, host: last.host };
   };
+  return (end) => (result ??= measure(end));
 }
 
 export interface MeasuredRun {
@@ -43,7 +45,7 @@ export interface MeasuredRun {
   end(): Promise<void>;
 }
 
-/** Measures from the beginning of the load until the first scenario or the load has ended. */
+/** Measures from the beginning of the load until the first fault or the load has ended. */
 export function measureRun(
   meter: ClusterMeter | undefined,
   observer: RunObserver,
@@ -63,9 +65,16 @@ export function measureRun(
     else if (measured !== undefined) stop();
     observer.phase?.(name, detail);
   };
+  const faultHealed: RunObserver['faultHealed'] = (record) => {
+    stop();
+    observer.faultHealed?.(record);
+  };
   const nextScenario: RunObserver['nextScenario'] = (soFar) =>
     end().then(() => observer.nextScenario?.(soFar));
-  return { observer: { ...observer, phase, ...(observer.nextScenario && { nextScenario }) }, end };
+  return {
+    observer: { ...observer, phase, faultHealed, ...(observer.nextScenario && { nextScenario }) },
+    end,
+  };
 }
 
 async function read(runtime: Runtime, local: Host): Promise<Reading | null> {

@@ -220,7 +220,7 @@ export class SweepRuns {
     return runtime.name !== 'sim' && (this.#hasStarted || startMs() > 0);
   }
 
-  /** Measures the first cluster until its first scenario has ended, and then sets the jobs. */
+  /** Measures the first cluster, and then sets the jobs. */
   #measure(observer: RunObserver): MeasuredRun {
     const { meter, costs, jobs } = this.#parts;
     return measureRun(this.isMeasuring ? meter : undefined, observer, (found) => {
