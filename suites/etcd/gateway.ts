@@ -1,8 +1,9 @@
 // What clients send to etcd's HTTP gateway, which speaks JSON in the place of gRPC: keys and values
 // in base64, and numbers of 64 bits as texts.
 
+import type { IncomingMessage } from 'node:http';
 import { isTokenRefusal, type Token, tokenFor } from './tokens.ts';
-import { fetchText, type GatewayRequest, type MemberLinks, send } from './transport.ts';
+import { type GatewayRequest, type MemberLinks, send, textOf } from './transport.ts';
 
 export const base64 = (value: string | number) => Buffer.from(String(value)).toString('base64');
 
@@ -84,8 +85,8 @@ export async function post(
   body: object,
   signal?: AbortSignal,
 ): Promise<Reply> {
-  const { response } = await sendWithLogin(fetchText, links, { path: `/v3/${path}`, body, signal });
-  return JSON.parse(response);
+  const { response } = await sendWithLogin(links, { path: `/v3/${path}`, body, signal });
+  return JSON.parse(await textOf(response));
 }
 
 /** The answers to a request that has many. */
@@ -97,7 +98,7 @@ export async function* stream(
   followUp?: GatewayRequest['followUp'],
 ): AsyncGenerator<Update> {
   const request = { path: `/v3/${path}`, body, followUp, signal };
-  const { response, token } = await sendWithLogin(send, links, request);
+  const { response, token } = await sendWithLogin(links, request);
   let text = '';
   for await (const chunk of response) {
     text += chunk;
@@ -115,20 +116,18 @@ export async function* stream(
   }
 }
 
-async function sendWithLogin<Body>(
-  transport: (links: MemberLinks, request: GatewayRequest) => Promise<Body>,
+async function sendWithLogin(
   links: MemberLinks,
   request: GatewayRequest,
   isFirst = true,
-): Promise<{ readonly response: Body; readonly token: Token }> {
+): Promise<{ readonly response: IncomingMessage; readonly token: Token }> {
   const token = await tokenFor(links);
   try {
-    return { response: await transport(links, { ...request, token: token.value }), token };
+    return { response: await send(links, { ...request, token: token.value }), token };
   } catch (error) {
     if (!isTokenRefusal(error)) throw error;
     token.discard();
-    if (isFirst && hadNoEffect(request, error))
-      return sendWithLogin(transport, links, request, false);
+    if (isFirst && hadNoEffect(request, error)) return sendWithLogin(links, request, false);
     throw error;
   }
 }

@@ -2,8 +2,7 @@
 // than the request that it carries.
 
 import { type ClientHttp2Session, connect } from 'node:http2';
-import { IDLE_MS } from './plain-connection.ts';
-import type { MemberLinks } from './transport.ts';
+import { IDLE_MS, type MemberLinks } from './transport.ts';
 
 const WITHOUT_TLS = {};
 /** By TLS settings, because a reused session is not verified again, and then by URL. */

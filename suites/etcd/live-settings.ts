@@ -2,7 +2,7 @@
 
 import type { Links } from 'ordeal';
 import { metricIn } from './status.ts';
-import { fetchText } from './transport.ts';
+import { send, textOf } from './transport.ts';
 
 /** etcd syncs a new log and its directory before it applies `--unsafe-no-fsync`. */
 const SYNCS_AT_CREATION = 2;
@@ -12,7 +12,7 @@ export async function applicableAdvice(
   signal: AbortSignal,
 ): Promise<Record<string, boolean>> {
   // The API does not report etcd's settings.
-  const metrics = await fetchText(node, { path: '/metrics', signal }).catch(() => '');
+  const metrics = await send(node, { path: '/metrics', signal }).then(textOf, () => '');
   return {
     'serializable-reads': node.options['reads'] === 'serializable',
     'no-fsync':

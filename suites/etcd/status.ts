@@ -4,7 +4,7 @@ import type { Links, StatusAnswer } from 'ordeal';
 import type { Reply } from './gateway.ts';
 import { storeHash } from './hashes.ts';
 import { isTokenRefusal } from './tokens.ts';
-import { fetchText } from './transport.ts';
+import { send, textOf } from './transport.ts';
 
 /** Less than the time limit of a status, so that a slow hash does not make a node look down. */
 const HASH_WITHIN_MS = 200;
@@ -36,15 +36,15 @@ export function metricIn(metrics: string, name: string): number {
 }
 
 async function stateOf(node: Links, signal: AbortSignal): Promise<MemberState> {
-  const response = await fetchText(node, { path: '/v3/maintenance/status', body: {}, signal });
-  const { leader, header, version = '' }: Reply = JSON.parse(response);
+  const response = await send(node, { path: '/v3/maintenance/status', body: {}, signal });
+  const { leader, header, version = '' }: Reply = JSON.parse(await textOf(response));
   const revision = Number(header.revision);
   return { isLeader: leader === header.member_id, version, revision, cluster: header.cluster_id };
 }
 
 /** With authentication, etcd 3.6 gives its status only to root. */
 async function stateInMetrics(node: Links, signal: AbortSignal): Promise<MemberState> {
-  const metrics = await fetchText(node, { path: '/metrics', signal });
+  const metrics = await textOf(await send(node, { path: '/metrics', signal }));
   const [, version = ''] = /^etcd_server_version\{server_version="(.*?)"/m.exec(metrics) ?? [];
   const revision = metricIn(metrics, 'etcd_debugging_mvcc_current_revision');
   return { isLeader: metricIn(metrics, 'etcd_server_is_leader') === 1, version, revision };

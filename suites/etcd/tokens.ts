@@ -1,6 +1,6 @@
 // Logins. A token expires, is lost when its member restarts, and is outdated by a change of users.
 
-import { fetchText, type MemberLinks } from './transport.ts';
+import { type MemberLinks, send, textOf } from './transport.ts';
 
 /** A login needs a quorum. One that started in a partition must not delay clients long after it. */
 const LOGIN_MS = 3_000;
@@ -43,12 +43,12 @@ export function isTokenRefusal(error: unknown): boolean {
 async function logIn(links: MemberLinks, name: string, password: string): Promise<string> {
   const signal = AbortSignal.timeout(LOGIN_MS);
   try {
-    const response = await fetchText(links, {
+    const response = await send(links, {
       path: '/v3/auth/authenticate',
       body: { name, password },
       signal,
     });
-    const { token } = JSON.parse(response);
+    const { token } = JSON.parse(await textOf(response));
     links.conceal?.(token);
     // etcd also logs a simple token without the index after its dot.
     links.conceal?.(token.replace(/\.\d+$/, ''));

@@ -4,32 +4,31 @@ import http, { type ClientRequest, type IncomingMessage } from 'node:http';
 import https from 'node:https';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Links, SecretLinks } from 'ordeal';
-import { IDLE_MS, requestPlain, type SingleRequest } from './plain-connection.ts';
 
 /** The links to one member. */
 export type MemberLinks = Pick<Links, 'url'> & Partial<Links & SecretLinks>;
 
+/** Closes idle connections, because the address of a node may soon belong to another cluster. */
+export const IDLE_MS = 4_000;
 const POOL = { keepAlive: true, timeout: IDLE_MS };
 const plainAgent = new http.Agent(POOL);
 /** By TLS settings, because a reused connection is not verified again. */
 const secureAgents = new WeakMap<object, https.Agent>();
 
-export interface GatewayRequest extends SingleRequest {
+export interface GatewayRequest {
+  readonly path: string;
+  /** Absent for a GET request. */
+  readonly body?: object;
   /** A message that follows the body: periodically until the request ends, or else once. */
   readonly followUp?: { readonly body: object; readonly everyMs?: number } | undefined;
+  readonly token?: string;
+  readonly signal?: AbortSignal | undefined;
 }
 
-/** Returns the whole body of the response. An error of etcd has its status code as `grpc`. */
-export async function fetchText(links: MemberLinks, request: SingleRequest): Promise<string> {
-  const url = links.url('client');
-  if (links.tls !== undefined || !url.startsWith('http:'))
-    return textOf(await send(links, request));
-  const { status, text } = await requestPlain(url, request);
-  if (status !== 200) throw errorOf(status, text);
-  return text;
-}
-
-/** As `fetchText`, but returns the body as a stream. `fetch` would need far more CPU time. */
+/**
+ * An error of etcd has its status code as `grpc`. Avoids `fetch`, which would take almost half of
+ * Ordeal's processor time in a sweep.
+ */
 export async function send(
   links: MemberLinks,
   { path, body, followUp, token, signal }: GatewayRequest,
@@ -66,14 +65,11 @@ export async function send(
   });
   response.setEncoding('utf8');
   if (response.statusCode === 200) return response;
-  throw errorOf(response.statusCode, await textOf(response));
-}
-
-function errorOf(status: number | undefined, text: string): Error {
-  if (!text.startsWith('{')) return new Error(`HTTP ${status}: ${text.trim()}`);
+  const text = await textOf(response);
+  if (!text.startsWith('{')) throw new Error(`HTTP ${response.statusCode}: ${text.trim()}`);
   // A streaming call nests its error.
   const { code, message, error } = JSON.parse(text);
-  return Object.assign(new Error(message ?? error?.message), { grpc: code });
+  throw Object.assign(new Error(message ?? error?.message), { grpc: code });
 }
 
 async function repeat(request: ClientRequest, body: object, everyMs: number): Promise<void> {
@@ -83,7 +79,7 @@ async function repeat(request: ClientRequest, body: object, everyMs: number): Pr
   }
 }
 
-async function textOf(response: IncomingMessage): Promise<string> {
+export async function textOf(response: IncomingMessage): Promise<string> {
   let text = '';
   for await (const chunk of response) text += chunk;
   return text;
