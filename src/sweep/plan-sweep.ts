@@ -16,7 +16,7 @@ import { chooseKinds, type SweptKinds, withStepLevels } from './choose-kinds.ts'
 import { type ClusterMeter, createMeter } from './cluster-meter.ts';
 import { affordableJobs } from './jobs.ts';
 import type { SweepRequest } from './request.ts';
-import { requiredLevels } from './required-levels.ts';
+import { resumedLevels } from './required-levels.ts';
 import { openSweep, requireSameSettings } from './resume.ts';
 import { readSweep } from './stored-sweep.ts';
 import type { SweepObserver, SweepResults } from './types.ts';
@@ -65,11 +65,7 @@ export async function planSweep(
   const stored = earlier?.results ?? null;
   const { points, only, shard } = stored?.selection ?? settings;
   const isApplication = system.recovery?.isApplication === true;
-  // A resumed sweep can add levels, but not drop one that it requires.
-  const kept = stored === null ? [] : requiredLevels(stored.selection, { isApplication });
-  const levels = settings.levels
-    ? [...new Set([...kept, ...settings.levels])]
-    : stored?.selection.levels;
+  const levels = stored ? resumedLevels(stored, settings.levels, isApplication) : settings.levels;
   const capabilities = await runtime.capabilities(nodeKindOf(system, chosen));
   const seed = stored?.seed ?? chosen.request.seed ?? randomSeed();
   const planned = baseRun(chosen, runtime, seed);
@@ -86,6 +82,7 @@ export async function planSweep(
   for (const text of opened.notes) observer.warning?.(text);
   if ('successor' in opened)
     return planSweep({ ...request, settings: { ...settings, resume: opened.successor } }, observer);
+  for (const text of events?.notes ?? []) observer.warning?.(text);
   const derivesBudget = settings.timeLimitMs === undefined && String(levels) === 'scenarios';
   const derivesJobs = events !== undefined && settings.jobs === undefined && runtime.name !== 'sim';
   return {

@@ -7,6 +7,7 @@ import {
   type SweepLevel,
   sweepLevels,
 } from '../run/points/types.ts';
+import type { SweepResults } from './types.ts';
 
 /** Such a sweep runs each scenario once, and learns no events. */
 export function isScenarioLevel({ levels = [] }: PointSelection): boolean {
@@ -32,4 +33,18 @@ export function requiredLevels(
     ? ['core', ...levels, ...(points ?? [])]
     : levels;
   return sweepLevels.filter((level) => named.includes(level));
+}
+
+/** A resumed sweep can add levels, but not drop one that it requires. */
+export function resumedLevels(
+  { selection, levels = [] }: Pick<SweepResults, 'selection' | 'levels'>,
+  added: PointSelection['levels'],
+  isApplication: boolean,
+): PointSelection['levels'] {
+  const current = requiredLevels(selection, { isApplication });
+  // Before version 0.6, `--points calls` required all levels of an application.
+  const requiredMore =
+    isApplication && levels.some(({ level, isRequired }) => isRequired && !current.includes(level));
+  if (added === undefined && !requiredMore) return selection.levels;
+  return [...new Set([...(requiredMore ? requiredLevels(selection) : current), ...(added ?? [])])];
 }

@@ -228,9 +228,10 @@ export class SweepState {
       const fault = faults.findLast(({ injectedAt }) => injectedAt <= time);
       if (fault === undefined || this.#crashed.has(node)) continue;
       this.#crashed.add(node);
-      this.notes.add(
-        `${node} crashes and is restarted, for example if ${fault.evidence.summary} (${name})`,
-      );
+      const text = `${node} crashes and is restarted, for example if ${fault.evidence.summary} (${name})`;
+      this.notes.add(text);
+      // The summary of a cluster's sweep omits the notes.
+      if (this.sweep.events) this.warnings.add({ code: 'node-restarted', text });
     }
   }
 
@@ -339,7 +340,7 @@ export class SweepState {
     if (this.missedFailoverIn !== undefined) return withRecurrence(run, this.missedFailoverIn);
     this.missedFailoverIn = run.name;
     const text = `a promised failover did not happen in ${run.name}; it counts only if that recurs on a fresh cluster`;
-    this.notes.add(text);
+    this.warnings.note({ code: 'failover-repeated', text });
     this.#observer.warning?.(text);
     return run;
   }
@@ -545,8 +546,9 @@ export class SweepState {
       if (!this.hasPoints || this.levels.lacksRequiredPoints || lacksEvents)
         return [`${text} before it had found all points${progress}`];
       const { length } = this.provisional.keys;
+      const noun = String(this.sweep.selection.levels) === 'scenarios' ? 'scenario' : 'fault';
       return [
-        pending === length ? text : `${text} with ${count(pending - length, 'fault')} left to try`,
+        pending === length ? text : `${text} with ${count(pending - length, noun)} left to try`,
         ...(length === 0
           ? []
           : [`the final recovery was not checked after ${count(length, 'passed fault')}`]),

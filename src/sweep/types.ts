@@ -247,7 +247,10 @@ export interface SweepWarning extends Omit<RunWarning, 'code'> {
     | 'regression-skipped'
     | 'regression-ambiguous'
     | 'points-not-swept'
-    | 'start-abandoned';
+    | 'start-abandoned'
+    | 'group-too-small'
+    | 'node-restarted'
+    | 'failover-repeated';
 }
 
 export interface SweepResults {

@@ -42,8 +42,8 @@ function stepsOf(
   );
   if (test === null) return [open];
   const words = [
-    name,
-    ...(worst === first ? [] : ['--id', idOf(worst)]),
+    // After `shrink`, `latest` is a run that may lack this id.
+    ...(worst === first ? [name] : [sweep.directory, '--id', idOf(worst)]),
     ...configArguments(test.source?.config ?? null),
   ];
   const command = (verb: string): string => needsPrefix(test.spec) + commandLine([verb, ...words]);

@@ -8,7 +8,7 @@ import { readRareLines } from './rare-lines.ts';
  * because every fault causes many, such as refused connections.
  */
 const SIGNS: readonly RegExp[] = [
-  /\b(panic(ked)?|assertion failed|corrupt(ed|ion)?)\b/i,
+  /\b(panic(ked)?|assertion failed|(?<!(might|may) be )corrupt(ed|ion)?)\b/i,
   /\b(diverged|forked off|rewinding|truncating|starting rollback|flushing old data|discarding \w+ (entries|data))\b/i,
   /\b(stepp(ed|ing) down|demot(ed|ing)|promoted|(became|elected|new|lost) (\w+ )?(leader|primary|master))\b/i,
 ];

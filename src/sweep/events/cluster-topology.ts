@@ -41,7 +41,7 @@ export function adoptTopology(
     (scenario) => map !== undefined && !fitsGroup(scenario, group, map),
   );
   const text = `the scenarios apply to a ${group.isShard ? 'shard' : 'group'} of ${count(votersOf(group).length, 'voter')}, which is too small for ${sentenceList(omitted.map(({ name }) => name))}`;
-  if (omitted.length > 0) state.notes.add(text);
+  if (omitted.length > 0) state.warnings.note({ code: 'group-too-small', text });
   return suited.flatMap((scenario) => (omitted.includes(scenario) ? [] : scenario.name));
 }
 

@@ -18,6 +18,7 @@ import type { Finding } from '../../verdict/outcome.ts';
 import { idOf } from '../../verdict/outcome.ts';
 import { PARTS } from '../races/narrow-race.ts';
 import { needsRestartAfter, preventsRestart } from '../repeated-faults.ts';
+import { includesCore } from '../required-levels.ts';
 import type { SweepState } from '../state.ts';
 import type { FinishedRun } from '../sweep-runs.ts';
 import { faultsOf } from '../violations.ts';
@@ -119,7 +120,10 @@ export class EventOutcomes {
 
   async settle(run: FinishedRun, tasks: readonly EventTask[]): Promise<void> {
     const state = this.#state;
-    const decisions = assess(this.#describe(run, tasks), state.decisions.earlier, EVENT_POLICY);
+    const described = this.#describe(run, tasks);
+    const decisions = assess(described, state.decisions.earlier, EVENT_POLICY).map((each) =>
+      state.acceptance.endsSweep(run) ? each : withFurtherTurns(each, described),
+    );
     state.decisions.apply(decisions, run);
     for (const [index, task] of tasks.entries())
       for (const decision of decisions)
@@ -146,6 +150,7 @@ export class EventOutcomes {
       isFirstWithoutFailover: run.name === state.missedFailoverIn,
       kind: 'scenarios',
       skipsConfirmation: this.#skipsConfirmation(run),
+      learnsEvents: includesCore(state.sweep.selection),
       planned: tasks.map((task, index) => ({
         fault: keyOf(task),
         isPlain: task.point.phase === 'scenario',
@@ -231,6 +236,14 @@ export class EventOutcomes {
     if (fresh && !this.#skipsConfirmation(run))
       state.announceSuspect(`${symptomOf(fresh, results)}, possibly`, keyOf(task));
   }
+}
+
+/** Each turn of the gate targets another node, so an accepted violation in one does not end them. */
+function withFurtherTurns(decision: Decision, run: ScenarioRun): Decision {
+  if (decision.kind !== 'violated' || !run.skipsConfirmation || run.learnsEvents) return decision;
+  const { fault } = decision;
+  const goesOn = run.planned.some((each) => each.fault === fault && each.hasMoreTurns);
+  return goesOn ? { kind: 'retry', fault, cause: 'next-turn' } : decision;
 }
 
 function kindsOf({ point, effect }: EventFault): readonly StepFault[] {

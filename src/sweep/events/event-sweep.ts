@@ -9,7 +9,7 @@ import type { FinishedRun } from '../sweep-runs.ts';
 import { Batch } from './batches.ts';
 import { EventOutcomes } from './event-outcomes.ts';
 import type { EventFault, EventTask } from './event-runs.ts';
-import { explainFirstCluster, type FirstCluster } from './first-runs.ts';
+import { type FirstCluster, LateControl } from './first-runs.ts';
 import { learnFromScenarios } from './learning.ts';
 import { Placement } from './placement.ts';
 import { plannedScenario } from './plan-events.ts';
@@ -24,6 +24,7 @@ export class EventSweep {
   readonly #state: SweepState;
   readonly #outcomes: EventOutcomes;
   readonly #placement: Placement;
+  readonly #control: LateControl;
   /** Each includes the examination of its run's violations. */
   readonly #running = new Set<Promise<unknown>>();
   #changed = new AbortController();
@@ -33,6 +34,7 @@ export class EventSweep {
     this.#firstCluster = firstCluster;
     this.#state = state;
     this.#outcomes = new EventOutcomes(state);
+    this.#control = new LateControl(state);
     this.#placement = new Placement(state, this.#outcomes);
   }
 
@@ -76,11 +78,7 @@ export class EventSweep {
     const { run, resume } = this.#firstCluster;
     this.#firstCluster = undefined;
     for (const task of run.batch.tasks) state.noteInjected(task);
-    const explained = run.finished.then(async (ended) => {
-      if (ended !== null) await explainFirstCluster(state, ended);
-      return ended;
-    });
-    this.#share(run, explained);
+    this.#share(run);
     resume(this.#next(run.batch));
   }
 
@@ -161,11 +159,11 @@ export class EventSweep {
     this.#outcomes.repetitions.begin(tasks);
   }
 
-  #share(run: SharedRun, finished: SharedRun['finished'] = run.finished): void {
+  #share(run: SharedRun): void {
     run.next = () => this.#next(run.batch);
     run.onChange = () => this.#changed.abort(OVER);
     this.#placement.batches.push(run.batch);
-    void this.#track(run.batch, finished);
+    void this.#track(run.batch, run.finished);
   }
 
   #track(batch: Batch, finished: SharedRun['finished']): Promise<unknown> {
@@ -181,7 +179,8 @@ export class EventSweep {
     this.#claim(batch.claimed);
     try {
       const run = await finished;
-      if (run !== null) await this.#outcomes.settle(run, batch.tasks);
+      if (run !== null && !(await this.#control.explains(run)))
+        await this.#outcomes.settle(run, batch.tasks);
     } catch (error) {
       // Whether an image can have its clock shifted shows only at its start.
       const task = batch.claimed.find(({ point }) => needsOwnCluster(point));

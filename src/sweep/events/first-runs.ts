@@ -1,8 +1,8 @@
 // The first scenario of a sweep, and the run without faults. A real cluster saves that run: it serves
 // without faults before its first scenario, and continues with the others if all is well.
 
-import { findingsOfRun } from '../../run/findings.ts';
 import type { ScenariosSoFar } from '../../run/types.ts';
+import { wasShownByScenarios } from '../../verdict/assess/attribution.ts';
 import { wasOverloaded } from '../../verdict/assess/causes.ts';
 import { lacksFailover } from '../../verdict/assess/failover.ts';
 import type { SweepState } from '../state.ts';
@@ -45,28 +45,43 @@ export async function runFirstScenario(
   });
   const first = await Promise.race([passed, run.finished]);
   if (first === null || 'resume' in first || state.acceptance.endsSweep(first)) return first;
-  const { results } = first;
-  const isAccepted = results.doubts.length === 0 && state.acceptance.waives(findingsOfRun(results));
-  return isAccepted || (await passesWithoutFaults(state)) ? first : null;
+  return (await passesWithoutFaults(state)) ? first : null;
 }
 
 export async function passesWithoutFaults(state: SweepState): Promise<boolean> {
   return state.acceptControl(await runControl(state));
 }
 
-/**
- * Ends the sweep if this run is inconclusive for a reason that needs no fault. After a mistake in the
- * final reads, for example, each scenario would be repeated in vain.
- */
-export async function explainFirstCluster(
-  state: SweepState,
-  { results }: FinishedRun,
-): Promise<void> {
-  if (results.verdict !== 'unknown' || lacksFailover(results) || wasOverloaded(results)) return;
-  const codes = results.doubts.map(({ code }) => code);
-  const control = await runControl(state, 'confirm');
-  if (control?.results.doubts.some(({ code }) => codes.includes(code)))
-    state.acceptControl(control);
+/** Runs the workload without faults after all, if a run fails before any has passed its final check. */
+export class LateControl {
+  readonly #state: SweepState;
+  #control: Promise<FinishedRun | null> | undefined;
+
+  constructor(state: SweepState) {
+    this.#state = state;
+  }
+
+  /**
+   * Ends the sweep if this run failed for a reason that needs no fault. After a mistake in the final
+   * reads, for example, each scenario would be repeated, and blamed.
+   */
+  async explains({ results }: FinishedRun): Promise<boolean> {
+    const state = this.#state;
+    if (state.runs.finished.some(({ verdict }) => verdict === 'valid')) return false;
+    const needsFaults =
+      results.verdict === 'invalid'
+        ? state.sweep.stored === null && wasShownByScenarios(results)
+        : lacksFailover(results) || wasOverloaded(results);
+    if (needsFaults) return false;
+    this.#control ??= runControl(state, 'confirm');
+    const control = await this.#control;
+    if (control === null) return false;
+    const { verdict, doubts } = control.results;
+    const codes = results.doubts.map(({ code }) => code);
+    // Any other reason may come from the load of the other clusters.
+    const isSame = verdict === 'invalid' || doubts.some(({ code }) => codes.includes(code));
+    return isSame && !state.acceptControl(control);
+  }
 }
 
 function runControl(

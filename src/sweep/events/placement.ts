@@ -1,8 +1,10 @@
 // Decides which cluster performs a task, and when another cluster starts.
 
 import { stepFaultRecords } from '../../../nemeses/scenario/step-faults.ts';
+import type { Need } from '../../faults/vocabulary/nemesis.ts';
 import { keyOf } from '../../run/points/selection.ts';
 import { isScenarioLevel } from '../required-levels.ts';
+import { OVERTIME_MS } from '../run-limit.ts';
 import type { SweepState } from '../state.ts';
 import type { Batch, Opening } from './batches.ts';
 import { type EventTask, needsFileSystem, needsOfTasks } from './event-runs.ts';
@@ -23,11 +25,18 @@ export interface TaskRules {
   rankOf(task: EventTask): number;
 }
 
+/** What a task requires of its cluster. */
+interface Setup {
+  readonly needs: readonly Need[];
+  readonly hasFileSystem: boolean;
+}
+
 export class Placement {
   /** All so far, in the order of their starts. */
   readonly batches: Batch[] = [];
   readonly #state: SweepState;
   readonly #rules: TaskRules;
+  readonly #setups = new Map<string, Setup>();
   /** The key of the power loss that follows a first start. */
   #firstPowerLoss: string | undefined;
 
@@ -56,20 +65,20 @@ export class Placement {
         (this.#needsFileSystem(first) || !this.#needsFileSystem(task)),
     );
     if (needsOwnCluster(first.point)) return this.#endingWith(first, others);
-    return { tasks: [first], ...(others.length > 0 && { reserve: others }) };
+    const bySetup = new Map(others.map((task) => [this.#setupOf(task).needs.join(), task]));
+    return { tasks: [first], ...(others.length > 0 && { reserve: [...bySetup.values()] }) };
   }
 
   /** The next task of a cluster that has passed and recovered. */
   next(batch: Batch, waiting: readonly EventTask[]): EventTask | undefined {
-    const possible = waiting.filter(
-      (task) => this.#takes(batch, task) && this.#lengthMs([task]) < this.#state.leftMs,
-    );
+    // A task that outlasts the budget would keep the earlier ones from their final check.
+    const lengthMax = (this.#state.leftMs + OVERTIME_MS) / this.#unitMs;
     // Long tasks go first, so that all clusters end together. One cluster finds the simple bugs early.
     const sign = batch === this.batches[0] && isScenarioLevel(this.#state.sweep.selection) ? 1 : -1;
-    return this.#sorted(possible, (task) => [
+    return this.#sorted(waiting, (task) => [
       -Number(this.#needsFileSystem(task)),
       sign * lengthOf(task.point),
-    ])[0];
+    ]).find((task) => lengthOf(task.point) <= lengthMax && this.#takes(batch, task));
   }
 
   #simulated(waiting: readonly EventTask[]): readonly EventTask[] {
@@ -101,7 +110,7 @@ export class Placement {
       !tasks.some(({ point }) => needsOwnCluster(point)) &&
       totalLength([...claimed, task]) <= limit &&
       this.#mayFollow(task, tasks[0] as EventTask) &&
-      needsOfTasks([task], this.#state).every((need) => needs.includes(need))
+      this.#setupOf(task).needs.every((need) => needs.includes(need))
     );
   }
 
@@ -131,7 +140,18 @@ export class Placement {
   }
 
   #needsFileSystem(task: EventTask): boolean {
-    return needsFileSystem(task, this.#state);
+    return this.#setupOf(task).hasFileSystem;
+  }
+
+  /** Cached, because thousands of faults may wait, and all clusters' clients share this thread. */
+  #setupOf(task: EventTask): Setup {
+    const key = `${keyOf(task)} ${task.point.scenario}`;
+    const setup = this.#setups.get(key) ?? {
+      needs: needsOfTasks([task], this.#state),
+      hasFileSystem: needsFileSystem(task, this.#state),
+    };
+    this.#setups.set(key, setup);
+    return setup;
   }
 
   #takersOf(task: EventTask): number {
@@ -151,14 +171,16 @@ export class Placement {
   #isWorthAStart(waiting: readonly EventTask[]): boolean {
     const active = this.batches.filter(({ isActive }) => isActive);
     // On average, a cluster has half of its current task left.
-    const begunMs = this.#lengthMs(active.flatMap(({ tasks }) => tasks.slice(-1))) / 2;
-    const workMs = this.#lengthMs(waiting) + begunMs;
+    const begun = totalLength(active.flatMap(({ tasks }) => tasks.slice(-1))) / 2;
+    const workMs = (totalLength(waiting) + begun) * this.#unitMs;
     return isWorthAStart(workMs, active.length, this.#state.cluster?.startMs ?? 0);
   }
 
-  #lengthMs(tasks: readonly EventTask[]): number {
-    const progress = this.batches.map((batch) => batch.progress);
-    return totalLength(tasks) * unitMs(progress, failoverMsOf(this.#state));
+  get #unitMs(): number {
+    return unitMs(
+      this.batches.map(({ progress }) => progress),
+      failoverMsOf(this.#state),
+    );
   }
 
   /** By rank, and then by these numbers. Equal tasks keep their order. */

@@ -27,6 +27,14 @@ export function isLocated(results: RunResults): boolean {
   return evidenceOf(results).some((each) => (positionsOf(each, results)[0] ?? length) < length);
 }
 
+/** Whether each anomaly was complete before the final reads. */
+export function wasShownByScenarios(results: RunResults): boolean {
+  const { length } = results.scenarios ?? [];
+  return evidenceOf(results).every(
+    (each) => (positionsOf(each, results).at(-1) ?? length) < length,
+  );
+}
+
 /** How many scenarios had ended before any anomaly began. */
 export function scenariosBeforeAnomalies(results: RunResults): number {
   const { length } = results.scenarios ?? [];

@@ -71,8 +71,11 @@ function ofSharedViolation(
   const isChecked = wasFullyChecked(results);
   // Otherwise, the damage of another scenario may have kept this one from being tested.
   const wasTested = isChecked || before === begun.length - 1;
+  // The scenario may pass alone, and only then do its events get faults.
+  const hasEvents = run.learnsEvents && begun[likeliest]?.isPlain;
   const isSettled =
     skipsConfirmation &&
+    !hasEvents &&
     isLocated(results) &&
     wasTested &&
     injected[likeliest] === begun[likeliest]?.fault;

@@ -70,6 +70,8 @@ export interface ScenarioRun extends NamedRun {
   readonly injected: readonly string[];
   /** Whether its violations stay unconfirmed, because they are accepted or end the sweep. */
   readonly skipsConfirmation?: boolean;
+  /** Whether the sweep learns its events from the scenarios that pass. */
+  readonly learnsEvents?: boolean;
   /** Whether it is the sweep's first run that lacks a promised failover. */
   readonly isFirstWithoutFailover: boolean;
   /** That of the sweep's first cluster. */

@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { coverageLimits } from '../../../src/sweep/coverage-limits.ts';
-import { requiredLevels } from '../../../src/sweep/required-levels.ts';
+import { requiredLevels, resumedLevels } from '../../../src/sweep/required-levels.ts';
 import { sweep } from './scripted-sweep.ts';
 
 const application = { isApplication: true, traits: { c: { occasion: 'later' } } };
@@ -24,4 +24,13 @@ it.each([
 it('requires the selected points that are outside core', () => {
   expect(requiredLevels({ points: ['calls', 'files'] }, application)).toContain('files');
   expect(requiredLevels({ points: ['calls', 'events'] }, application)).toContain('calls');
+});
+
+it('keeps the levels that an earlier release required of a stored sweep', () => {
+  const stored = (isRequired) => ({
+    selection: { points: ['calls'] },
+    levels: [{ level: 'startup', isRequired }],
+  });
+  expect(resumedLevels(stored(true), undefined, true)).toContain('startup');
+  expect(resumedLevels(stored(false), undefined, true)).toBeUndefined();
 });

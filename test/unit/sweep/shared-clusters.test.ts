@@ -6,7 +6,7 @@ import { sleep } from '../../../src/base/clock.ts';
 import { CapabilityError } from '../../../src/base/errors.ts';
 import { isWorthAStart, unitMs } from '../../../src/sweep/events/pace.ts';
 import { createVirtualClock } from '../../support/virtual-clock.ts';
-import { doubt, LOST, sweepEvents } from './scripted-events.ts';
+import { diagnosed, doubt, LOST, sweepEvents } from './scripted-events.ts';
 
 const ALL = scenarios.filter((each) => suits(each, 'known') && (each.votersMin ?? 0) <= 3);
 const GIB = 2 ** 30;
@@ -76,8 +76,35 @@ it('blames no scenario for a violation that needs no fault', async () => {
 
 it('ends after its first cluster if the final reads never work', async () => {
   const result = () => ({ ...doubt('final-reads-failed'), showsAtEnd: true });
-  const { verdict, clusters, counts } = await gate({ jobs: 1, result });
-  expect([verdict, clusters.length, counts.passed]).toEqual(['unknown', 2, 0]);
+  const stored = await gate({ jobs: 1, result });
+  for (const { verdict, clusters, counts } of [stored, await gate({ jobs: 1, result, stored })])
+    expect([verdict, clusters.length, counts.passed]).toEqual(['unknown', 2, 0]);
+});
+
+const policy = {
+  ...{ expect: 'valid', today: '2027-01-01' },
+  known: [{ signature: 'lost-write', expires: '2027-01-01' }],
+};
+
+it.each([false, true])(
+  'accepts no loss that needs no fault (only at the end: %s)',
+  async (showsAtEnd) => {
+    const result = () => ({ ...diagnosed('set/lost-element', 'lost-write'), showsAtEnd });
+    expect(await gate({ policy, result })).toMatchObject({
+      violations: [{ faults: [] }],
+      reasons: ['the checks fail without faults, so none was tried'],
+    });
+  },
+);
+
+it('targets the other nodes after an accepted violation, if the leader is hidden', async () => {
+  const result = (plan) => {
+    const turn = plan.find(({ name }) => name === 'leader-killed')?.turn;
+    const id = ['lost-write', undefined, 'stale-read'][turn];
+    return id && diagnosed('set/lost-element', id);
+  };
+  const { violations } = await gate({ policy, result, record: () => ({ hasLeader: false }) });
+  expect(violations.map(({ id }) => id).sort()).toEqual(['lost-write', 'stale-read']);
 });
 
 it('stores the passed scenarios after Ctrl-C, and resumes with the others', async () => {

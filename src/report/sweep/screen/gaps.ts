@@ -29,7 +29,7 @@ const PREMISES: Readonly<Record<Premise, readonly [cause: string, remedy: string
 
 /** These follow the subjects. The text of any other limit is short, or cannot be derived from its code. */
 const CAUSES: Readonly<Partial<Record<CoverageLimit['code'], string>>> = {
-  'level-not-covered': 'level not finished; raise --budget, or continue with --resume and --level',
+  'level-not-covered': 'optional level not covered; require it with --level, and raise --budget',
   'maintenance-failed':
     'maintenance command failed; check that it works while a node is down (see the report)',
   'sync-assumed':
@@ -42,8 +42,13 @@ const CAUSES: Readonly<Partial<Record<CoverageLimit['code'], string>>> = {
 export function relevantLimits(results: SweepResults): readonly CoverageLimit[] {
   const usesEvents = results.selection.levels?.join() !== 'scenarios';
   const codes = Object.keys(limitLabels);
+  // The reason for an incomplete sweep says why a required level did not finish.
+  const isExplained = (name: string | undefined): boolean =>
+    results.reasons.length > 0 &&
+    results.levels?.some(({ level, isRequired }) => level === name && isRequired) === true;
   return coverageLimits(results)
     .filter((limit) => !isUnrequestedLevel(limit, results))
+    .filter(({ code, subject }) => code !== 'level-not-covered' || !isExplained(subject))
     .filter(({ code }) => usesEvents || code !== 'events-unseen')
     .sort((a, b) => codes.indexOf(a.code) - codes.indexOf(b.code));
 }

@@ -109,9 +109,13 @@ function verdictLine(sweep: PrintedSweep): Line {
 function factLines(results: SweepResults): readonly Line[] {
   const { cluster, guarantee, checkers, regressions = [] } = results;
   const names = Object.keys(checkers).map((name) => (name === INSIDE ? 'invariants' : name));
+  const passed = regressions.filter(({ result }) => result === 'passed');
   const checked = [
-    coverageText(results),
-    regressions.length > 0 && count(regressions.length, 'regression test'),
+    results.points.length === 0 ? 'no scenario' : coverageText(results),
+    passed.length > 0 && `${count(passed.length, 'regression test')} passed`,
+    ...regressions.map(
+      ({ name, result }) => result !== 'passed' && `regression test ${name}: ${result}`,
+    ),
     delayedText(results),
     guarantee?.text,
   ]
