@@ -138,7 +138,8 @@ export function createRealClock(): Clock {
     now: () => Number(monotonicNs() - start),
     setSharedTimer,
     setTimer(delayMs, callback) {
-      const handle = setTimeout(callback, Math.max(0, delayMs));
+      // Node.js rounds a delay down, and a caller whose timer fires early must set it again.
+      const handle = setTimeout(callback, Math.ceil(Math.max(0, delayMs)));
       return { cancel: () => clearTimeout(handle) };
     },
   };

@@ -288,12 +288,10 @@ class Interpreter {
   }
 
   #setTimer(until: number): void {
-    const { clock, reusesTimer } = this.#options;
+    const { clock } = this.#options;
     this.#cancelTimer();
     this.#timerUntil = until;
-    const delayMs = (until - clock.now()) / 1e6;
-    // The host rounds a delay down, and a timer that fires early must be set again.
-    this.#timer = clock.setTimer(reusesTimer ? Math.ceil(delayMs) : delayMs, () => {
+    this.#timer = clock.setTimer((until - clock.now()) / 1e6, () => {
       this.#timerUntil = null;
       this.#goOn?.();
     });
