@@ -83,7 +83,8 @@ for (const checkout of [other, own])
   ]);
 if (results.has('accepted')) {
   const ids = values.accept ?? (await measure(own, 1, flaw)).ids;
-  const entries = ids.map((signature) => ({ signature, reason: 'Planted for the benchmark' }));
+  const expires = new Date(Date.now() + 7 * 86_400_000).toISOString().slice(0, 10);
+  const entries = ids.map((signature) => ({ signature, reason: 'A planted flaw', expires }));
   writeFileSync(known, JSON.stringify({ known: entries }));
   console.log(`Accepted: ${ids.join(', ')}`);
 }

@@ -3,6 +3,7 @@
 
 import type { Clock } from '../../base/clock.ts';
 import type { Need } from '../../faults/vocabulary/nemesis.ts';
+import type { RunPhase } from '../../run/types.ts';
 import type { SweepState } from '../state.ts';
 import { type EventTask, needsOfTasks } from './event-runs.ts';
 import type { Progress } from './pace.ts';
@@ -25,6 +26,8 @@ export class Batch {
   last: EventTask | undefined;
   /** `ending`: its scenarios are over. */
   phase: 'starting' | 'working' | 'ending' | 'stopped' = 'starting';
+  /** How long its start took, beside the other clusters. */
+  startMs = 0;
   readonly #clock: Clock;
   #finished = { finishedLength: 0, finishedMs: 0 };
   #since: number | undefined;
@@ -44,10 +47,15 @@ export class Batch {
     return this.phase === 'starting' || this.phase === 'working';
   }
 
-  /** Call it when the cluster has started. */
-  begin(): void {
-    this.phase = 'working';
-    this.#since = this.#clock.now();
+  /** Call it with each phase of its run. */
+  enter(phase: RunPhase): void {
+    const now = this.#clock.now();
+    if (phase === 'start') this.#since ??= now;
+    else if (phase === 'main') {
+      this.startMs = (now - (this.#since ?? now)) / 1e6;
+      this.phase = 'working';
+      this.#since = now;
+    } else if (this.phase === 'working') this.phase = 'ending';
   }
 
   /** Call it when the latest task has passed. */

@@ -3,6 +3,7 @@
 import { stepFaultRecords } from '../../../nemeses/scenario/step-faults.ts';
 import type { Need } from '../../faults/vocabulary/nemesis.ts';
 import { keyOf } from '../../run/points/selection.ts';
+import { WARM_UP } from '../../run/scenarios/drive-scenarios.ts';
 import { isScenarioLevel } from '../required-levels.ts';
 import { OVERTIME_MS } from '../run-limit.ts';
 import type { SweepState } from '../state.ts';
@@ -173,7 +174,10 @@ export class Placement {
     // On average, a cluster has half of its current task left.
     const begun = totalLength(active.flatMap(({ tasks }) => tasks.slice(-1))) / 2;
     const workMs = (totalLength(waiting) + begun) * this.#unitMs;
-    return isWorthAStart(workMs, active.length, this.#state.cluster?.startMs ?? 0);
+    // Load lengthens the scenarios. Compared with an unloaded start, each cluster would justify the next.
+    const latest = this.batches.findLast(({ startMs }) => startMs > 0) ?? this.#state.cluster;
+    const startMs = latest?.startMs ?? 0;
+    return isWorthAStart(workMs, active.length, startMs && startMs + WARM_UP.limitMs);
   }
 
   get #unitMs(): number {

@@ -1,6 +1,6 @@
 // Runs a batch on one cluster, and keeps the batch up to date.
 
-import type { ScenariosSoFar } from '../../run/types.ts';
+import type { RunPhase, ScenariosSoFar } from '../../run/types.ts';
 import type { SweepState } from '../state.ts';
 import type { FinishedRun } from '../sweep-runs.ts';
 import { Batch, type Opening } from './batches.ts';
@@ -28,9 +28,8 @@ export class SharedRun {
       this.onChange();
       return task !== undefined;
     };
-    const phase = (name: string): void => {
-      if (name === 'main') batch.begin();
-      else if (batch.phase === 'working') batch.phase = 'ending';
+    const phase = (name: RunPhase): void => {
+      batch.enter(name);
       this.onChange();
     };
     this.batch = batch;
