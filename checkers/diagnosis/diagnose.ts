@@ -16,7 +16,6 @@ import {
   idOfHypotheses,
   titleOf,
 } from './hypotheses.ts';
-import { summaryOf } from './summary.ts';
 
 /**
  * The budget counts work, so that a history has the same ids on every machine. This is a few seconds
@@ -148,7 +147,7 @@ function diagnosisOf(
   return {
     id,
     title: titleOf(own),
-    summary: summaryOf(assumption, isOnly),
+    summary: `${isOnly ? 'The history is valid' : 'One anomaly disappears'} if ${assumption}`,
     ...(key !== undefined && { key }),
     ops,
     count: group.length,

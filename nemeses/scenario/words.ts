@@ -76,8 +76,7 @@ function scenarioText(name: string, hasRoles: boolean): string {
   if (scenario.gateway !== undefined) return `the gateway ${scenario.gateway} restarts`;
   const clause = hasRoles
     ? scenario.clause
-    : (scenario.withoutRoles ??
-      scenario.clause.replace(/the leader/g, 'one node').replace(/leader|follower/g, 'node'));
+    : scenario.clause.replace(/the leader/g, 'one node').replace(/leader|follower/g, 'node');
   const group = groupText(scenario);
   return group === undefined ? clause : `${clause} in ${group}`;
 }

@@ -100,7 +100,6 @@ const violation = object(
   },
   {
     ...occurrences,
-    appearedIn: fault,
     diagnosis: object({ title: text, summary: text }),
     damage,
     recurrence: object({ failed: positive, clusters: positive }),
@@ -178,11 +177,6 @@ const cluster = object(
     isLearned: flag,
     sightings: record(list(list(sighting))),
   },
-);
-
-const writeGap = object(
-  { ms: time, fromMs: time, untriedMs: time },
-  { isOpen: { const: true }, shards: { enum: ['key', 'any'] } },
 );
 
 const survey = object(
@@ -263,8 +257,6 @@ export const sweepSchema: JsonObject = {
         }),
       ),
       cluster: map,
-      scenarios: list(object({ name: text, run, id: text, isReached: flag }, { writeGap })),
-      writeOperations: list(text),
       guarantee: object(
         { text },
         {

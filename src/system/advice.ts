@@ -18,9 +18,3 @@ export interface Advice {
 export interface LiveAdvice extends Advice {
   readonly id: string;
 }
-
-/** The finding to warn of even if it did not occur. Undefined if no setting prevents it. */
-export function permittedId({ findings, isDocumented }: Advice): string | undefined {
-  // A signature belongs to one checker, and the stated guarantee may allow its anomaly.
-  return isDocumented ? undefined : findings.find((each) => !each.includes('/'));
-}

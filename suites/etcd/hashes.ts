@@ -1,7 +1,6 @@
 // Reads the hash of a member's key-value store at one revision.
 
-import type { IncomingHttpHeaders } from 'node:http2';
-import { withSession } from './grpc-sessions.ts';
+import { connect, type IncomingHttpHeaders } from 'node:http2';
 import { isTokenRefusal, type Token, tokenFor } from './tokens.ts';
 import type { MemberLinks } from './transport.ts';
 
@@ -46,7 +45,9 @@ export async function hashKv(
     signal.addEventListener('abort', () => reject(signal.reason), { once: true });
     tokenFor(links).then(resolve, reject);
   });
-  return withSession(links, async (session) => {
+  // The request reports the errors of its session.
+  const session = connect(links.url('client'), { ...links.tls?.() }).on('error', () => undefined);
+  try {
     const request = session.request(
       {
         ':method': 'POST',
@@ -71,7 +72,9 @@ export async function hashKv(
     }
     const isWhole = response.readUInt32BE(1) === response.length - PREFIX_BYTES;
     return isWhole ? integerFields(response.subarray(PREFIX_BYTES)) : new Map();
-  });
+  } finally {
+    session.destroy();
+  }
 }
 
 function varint(value: number): readonly number[] {

@@ -2,7 +2,6 @@
 // tests and runs of real nodes start in this thread.
 
 import pLimit from 'p-limit';
-import { hostTimestamp } from '../../base/clock.ts';
 import { InterruptedError } from '../../base/errors.ts';
 import { hunt } from '../../campaign/hunt.ts';
 import { regressionCell } from '../../campaign/regressions.ts';
@@ -74,12 +73,7 @@ export async function createCellMaker(
   // Simulated sweeps run in this thread, where each would use up the others' time limits.
   const oneAtATime = pLimit(1);
   return {
-    async perform(
-      { id, spec, hunt: planned, sweep, regression, expect, known },
-      directory,
-      signal,
-      keep,
-    ) {
+    async perform({ id, spec, hunt: planned, sweep, regression }, directory, signal, keep) {
       if (regression !== undefined) {
         const runtime = chosen.get(spec.runtime) as Runtime;
         const place = { registry, runtime, directory, signal, jobs: clusterJobs ?? 1 };
@@ -87,8 +81,7 @@ export async function createCellMaker(
       }
       const runtime = runtimes.get(spec.runtime);
       if (sweep !== undefined) {
-        const policy = { expect, known, today: hostTimestamp().slice(0, 10) };
-        const place = { ...context.software, registry, directory, signal, policy };
+        const place = { ...context.software, registry, directory, signal };
         if (runtime !== undefined) {
           const jobs = sweepJobs({ spec, sweep }, { clusterJobs, clusterCells }, registry);
           return sweepCell(sweep, { ...place, runtime, jobs });

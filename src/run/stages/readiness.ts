@@ -12,7 +12,6 @@ import { StartHooks } from '../lifecycle/start-hooks.ts';
 import type { LiveRun } from '../live-run.ts';
 import type { Statuses } from '../monitor.ts';
 import type { PreparedRun } from './prepare.ts';
-import { reportSlowStart } from './start-progress.ts';
 import { watchStart } from './stuck-start.ts';
 
 /** Time for a few last polls, if the recovery was already awaited or no node is left to recover. */
@@ -59,10 +58,8 @@ async function awaitReady(
     live.supervisor.unstable === null &&
     !session?.isBusy &&
     !startHooks?.problem();
-  let isSetUp = false;
-  const stopReports = reportSlowStart(run, live, limitMs, () => isSetUp);
   try {
-    isSetUp = await (session?.repeatIfInterrupted(setUp) ?? setUp());
+    const isSetUp = await (session?.repeatIfInterrupted(setUp) ?? setUp());
     if (isSetUp && (await monitor.until(isUp, limitMs, signal))) {
       live.failures.noteServed();
       run.points?.noteReady();
@@ -71,8 +68,6 @@ async function awaitReady(
   } catch (cause) {
     const isUnrelated = signals.run.aborted || cause instanceof HarnessError;
     throw isUnrelated ? cause : startError(system.name, live.refusals, cause);
-  } finally {
-    stopReports();
   }
   if (signals.run.aborted) return false;
   if (live.refusals.some(({ isOptional }) => !isOptional))

@@ -43,11 +43,7 @@ export class TrafficObserver {
   }
 
   get ability(): ServiceTraffic {
-    return {
-      services: () => this.#services,
-      observe: () => this.#observe(),
-      isComplete: () => this.#isComplete(),
-    };
+    return { services: () => this.#services, observe: () => this.#observe() };
   }
 
   /** Must be called before the service starts. */
@@ -59,14 +55,6 @@ export class TrafficObserver {
   /** Connections from the service's earlier addresses still count. */
   addAddress(id: NodeId, address: string): void {
     this.#byAddress.set(address, id);
-  }
-
-  #isComplete(): boolean {
-    const others = this.#services.length - 1;
-    return (
-      this.#polled.length === 0 &&
-      this.#services.every((id) => (this.#ports.get(id)?.size ?? 0) === others)
-    );
   }
 
   async #observe(): Promise<readonly UsedLink[]> {
