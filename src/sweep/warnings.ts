@@ -34,8 +34,8 @@ export class Warnings {
   observe({ results }: FinishedRun, purpose: SweepRun['purpose']): void {
     const { warnings = [], verdict, scenarios, advice = [] } = results;
     for (const { findings, text } of advice.filter(({ isDocumented }) => !isDocumented)) {
-      // A signature belongs to one checker, and the stated guarantee may allow its anomaly.
-      const id = findings.find((each) => !each.includes('/'));
+      // The stated guarantee may allow the anomaly of one checker, unless that is a loss.
+      const id = findings.find((each) => !each.includes('/') || each.endsWith('/lost-element'));
       if (id !== undefined) this.unsafeSettings.add(`a setting permits ${id}: ${text}`);
     }
     for (const warning of warnings) {

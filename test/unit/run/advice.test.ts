@@ -55,3 +55,12 @@ it('notes the unsafe settings of a run that passed', () => {
   warnings.observe({ results: { verdict: 'valid', advice: [ACKS, ALWAYS, isolation] } }, 'control');
   expect([...warnings.unsafeSettings]).toEqual(['a setting permits lost-write: Use acks.']);
 });
+
+it("notes a setting that loses a queue's messages", () => {
+  const warnings = new Warnings(null, new Set());
+  const advice = [{ ...ACKS, findings: ['delivery/lost-element'] }];
+  warnings.observe({ results: { verdict: 'valid', advice } }, 'control');
+  expect([...warnings.unsafeSettings]).toEqual([
+    'a setting permits delivery/lost-element: Use acks.',
+  ]);
+});
