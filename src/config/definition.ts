@@ -20,13 +20,13 @@ import type { ClientRun } from '../system/client-run.ts';
 import type {
   Alert,
   Finding,
+  Guarantee,
   Invariant,
   Moment,
   NamedTarget,
   PlantedBug,
   SystemOption,
 } from '../system/system.ts';
-import type { GuaranteeDefinition } from './guarantee.ts';
 import type { StubDefinition } from './stubs/definition.ts';
 
 /** The default export of a config file. */
@@ -43,6 +43,17 @@ export type WorkloadName = keyof WorkloadClients | (string & {});
 // biome-ignore lint/suspicious/noExplicitAny: `defineSystem` has typed it, for workloads of its own.
 export type SystemDefinition<W extends WorkloadName = any> = ClusterDefinition &
   (ServedDefinition<W> | UnservedDefinition);
+
+/** The guarantee that a config states. Runs and sweeps check it, unless a flag overrides it. */
+export interface GuaranteeDefinition
+  extends Omit<Guarantee, 'consistency' | 'maxStaleness' | 'availability'> {
+  /** The consistency models that must all hold, such as `snapshot-isolation`. */
+  readonly consistency?: string | readonly string[];
+  /** How long after a value was overwritten a read may still return it, such as `500ms`. */
+  readonly maxStaleness?: string;
+  /** The fraction of operations that must succeed, from 0 to 1. `total` means 1. */
+  readonly availability?: number | 'total';
+}
 
 /** How a system's nodes are started and monitored. */
 export interface ClusterDefinition extends GuaranteeDefinition, LifecycleDefinition {

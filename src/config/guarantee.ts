@@ -10,17 +10,7 @@ import type { JsonObject } from '../base/json.ts';
 import { hintFor } from '../base/suggest.ts';
 import type { Guarantee, System } from '../system/system.ts';
 import type { LocatedValue } from '../yaml/located-value.ts';
-
-/** The guarantee that a config states. Runs and sweeps check it, unless a flag overrides it. */
-export interface GuaranteeDefinition
-  extends Omit<Guarantee, 'consistency' | 'maxStaleness' | 'availability'> {
-  /** The consistency models that must all hold, such as `snapshot-isolation`. */
-  readonly consistency?: string | readonly string[];
-  /** How long after a value was overwritten a read may still return it, such as `500ms`. */
-  readonly maxStaleness?: string;
-  /** The fraction of operations that must succeed, from 0 to 1. `total` means 1. */
-  readonly availability?: number | 'total';
-}
+import type { GuaranteeDefinition } from './definition.ts';
 
 /** A part of `OwnSystem`, whose definition depends on this module. */
 interface DefinedSystem {

@@ -108,6 +108,7 @@ export type {
   DisksDefinition,
   FaultCall,
   GroupDefinition,
+  GuaranteeDefinition,
   HookLinks,
   HttpDefinition,
   LifecycleDefinition,
@@ -134,7 +135,6 @@ export type {
   VersionDefinition,
   WorkloadName,
 } from '../config/definition.ts';
-export type { GuaranteeDefinition } from '../config/guarantee.ts';
 export { type MaelstromSettings, maelstrom } from '../config/maelstrom/maelstrom.ts';
 export { httpClient } from '../config/mapping/http-client.ts';
 export { httpClientSchema } from '../config/mapping/http-schema.ts';

@@ -1,7 +1,8 @@
 // The contents of the tarball, and its command in an empty project and in a checkout.
 
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
+import ts from 'typescript';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { entryPoints } from '../support/entry-points.ts';
 import { root } from '../support/imports.ts';
@@ -73,6 +74,22 @@ describe('the tarball', () => {
     for (const [path, after] of Object.entries((await sharedTarball()).afterPacking)) {
       expect(after === readFileSync(join(root, path), 'utf8'), path).toBe(true);
     }
+  });
+
+  it('has declarations that import no bundled package, which users lack', () => {
+    const files = new Set(
+      Object.values(entryPoints).map((source) => join('types', source.replace(/\.ts$/, '.d.ts'))),
+    );
+    const imports = [];
+    for (const file of files) {
+      for (const { fileName } of ts.preProcessFile(installed(file, project)).importedFiles) {
+        if (fileName.startsWith('.'))
+          files.add(join(dirname(file), fileName.replace(/\.[jt]s$/, '.d.ts')));
+        else if (!fileName.startsWith('node:')) imports.push(`${file}: ${fileName}`);
+      }
+    }
+    expect(files.size).toBeGreaterThan(Object.keys(entryPoints).length);
+    expect(imports).toEqual([]);
   });
 
   it('has all that package.json names', () => {
