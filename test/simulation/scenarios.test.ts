@@ -56,6 +56,13 @@ test('with `idle`, a fault follows a write that ran alone, and the load then res
   expect(verdict).toBe('valid');
 });
 
+test('`idle` does not hold a custom workload that has the name of a bundled one', async () => {
+  const workloads = new Map([['register', { ...bundled.workloads.get('register') }]]);
+  const historyOf = async (first) =>
+    (await run([first, { inject: 'power', on: 'all' }], {}, { ...bundled, workloads })).history;
+  expect(await historyOf({ ...writes, idle: true })).toEqual(await historyOf(writes));
+});
+
 test.each([1, 2, 3, 4, 5, 6])(
   'with `idle`, no write hides the last one (seed %i)',
   async (seed) => {

@@ -1,6 +1,6 @@
 // Waits for the reactions of a cluster during a scenario.
 
-import { isBuiltIn } from '../../../workloads/index.ts';
+import { findWorkload } from '../../../workloads/index.ts';
 import { OVER, sleep, within } from '../../base/clock.ts';
 import { messageOf } from '../../base/errors.ts';
 import { hook } from '../../base/hook.ts';
@@ -93,7 +93,9 @@ export class Waits {
     // A dequeue also changes the state, but stores no value.
     const stores = (op: Pick<Op, 'f' | 'value'>): boolean =>
       changesState(op, operations) && operations[op.f]?.takes !== null;
-    if (!isBuiltIn(workload) || Object.values(operations).some(({ lock }) => lock)) return true;
+    // A custom workload may have the name of a bundled one.
+    const isCustom = findWorkload(workload.name) !== workload;
+    if (isCustom || Object.values(operations).some(({ lock }) => lock)) return true;
     if (topology.mayServeOnlyOthers || !Object.keys(operations).some((f) => stores({ f })))
       return true;
     const end = new AbortController();

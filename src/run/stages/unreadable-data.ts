@@ -11,7 +11,7 @@ import type { PreparedRun } from './prepare.ts';
 const ERRORS_MIN = 10;
 const CLIENT_FAILURES: readonly unknown[] = ['client-crashed', 'client-ended'];
 /** Excludes `SlowDownRead`, with which an object store reports a lost read quorum, and numbers in paths. */
-const OVERLOAD = /timed? ?out|deadline|too many requests|slow ?down\b|(?<!\/)\b(429|504)\b/i;
+const OVERLOAD = /timed? ?out|deadline|too many requests|slow ?down(?!read)|(?<!\/)\b(429|504)\b/i;
 
 /** `start` is the position of the first final read. They were repeated for `limitMs`. */
 export function reportUnreadableData(

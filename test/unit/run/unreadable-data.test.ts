@@ -11,6 +11,7 @@ it.each([
   ['a:ok', 'a:timeout a:not-leader:10', undefined],
   ['a:ok', 'a:http-429:10', undefined],
   ['a:ok', 'a:SlowDown:10', undefined],
+  ['a:ok', 'a:SlowDownException:10', undefined],
   ['a:ok', 'a:SlowDownRead:10', 'a'],
   ['a:ok', 'a:sets/429:10', 'a'],
   ['a:ok', 'a:client-crashed:10', undefined],
