@@ -4,7 +4,7 @@
 //   npm pack && npx tsx bench/servers/gates.ts TARBALL DIRECTORY DEPLOYMENT[:ADVICE]…
 //
 // DEPLOYMENT is a folder in test/docker/servers/deployments. ADVICE selects one of its unsafe settings,
-// and adds `--bail`, so that the time is that of the first confirmed finding.
+// and adds `--bail`, so that the time is that of the first finding.
 
 import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';

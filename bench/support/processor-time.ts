@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 
 /** The unit of `/proc/PID/stat` on every Linux of today (`getconf CLK_TCK`). */
-const TICKS_PER_SECOND = 100;
+export const TICKS_PER_SECOND = 100;
 
 /** CPU seconds that all threads of a process have used; null once it has ended. */
 export function cpuSeconds(pid: number | undefined): number | null {

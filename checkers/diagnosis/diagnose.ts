@@ -16,6 +16,7 @@ import {
   idOfHypotheses,
   titleOf,
 } from './hypotheses.ts';
+import { summaryOf } from './summary.ts';
 
 /**
  * The budget counts work, so that a history has the same ids on every machine. This is a few seconds
@@ -147,7 +148,7 @@ function diagnosisOf(
   return {
     id,
     title: titleOf(own),
-    summary: `${isOnly ? 'The history is valid' : 'One anomaly disappears'} if ${assumption}`,
+    summary: summaryOf(assumption, isOnly),
     ...(key !== undefined && { key }),
     ops,
     count: group.length,

@@ -61,6 +61,7 @@ export const scenarios: readonly Scenario[] = [
   {
     name: 'leader-paused',
     clause: 'the leader is paused beyond its lease',
+    withoutRoles: 'one node is paused for longer than a failover',
     steps: [{ inject: 'pause', on: 'leader' }, ...failover],
     isRehearsal: true,
   },
@@ -105,6 +106,7 @@ export const scenarios: readonly Scenario[] = [
   {
     name: 'leader-wakes-alone',
     clause: 'a paused leader resumes, and cannot reach its successor',
+    withoutRoles: 'a paused node resumes, and cannot reach the others',
     steps: [
       { inject: 'pause', on: 'leader' },
       isolateLeader,
@@ -156,6 +158,7 @@ export const scenarios: readonly Scenario[] = [
   {
     name: 'two-failovers',
     clause: 'an isolated leader returns just as its successor is isolated',
+    withoutRoles: 'an isolated node returns just as a second one is isolated',
     steps: [
       { inject: 'isolate', on: 'leader-side' },
       { await: 'failover' },
@@ -168,6 +171,7 @@ export const scenarios: readonly Scenario[] = [
   {
     name: 'back-to-first-leader',
     clause: 'an isolated leader is replaced and returns',
+    withoutRoles: 'an isolated node misses writes and returns',
     steps: [isolateLeader, ...failover, ...recovery, { promote: 'leader' }],
     votersMin: 3,
     suitsPair: true,
@@ -176,6 +180,7 @@ export const scenarios: readonly Scenario[] = [
     // It restarts with an uncommitted tail, and returns before a snapshot could replace its state.
     name: 'isolated-leader-restarts',
     clause: 'an isolated leader is replaced, and restarts before it returns',
+    withoutRoles: 'an isolated node misses writes, and restarts before it returns',
     steps: [
       isolateLeader,
       { await: 'failover' },
@@ -190,6 +195,7 @@ export const scenarios: readonly Scenario[] = [
   {
     name: 'stale-node-returns',
     clause: 'a stale follower returns just as the leader dies',
+    withoutRoles: 'a stale node returns just as another one dies',
     steps: [
       ...lag,
       { await: 'time' },
@@ -237,6 +243,8 @@ export const scenarios: readonly Scenario[] = [
     name: 'late-node-returns',
     clause:
       'all nodes restart after a failover, and a late one returns just as the new leader is isolated',
+    withoutRoles:
+      'all nodes restart after one missed writes, and a late one returns just as another is isolated',
     steps: [
       { inject: 'kill', on: 'leader' },
       ...failover,
@@ -257,6 +265,7 @@ export const scenarios: readonly Scenario[] = [
   {
     name: 'restart-after-failover',
     clause: 'the followers of a new leader restart, and meet the previous leader',
+    withoutRoles: 'an isolated node returns just as the others restart, and one of them is late',
     steps: [
       isolateLeader,
       ...failover,
@@ -335,12 +344,14 @@ export const scenarios: readonly Scenario[] = [
   {
     name: 'node-joins-in-failover',
     clause: 'a node is added during a failover',
+    withoutRoles: 'a node is added while another one is isolated',
     steps: [{ inject: 'add-node', on: 'all' }, isolateLeader, ...possibleFailover],
     leaders: ANY,
   },
   {
     name: 'node-leaves-in-failover',
     clause: 'a follower is removed during a failover',
+    withoutRoles: 'a node is removed while another one is isolated',
     steps: [{ inject: 'remove-node', on: 'follower' }, isolateLeader, ...possibleFailover],
     votersMin: 3,
     leaders: ANY,

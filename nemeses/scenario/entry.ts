@@ -9,6 +9,8 @@ export interface Scenario {
   readonly name: string;
   /** A clause that follows "if" or "when". */
   readonly clause: string;
+  /** The clause for a cluster without a known leader, if renaming the roles would garble it. */
+  readonly withoutRoles?: string;
   readonly steps: readonly ScenarioStep[];
   /** Default: 2. */
   readonly votersMin?: number;

@@ -27,6 +27,8 @@ export interface StepFaultRecord {
   readonly mayPreventFailover?: true;
   /** It changes its cluster for good, or needs a cluster that is set up for it. */
   readonly needsOwnCluster?: true;
+  /** It removes a node's data, and with it the evidence of any earlier scenario on that cluster. */
+  readonly discardsCopy?: true;
 }
 
 /** Longer than any lease or election timeout. */
@@ -59,7 +61,12 @@ export const stepFaultRecords: Readonly<Record<StepFault, StepFaultRecord>> = {
   power: { ...aimed(power, { unsynced: 'lost' }), stops: true },
   'clock-ahead': { ...aimed(clock, { type: 'jump', offsetMs: CLOCK_JUMP_MS }), ...besideService },
   'clock-back': { ...aimed(clock, { type: 'jump', offsetMs: -CLOCK_JUMP_MS }), ...besideService },
-  wipe: { ...aimed(disk, { type: 'wipe' }), stops: true, needsOwnCluster: true },
+  wipe: {
+    ...aimed(disk, { type: 'wipe' }),
+    stops: true,
+    needsOwnCluster: true,
+    discardsCopy: true,
+  },
   'add-node': {
     nemesis: membership,
     fields: () => ({ params: { change: 'add' } }),
@@ -69,6 +76,7 @@ export const stepFaultRecords: Readonly<Record<StepFault, StepFaultRecord>> = {
   'remove-node': {
     ...aimed(membership, { change: 'remove' }),
     ...besideService,
+    discardsCopy: true,
     mayPreventFailover: true,
   },
 };

@@ -76,7 +76,8 @@ function scenarioText(name: string, hasRoles: boolean): string {
   if (scenario.gateway !== undefined) return `the gateway ${scenario.gateway} restarts`;
   const clause = hasRoles
     ? scenario.clause
-    : scenario.clause.replace(/the leader/g, 'one node').replace(/leader|follower/g, 'node');
+    : (scenario.withoutRoles ??
+      scenario.clause.replace(/the leader/g, 'one node').replace(/leader|follower/g, 'node'));
   const group = groupText(scenario);
   return group === undefined ? clause : `${clause} in ${group}`;
 }

@@ -33,6 +33,8 @@ export interface Clock {
   now(): number;
   /** Runs `callback` once, after `delayMs` milliseconds of this clock. */
   setTimer(delayMs: number, callback: () => void): ClockTimer;
+  /** Only in real time. See `nextPoll`. */
+  readonly setSharedTimer?: Clock['setTimer'];
 }
 
 /**
@@ -45,7 +47,11 @@ export const OVER = 'over';
  * Resolves after `delayMs` milliseconds of `clock`, or as soon as `signal` aborts (it never
  * rejects).
  */
-export function sleep(clock: Clock, delayMs: number, signal?: AbortSignal): Promise<void> {
+export function sleep(
+  clock: Pick<Clock, 'setTimer'>,
+  delayMs: number,
+  signal?: AbortSignal,
+): Promise<void> {
   return new Promise((resolve) => {
     if (signal === undefined) {
       clock.setTimer(delayMs, resolve);
@@ -63,6 +69,34 @@ export function sleep(clock: Clock, delayMs: number, signal?: AbortSignal): Prom
     const timer = clock.setTimer(delayMs, finish);
     signal.addEventListener('abort', finish, { once: true });
   });
+}
+
+/**
+ * The pause of a frequent poll, which lasts at most `intervalMs`. In real time, all polls of the
+ * process share one timer, because waking up costs more than most polls do.
+ */
+export function nextPoll(clock: Clock, intervalMs: number, signal: AbortSignal): Promise<void> {
+  return sleep(
+    clock.setSharedTimer ? { setTimer: clock.setSharedTimer } : clock,
+    intervalMs,
+    signal,
+  );
+}
+
+/** By interval, the callbacks that wait for its pending timer. */
+const sharedTimers = new Map<number, Set<() => void>>();
+
+function setSharedTimer(intervalMs: number, callback: () => void): ClockTimer {
+  const callbacks = sharedTimers.get(intervalMs) ?? new Set();
+  if (!sharedTimers.has(intervalMs)) {
+    sharedTimers.set(intervalMs, callbacks);
+    setTimeout(() => {
+      sharedTimers.delete(intervalMs);
+      for (const each of callbacks) each();
+    }, intervalMs);
+  }
+  callbacks.add(callback);
+  return { cancel: () => void callbacks.delete(callback) };
 }
 
 /** One `AbortError` for all work that finished in time, because capturing a stack is slow. */
@@ -102,8 +136,10 @@ export function createRealClock(): Clock {
   const start = monotonicNs();
   return {
     now: () => Number(monotonicNs() - start),
+    setSharedTimer,
     setTimer(delayMs, callback) {
-      const handle = setTimeout(callback, Math.max(0, delayMs));
+      // Node.js rounds a delay down, and a caller whose timer fires early must set it again.
+      const handle = setTimeout(callback, Math.ceil(Math.max(0, delayMs)));
       return { cancel: () => clearTimeout(handle) };
     },
   };

@@ -8,6 +8,7 @@ import { chooseParts } from '../spec/choose-parts.ts';
 import { wantsEvents } from '../sweep/choose-kinds.ts';
 import { isSweep } from '../sweep/find-sweep.ts';
 import { runSweep } from '../sweep/sweep.ts';
+import type { Policy } from '../verdict/gate.ts';
 import { endOfError, endOfSweep } from './run-end.ts';
 import type { PlannedCell, RunEnd, Sweep } from './types.ts';
 
@@ -17,6 +18,7 @@ export interface SweepContext extends SoftwareOptions {
   /** If it already holds a sweep, that sweep is resumed, unless the software has changed. */
   readonly directory: string;
   readonly signal: AbortSignal;
+  readonly policy?: Policy | undefined;
   /** Parallel clusters. Default: as in `ordeal sweep`. */
   readonly jobs?: number | undefined;
 }
@@ -41,7 +43,7 @@ export function sweepJobs(
 /** An interrupted sweep also has a result, so that its violations reach the gate. */
 export async function sweepCell(
   { timeMs, points, levels, request }: Sweep,
-  { registry, runtime, directory, signal, jobs, ignoredFiles, acceptChanges }: SweepContext,
+  { registry, runtime, directory, signal, jobs, policy, ignoredFiles, acceptChanges }: SweepContext,
 ): Promise<RunEnd> {
   const resume = isSweep(directory) ? directory : undefined;
   const settings = { timeLimitMs: timeMs, points, levels, resume, jobs, acceptChanges };
@@ -49,7 +51,7 @@ export async function sweepCell(
     signal.throwIfAborted();
     const chosen = chooseParts(request, registry);
     const sweep = { chosen, runtime, settings, signal, directory, ignoredFiles, isCell: true };
-    const { results } = await runSweep(sweep);
+    const { results } = await runSweep({ ...sweep, policy });
     return endOfSweep(results);
   } catch (error) {
     if (signal.aborted) throw new InterruptedError({ message: 'interrupted', cause: error });

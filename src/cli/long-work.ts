@@ -18,6 +18,8 @@ export interface Standing {
   readonly isUnpredictable?: boolean;
   /** What has come of it so far. */
   readonly detail?: string;
+  /** Replaces the line's text in deciding whether a log gets it early. */
+  readonly topic?: string;
   /** What a terminal shows below. */
   readonly below?: readonly Line[];
 }
@@ -45,7 +47,7 @@ export function showWork(
       const at = standing();
       if (live !== null)
         live.draw([lineOf(word, at, [...barOf(at.share), ' '], elapsedMs()), ...(at.below ?? [])]);
-      else if (isNews(`${at.done}: ${at.detail ?? ''}`))
+      else if (isNews(at.topic ?? `${at.done}: ${at.detail ?? ''}`))
         progress(lineOf(word, at, [], elapsedMs()));
       timer = later();
     });

@@ -18,6 +18,7 @@ export function withDriverParts(system: System, own: OwnSystem): System {
   const { definition } = own;
   const { maintenance, invariants, afterOutage, advice, singleKeyWorkloads, unchecked } =
     clientOf(own);
+  const { facts } = clientOf(own);
   const needsStep = afterOutage && !system.afterOutage && !('attach' in definition.node);
   // The roles of a driver cover all of its deployments, also those with a leader.
   const isLeaderless =
@@ -44,6 +45,9 @@ export function withDriverParts(system: System, own: OwnSystem): System {
         implementation: { ...system.implementation, waitsOnWallClock: true },
       }),
     ...(singleKeyWorkloads && { singleKeyWorkloads }),
+    ...(facts && {
+      snapshotRemedy: facts.snapshotRemedy ?? `no setting of ${facts.title} is known to force one`,
+    }),
     ...(unchecked && { unchecked }),
     ...(maintenance && { maintenance: byName(commands(), system.maintenance) }),
     ...(invariants && { invariants: byName(invariants, system.invariants) }),

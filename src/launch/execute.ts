@@ -3,6 +3,7 @@
 import { InterruptedError, messageOf } from '../base/errors.ts';
 import { packageVersion } from '../base/package-root.ts';
 import type { NodeId } from '../node/types.ts';
+import type { RunDependencies } from '../run/dependencies.ts';
 import type { Snapshot } from '../run/first-start.ts';
 import { serveMetrics } from '../run/metrics/endpoint.ts';
 import type { MetricLine } from '../run/metrics/metric-log.ts';
@@ -29,6 +30,7 @@ export interface Execution {
   readonly onMessage?: RecordMessage | undefined;
   /** The cluster starts from these volumes, so the run has no first start. */
   readonly snapshot?: Snapshot | undefined;
+  readonly reserve?: RunDependencies['reserve'];
 }
 
 /** For a spec that is already complete, such as a campaign's cell or a stored run. */
@@ -43,7 +45,7 @@ export function executionOf(
 
 /** Rejects like `runTest`. */
 export async function executeRun(
-  { chosen, planned, runtime, directory, signal, onMessage, snapshot }: Execution,
+  { chosen, planned, runtime, directory, signal, onMessage, snapshot, reserve = [] }: Execution,
   observer: RunObserver = {},
 ): Promise<RunOutcome> {
   const { request, registry, system, workload } = chosen;
@@ -71,6 +73,7 @@ export async function executeRun(
       system,
       workload,
       nemeses,
+      reserve,
       version: packageVersion(),
     });
   } catch (error) {

@@ -141,13 +141,16 @@ function rateSpans({ spec, results }: ReportedRun): Line {
 }
 
 /** Each checker's verdict. Internal invariants are listed only if they did not hold. */
-export function checkersLine(verdicts: readonly (readonly [string, Verdict])[]): Line {
+export function checkersLine(
+  verdicts: readonly (readonly [string, Verdict])[],
+  isAccepted = false,
+): Line {
   return verdicts
     .filter(([name, verdict]) => name !== INSIDE || verdict !== 'valid')
     .flatMap(([name, verdict], position) => [
       position === 0 ? 'checkers: ' : ', ',
       `${name} `,
-      span(verdict, verdict),
+      isAccepted && verdict === 'invalid' ? span('dim', 'accepted') : span(verdict, verdict),
     ]);
 }
 

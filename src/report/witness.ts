@@ -72,7 +72,7 @@ export function anchorsOf(results: RunResults, history: History): readonly Ancho
   );
 }
 
-function anchorsOfFinding(finding: Finding, history: History): readonly Anchor[] {
+export function anchorsOfFinding(finding: Finding, history: History): readonly Anchor[] {
   const exit = exitDetails(finding);
   const time = (insideDetails(finding) ?? exit)?.time;
   if (time !== undefined) {

@@ -6,6 +6,7 @@ import type { Random } from '../base/random.ts';
 import type { Secrets } from '../base/secrets/secrets.ts';
 import type { FaultIntensity } from '../faults/plan/intensity.ts';
 import type { Need, Nemesis } from '../faults/vocabulary/nemesis.ts';
+import type { FaultPlan } from '../runtime/faults.ts';
 import type { SaveData } from '../runtime/observation/data-files.ts';
 import type { RecordMessage } from '../runtime/observation/message-trace.ts';
 import type { Runtime } from '../runtime/types.ts';
@@ -49,6 +50,8 @@ export interface RunDependencies {
   readonly watchClients?: boolean;
   /** Abilities to prepare for faults that are not in the plan. */
   readonly needs?: readonly Need[];
+  /** The cluster is also set up for these scenarios, which the observer may add to the plan. */
+  readonly reserve?: FaultPlan;
   /** Told of every message, in order. */
   readonly onMessage?: RecordMessage;
   /** Called with the cluster's facts, once it has started. */

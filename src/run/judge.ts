@@ -232,7 +232,7 @@ function provenPart(
 }
 
 /** Unless a checker is known to accept a partial history, it may rely on the final reads. */
-function needsCompleteRun(checker: Checker, { final }: JudgedRun['work']): boolean {
+export function needsCompleteRun(checker: Checker, { final }: JudgedRun['work']): boolean {
   return checker.needsCompleteRun ?? (final !== null && checker.online === undefined);
 }
 

@@ -199,8 +199,8 @@ export interface RunObserver {
    * for missing effects. Their checks are then undecided, with the cause `cut-short`.
    */
   isHurried?(): boolean;
-  /** Called before each scenario with its position in the plan. If false, the run omits the rest. */
-  beginsScenario?(index: number): boolean;
+  /** Called when a real cluster has passed its last scenario and recovered. The result extends its plan. */
+  nextScenario?(soFar: ScenariosSoFar): Promise<PlannedFault | undefined>;
   /** If the running services are not ready after this time, the run throws a `StuckStartError`. */
   abandonStartAfterMs?(): number | undefined;
   /** Whether it also does so if a service exits during a start without faults. */
@@ -213,6 +213,12 @@ export interface RunObserver {
   /** A note for a waiting user. Use `warn` for anything that must also be stored with the results. */
   warning?(text: string): void;
 }
+
+/** What a run knows between two scenarios. */
+export type ScenariosSoFar = Pick<
+  RunResults,
+  'scenarios' | 'topology' | 'cluster' | 'warnings' | 'durationsMs'
+>;
 
 export type DoubtCause =
   | 'all-refused'

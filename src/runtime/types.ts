@@ -4,6 +4,7 @@
 
 import type { Clock } from '../base/clock.ts';
 import type { JsonObject } from '../base/json.ts';
+import type { Usage } from '../base/process-usage.ts';
 import type { Secrets } from '../base/secrets/secrets.ts';
 import type { NodeId } from '../node/types.ts';
 import type { InspectedNode } from '../system/invariant.ts';
@@ -150,6 +151,11 @@ export interface ClusterSpec {
   readonly startWithinMs?: number | undefined;
   /** The nodes with `afterStart`. Their health checks may fail until it has run, after `start`. */
   readonly hookedNodes?: readonly NodeId[] | undefined;
+  /**
+   * The plan waits for each clock fault to begin, as a scenario does. The runtime may then start
+   * its tools for a node's clock on demand.
+   */
+  readonly mayDelayClockFaults?: boolean;
   /** The initial contents of the volumes, from a cluster of the same servers and runtime. */
   readonly snapshot?: VolumeSnapshot | undefined;
   /** Replaced in the nodes' logs. */
@@ -273,6 +279,8 @@ export interface Runtime {
    * Rejects with a `CapabilityError` if that fails.
    */
   tryMount?(): Promise<void>;
+  /** Present if nodes run in an engine, and not as descendants of this process. */
+  usage?(): Promise<EngineUsage>;
   /** Present if nodes run images. Both functions resolve to an image's id. */
   readonly images?: {
     /** Finds, pulls or builds the image that `start` will use. */
@@ -285,4 +293,10 @@ export interface Runtime {
    * when `signal` aborts.
    */
   start(spec: ClusterSpec, signal: AbortSignal): Promise<Cluster>;
+}
+
+/** What all containers of this process use, and what the engine's machine has. */
+export interface EngineUsage extends Usage {
+  readonly cores: number;
+  readonly totalBytes: number;
 }

@@ -24,17 +24,19 @@ const GUESSES: Readonly<
 const SPEED_UP_MAX = 3;
 
 export class Costs {
-  readonly #jobs: number;
-  readonly #parallel: number;
+  jobs: number;
   readonly #isSimulated: boolean;
   readonly #operations = new Median();
   readonly #starts = new Median();
   readonly #faults = new Map(faultGroups.map((group) => [group, new Median()]));
 
   constructor(jobs: number, isSimulated: boolean) {
-    this.#parallel = Math.min(jobs, SPEED_UP_MAX);
-    this.#jobs = jobs;
+    this.jobs = jobs;
     this.#isSimulated = isSimulated;
+  }
+
+  get #parallel(): number {
+    return Math.min(this.jobs, SPEED_UP_MAX);
   }
 
   /** Measures one run, which starts now. */
@@ -89,7 +91,7 @@ export class Costs {
    * include the cost of sharing the machine only once every job could have added one.
    */
   get #eventSpeedUp(): number {
-    return (this.#faults.get('events')?.size ?? 0) > this.#jobs ? this.#jobs : this.#parallel;
+    return (this.#faults.get('events')?.size ?? 0) > this.jobs ? this.jobs : this.#parallel;
   }
 }
 

@@ -79,11 +79,14 @@ function wasDropped(
 }
 
 /** "12 of 40 faults tried, about 2 min left". */
-export function levelSize({ result, faults, tried, estimatedMs }: LevelResult): string {
+export function levelSize(
+  { result, faults, tried, estimatedMs }: LevelResult,
+  noun = 'fault',
+): string {
   const hasEstimate = result !== 'valid' && estimatedMs > 0;
   const time = roundedTime(estimatedMs);
-  if (faults === null) return `faults not counted${hasEstimate ? `, about ${time}` : ''}`;
-  const total = count(faults, 'fault');
+  if (faults === null) return `${noun}s not counted${hasEstimate ? `, about ${time}` : ''}`;
+  const total = count(faults, noun);
   if (tried >= faults) return total;
   if (tried === 0) return hasEstimate ? `${total}, about ${time}` : total;
   return `${formatNumber(tried)} of ${total} tried${hasEstimate ? `, about ${time} left` : ''}`;
@@ -94,4 +97,13 @@ function roundedTime(milliseconds: number): string {
   if (seconds < 90) return `${seconds} s`;
   const minutes = Math.round(seconds / 60);
   return minutes < 120 ? `${minutes} min` : `${formatNumber(Math.round(minutes / 60))} h`;
+}
+
+/** A level that `--level` left out is not a gap, and needs no remedy. */
+export function isUnrequestedLevel(
+  { code, subject }: CoverageLimit,
+  results: SweepResults,
+): boolean {
+  if (code !== 'level-not-covered' || results.selection.levels === undefined) return false;
+  return results.levels?.some(({ level, isRequired }) => level === subject && !isRequired) ?? false;
 }

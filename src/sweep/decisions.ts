@@ -2,6 +2,7 @@
 
 import type { Decision, FaultHistory, RetryCause } from '../verdict/assess/types.ts';
 import type { Finding } from '../verdict/outcome.ts';
+import type { Acceptance } from './acceptance.ts';
 import type { CheckerVerdicts } from './checker-verdicts.ts';
 import type { Gaps } from './gaps.ts';
 import type { Ledger } from './ledger.ts';
@@ -11,6 +12,7 @@ import type { Violations } from './violations.ts';
 
 /** The parts of a sweep's state that decisions read and change. */
 interface DecidedState {
+  readonly acceptance: Acceptance;
   readonly ledger: Ledger;
   readonly violations: Violations;
   readonly checkers: CheckerVerdicts;
@@ -32,12 +34,14 @@ export class Decisions {
   }
 
   readonly earlier: FaultHistory = (fault) => {
-    const { ledger, violations } = this.#state;
+    const { ledger, violations, acceptance } = this.#state;
     const findings = this.likelyCauses.get(fault) ?? [];
     return {
       status: ledger.statusOf(fault),
       isSuspect: ledger.suspects.has(fault),
-      isLikelyCause: findings.some((each) => !violations.explains(each)),
+      isLikelyCause: findings.some(
+        (each) => !violations.explains(each) && !acceptance.waives([each]),
+      ),
       retries: (cause) => this.#retries.get(fault)?.filter((each) => each === cause).length ?? 0,
     };
   };

@@ -16,20 +16,28 @@ import { sweepGap } from '../verdict/assess/gaps.ts';
 import { STEP_POLICY } from '../verdict/assess/policy.ts';
 import { keepGaps } from '../verdict/assess/replacement.ts';
 import { discoverCluster, resumeCluster } from './events/discover-cluster.ts';
+import type { FirstCluster } from './events/first-runs.ts';
 import type { SweepState } from './state.ts';
 import type { FinishedRun } from './sweep-runs.ts';
 
 /** Only a generous bound: a discovery ends by itself, or with the sweep's time limit. */
 const DISCOVERY_MS = 3_600_000;
 
-/** This run is also the control: if it fails, no later failure can be blamed on a fault. */
-export async function discover(state: SweepState): Promise<void> {
-  const { sweep, levels, runs } = state;
-  if (sweep.events !== undefined) {
-    if (state.cluster !== undefined) return resumeCluster(state, sweep.events);
+/** Returns the first cluster of a sweep of events, if it waits for its next scenario. */
+export async function discover(state: SweepState): Promise<FirstCluster | undefined> {
+  const { sweep, levels } = state;
+  if (sweep.events === undefined) await discoverSteps(state);
+  else if (state.cluster !== undefined) resumeCluster(state, sweep.events);
+  else {
     levels.unsearched = sweep.kinds.length === 0 ? [] : ['startup', ...sweep.kinds];
     return discoverCluster(state, sweep.events);
   }
+  return undefined;
+}
+
+/** This run is also the control: if it fails, no later failure can be blamed on a fault. */
+async function discoverSteps(state: SweepState): Promise<void> {
+  const { sweep, levels, runs } = state;
   const defers =
     sweep.isApplication &&
     sweep.kinds.includes('calls') &&

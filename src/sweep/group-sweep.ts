@@ -16,6 +16,7 @@ import { STEP_POLICY } from '../verdict/assess/policy.ts';
 import type { Decision, ExploringRun } from '../verdict/assess/types.ts';
 import { assess } from '../verdict/assess.ts';
 import type { Confirmer } from './confirmer.ts';
+import type { GroupTurn } from './group-order.ts';
 import type { Lane } from './lanes.ts';
 import type { Trial } from './ledger.ts';
 import type { SweepState } from './state.ts';
@@ -38,9 +39,11 @@ const FRUITLESS_MAX = 12;
  */
 const OVERLAP_MS = 3_000;
 
-export class GroupSweep {
+export class GroupSweep implements GroupTurn {
   /** Whether one of its runs may still inject faults. */
   isDriving = false;
+  /** Called when a run has reported its points, which may be work for another group. */
+  onPoints: (() => void) | undefined;
   readonly #state: SweepState;
   readonly #confirmer: Confirmer;
   readonly #group: FaultGroup;
@@ -66,19 +69,41 @@ export class GroupSweep {
     return this.#mayRun && this.#pending.length > 0 && this.#allowedMs > 0;
   }
 
+  get isSlow(): boolean {
+    return this.#group === 'waits';
+  }
+
+  get priority(): NonNullable<GroupTurn['priority']> {
+    const { levels, ledger } = this.#state;
+    const pending = this.#pending;
+    if (pending.some((trial) => ledger.goesFirst(trial))) return 'core';
+    const isNeeded = ({ key, level }: Trial): boolean =>
+      levels.required.includes(level) || ledger.suspects.has(key);
+    return pending.some(isNeeded) ? 'required' : 'optional';
+  }
+
+  get hasCoreLeft(): boolean {
+    const { ledger } = this.#state;
+    const isBeingChecked = (trial: Trial): boolean =>
+      ledger.claimed.has(trial.key) && ledger.goesFirst(trial) && this.#owns(trial);
+    return this.#mayRun && (this.priority === 'core' || ledger.trials.some(isBeingChecked));
+  }
+
+  #owns({ group, seen }: Trial): boolean {
+    return group === this.#group && (this.#lane?.(seen) ?? true);
+  }
+
   get #pending(): readonly Trial[] {
     const { ledger } = this.#state;
     const keys = new Set(ledger.pending(this.#group));
-    return ledger.trials.filter(({ key, seen }) => keys.has(key) && (this.#lane?.(seen) ?? true));
+    return ledger.trials.filter((trial) => keys.has(trial.key) && this.#owns(trial));
   }
 
   /** The last test of all actions is slow, and optional faults must not push it beyond the limit. */
   get #allowedMs(): number {
-    const { sweep, levels, ledger, spareMs } = this.#state;
-    const isOptional = ({ key, level }: Trial): boolean =>
-      !levels.required.includes(level) && !ledger.suspects.has(key);
+    const { sweep, spareMs } = this.#state;
     const endsEarly =
-      sweep.hasFootprints && sweep.runtime.name !== 'sim' && this.#pending.every(isOptional);
+      sweep.hasFootprints && sweep.runtime.name !== 'sim' && this.priority === 'optional';
     return endsEarly ? spareMs : Number.POSITIVE_INFINITY;
   }
 
@@ -156,11 +181,15 @@ export class GroupSweep {
     );
     const kinds = [group === 'files' || group === 'first-files' ? 'files' : 'calls'] as const;
     const isRestored = state.mayRestore(state.ledger.pending(group));
-    return state.exploringSpec(
+    const spec = state.exploringSpec(
       { group, kinds, isRestored, faultsMax: this.#faultsMax },
       Math.min(runMs * this.#stretch, this.#allowedMs),
       this.#withheld,
     );
+    if (this.priority !== 'core' || spec.exploration === undefined) return spec;
+    // Otherwise the run would also try the second faults that it finds.
+    const scope = { ...state.ledger.scope, levels: ['core'] as const };
+    return { ...spec, exploration: { ...spec.exploration, scope } };
   }
 
   #observer(positions: Map<string, number>, onEnd: (explored: Explored) => void): RunObserver {
@@ -179,6 +208,7 @@ export class GroupSweep {
         state.ledger.add(explored);
         state.provisional.update(explored);
         this.#confirmer.anticipate(explored.suspicions);
+        this.onPoints?.();
         if (!explored.hasEnded) return;
         remaining = explored.suspicions;
         onEnd(explored);

@@ -2,26 +2,50 @@
 
 import { availableParallelism, freemem } from 'node:os';
 
-/**
- * Runs mostly wait, so memory limits their number before the processors do. The size of a copy is
- * unknown before it starts, so each is assumed to need 2 GiB. Scenarios wait for elections and
- * restarts, and take little of Ordeal's own processor time, so more of them run at once.
- */
-const JOBS = { maximum: 4, withScenarios: 8, bytesEach: 2 ** 31 };
-/** Two cores carry eight clusters of three nodes. With eight of seven nodes, correct ones did not recover. */
-const NODES_PER_CORE = 12;
+/** More clusters than this hardly shorten a sweep. Scenarios mostly wait, so they get more. */
+const JOBS_MAX = { steps: 4, scenarios: 8 };
+/** For a stack that has not been measured. Two cores did not carry eight clusters of seven nodes. */
+const ASSUMED = { memoryBytes: 2 ** 31, coresPerNode: 1 / 12 };
+/** A cluster is measured when it is new. Its heaps and data grow, and storage faults add a process. */
+const MEMORY_GROWTH = 2;
+/** It is measured while it warms up under the full load, but it later waits for most of the time. */
+const LATER_CPU_SHARE = 0.5;
 
-interface Host {
+export interface Host {
   readonly cores: number;
+  /** Without the sweep's clusters. */
   readonly freeBytes: number;
 }
 
+/** What one cluster uses, with its clients. */
+export interface ClusterSize {
+  readonly memoryBytes: number;
+  readonly cores: number;
+}
+
+export function localHost(): Host {
+  const limitBytes = process.constrainedMemory() || Number.POSITIVE_INFINITY;
+  return { cores: availableParallelism(), freeBytes: Math.min(freemem(), limitBytes) };
+}
+
+/** For stacks and clusters that have not been measured. */
 export function affordableJobs(
   hasScenarios: boolean,
   nodes: number,
-  { cores, freeBytes }: Host = { cores: availableParallelism(), freeBytes: freemem() },
+  host: Host = localHost(),
 ): number {
-  const carried = Math.floor((NODES_PER_CORE * cores) / nodes);
-  const maximum = hasScenarios ? Math.min(JOBS.withScenarios, carried) : JOBS.maximum;
-  return Math.max(1, Math.min(maximum, Math.floor(freeBytes / JOBS.bytesEach)));
+  const { memoryBytes, coresPerNode } = ASSUMED;
+  return hasScenarios
+    ? fitting({ memoryBytes, cores: nodes * coresPerNode }, host, JOBS_MAX.scenarios)
+    : fitting({ memoryBytes, cores: 0 }, host, JOBS_MAX.steps);
+}
+
+export function measuredJobs({ memoryBytes, cores }: ClusterSize, host: Host): number {
+  const later = { memoryBytes: memoryBytes * MEMORY_GROWTH, cores: cores * LATER_CPU_SHARE };
+  return fitting(later, host, JOBS_MAX.scenarios);
+}
+
+function fitting({ memoryBytes, cores }: ClusterSize, host: Host, maximum: number): number {
+  const jobs = Math.min(maximum, host.freeBytes / memoryBytes, host.cores / cores);
+  return Math.max(1, Math.floor(jobs));
 }

@@ -1,5 +1,6 @@
 // Every point that a sweep has seen, and the status of each fault at it.
 
+import { accidentalEffects } from '../faults/vocabulary/call-faults.ts';
 import type { PointEffect, PointFault } from '../faults/vocabulary/point.ts';
 import { classOf, groupOf, levelOf, levelOfPoint } from '../run/points/levels.ts';
 import { combined, isSelected, keyOf, keysOf } from '../run/points/selection.ts';
@@ -44,6 +45,8 @@ export class Ledger {
   readonly #points = new Map<string, SeenPoint>();
   readonly #statuses = new Map<string, TrialStatus>();
   #settings: Settings = { levels: ['core'], isApplication: false, hasSlowJobs: false };
+  /** The faults that were known when the optional levels began. */
+  #beforeOptional: ReadonlySet<string> | undefined;
   #labels: PointLabels | null = null;
   #trials: readonly Trial[] | null = null;
 
@@ -81,6 +84,24 @@ export class Ledger {
   configure(changes: Partial<Settings>): void {
     this.#settings = { ...this.#settings, ...changes };
     this.#trials = null;
+  }
+
+  /**
+   * Any run may find that a pool or a buffer allows a further fault at a point of `core`. From now on,
+   * such a fault counts as sporadic, so that an optional run cannot reopen `core` as the budget ends.
+   */
+  beginOptional(): void {
+    this.#beforeOptional = new Set(this.#faults.map(({ key }) => key));
+  }
+
+  #isSporadic({ key, effect }: Fault): boolean {
+    return accidentalEffects.includes(effect) && this.#beforeOptional?.has(key) === false;
+  }
+
+  /** Whether this fault belongs to an application's `core`, whose runs try no other level. */
+  goesFirst({ level }: Trial): boolean {
+    const { isApplication, hasEvents } = this.#settings;
+    return level === 'core' && isApplication && !hasEvents;
   }
 
   get suspects(): ReadonlySet<string> {
@@ -202,12 +223,14 @@ export class Ledger {
     const settings = this.#settings;
     const representatives = new Set(this.#representatives.values());
     this.#trials = this.#faults.flatMap(({ key, seen, effect }) => {
-      const level =
+      const usual =
         isScenarioLevel(this.#selection) && effect !== 'race'
           ? 'scenarios'
           : (levelOf(seen, effect, settings, representatives.has(key)) ??
             (this.#injected.has(key) || this.#isNamed(seen, effect) ? 'core' : null));
-      if (level === null) return [];
+      if (usual === null) return [];
+      const isSporadic = this.#isSporadic({ key, seen, effect }) && !this.#isNamed(seen, effect);
+      const level = isSporadic ? 'second-faults' : usual;
       const isEligible = !this.#hasFailedCause(seen) && this.#isSelected(seen, effect);
       const isWanted = isEligible && (settings.levels.includes(level) || this.#suspects.has(key));
       const status = this.statusOf(key) ?? (isWanted ? 'pending' : 'skipped');
@@ -274,20 +297,28 @@ export class Ledger {
       this.#hasFailedCause(seen) ? key : [],
     );
     const next = new Set(group === null ? [] : this.pending(group));
-    const later = this.#waiting(group).flatMap(({ key }) => (next.has(key) ? [] : key));
+    const waiting = this.#waiting(group);
+    const isOfCore = waiting.some((trial) => next.has(trial.key) && this.goesFirst(trial));
+    // A run of `core` tries an equivalent fault only in place of one that it has not reached.
+    const mayStandIn = ({ key, level }: Trial): boolean =>
+      isOfCore && level === 'equivalent' && !this.#injected.has(key);
+    const later = waiting.flatMap((each) =>
+      next.has(each.key) || mayStandIn(each) ? [] : each.key,
+    );
     return [...this.#statuses.keys(), ...unwanted, ...this.claimed, ...later];
   }
 
-  /** The faults of a group's next run. Those that `valid` needs go before the optional ones. */
+  /** The faults of a group's next run. The order is `core`, the others that `valid` needs, the rest. */
   pending(group: FaultGroup): readonly string[] {
-    const required = requiredLevels(this.#selection);
+    const required = requiredLevels(this.#selection, this.#settings);
     const needed = preferred(
       this.#waiting(group),
       ({ key, level }) => required.includes(level) || this.#suspects.has(key),
     );
-    return preferred(needed, ({ key }) =>
+    const prompt = preferred(needed, ({ key }) =>
       this.chainOf(key).every((fault) => !this.#postponed.has(keyOf(fault))),
-    ).map(({ key }) => key);
+    );
+    return preferred(prompt, (trial) => this.goesFirst(trial)).map(({ key }) => key);
   }
 
   #waiting(wanted: FaultGroup | null): readonly Trial[] {

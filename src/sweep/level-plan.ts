@@ -24,6 +24,8 @@ export class LevelPlan {
   readonly #ledger: Ledger;
   readonly #isBegun: (trial: Trial) => boolean;
   readonly #named: readonly SweepLevel[] | undefined;
+  /** `--points calls` asks for all of their faults, so no estimate leaves out a level. */
+  readonly triesAll: boolean;
   readonly #estimateMs: (trials: readonly Trial[]) => number;
 
   constructor(
@@ -35,8 +37,9 @@ export class LevelPlan {
     this.#isBegun = isBegun;
     this.#ledger = ledger;
     this.#named = selection.levels;
+    this.triesAll = !selection.levels && selection.points?.includes('calls') === true;
     this.#estimateMs = estimateMs;
-    this.required = requiredLevels(selection);
+    this.required = requiredLevels(selection, ledger.settings);
     this.dropOptional();
   }
 
@@ -57,7 +60,9 @@ export class LevelPlan {
       // The rarest events come first, so any part of them is worth the time that is left.
       const whole = [...levels, level].filter((each) => each !== 'more-events');
       const fits =
-        level === 'more-events' || this.#estimateMs(this.#left(whole)) < OPTIMISM * leftMs;
+        level === 'more-events' ||
+        this.triesAll ||
+        this.#estimateMs(this.#left(whole)) < OPTIMISM * leftMs;
       if (fits && this.#left([level]).length > 0) levels = [...levels, level];
     }
     this.#ledger.configure({ levels });

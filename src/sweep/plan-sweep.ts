@@ -13,16 +13,17 @@ import type { Chosen } from '../spec/choose-parts.ts';
 import { makeSpec, type PlannedRun, settingNotes } from '../spec/make-spec.ts';
 import { requireVariables } from '../system/variables.ts';
 import { chooseKinds, type SweptKinds, withStepLevels } from './choose-kinds.ts';
+import { type ClusterMeter, createMeter } from './cluster-meter.ts';
 import { affordableJobs } from './jobs.ts';
 import type { SweepRequest } from './request.ts';
-import { requiredLevels } from './required-levels.ts';
+import { resumedLevels } from './required-levels.ts';
 import { openSweep, requireSameSettings } from './resume.ts';
 import { readSweep } from './stored-sweep.ts';
 import type { SweepObserver, SweepResults } from './types.ts';
 
 export interface PlannedSweep
   extends SweptKinds,
-    Pick<SweepRequest, 'chosen' | 'runtime' | 'signal' | 'untested' | 'skipped'> {
+    Pick<SweepRequest, 'chosen' | 'runtime' | 'signal' | 'untested' | 'skipped' | 'policy'> {
   readonly execute: typeof executeRun;
   /** Absent if this system cannot start from a snapshot. */
   readonly prepare?: typeof prepareSnapshot | undefined;
@@ -33,7 +34,11 @@ export interface PlannedSweep
   readonly directory: string;
   readonly selection: PointSelection;
   readonly timeLimitMs: number;
+  /** Whether that is only the upper limit of a budget that follows from measurements. */
+  readonly derivesBudget: boolean;
   readonly jobs: number;
+  /** If set, its measurement of the first cluster replaces `jobs`. */
+  readonly meter?: ClusterMeter | undefined;
   readonly bail: boolean;
   readonly fingerprint: string;
   readonly software: Software | undefined;
@@ -43,7 +48,7 @@ export interface PlannedSweep
 
 /** Ten minutes: a default that fits into a CI job. `--resume` continues an unfinished sweep. */
 export const TIME_LIMIT_MS = 600_000;
-/** That level ends with its last scenario. On two cores, a cluster that starts in a minute needs about half of this. */
+/** The most that this level gets without `--budget`. It fits into the timeout of the CI recipes. */
 const SCENARIOS_LIMIT_MS = 1_800_000;
 
 export async function planSweep(
@@ -59,12 +64,8 @@ export async function planSweep(
       : { directory: settings.resume, results: readSweep(settings.resume) };
   const stored = earlier?.results ?? null;
   const { points, only, shard } = stored?.selection ?? settings;
-  // A resumed sweep can add levels, but not drop one that it requires.
-  const kept = stored === null ? [] : requiredLevels(stored.selection);
-  const levels = settings.levels
-    ? [...new Set([...kept, ...settings.levels])]
-    : stored?.selection.levels;
   const isApplication = system.recovery?.isApplication === true;
+  const levels = stored ? resumedLevels(stored, settings.levels, isApplication) : settings.levels;
   const capabilities = await runtime.capabilities(nodeKindOf(system, chosen));
   const seed = stored?.seed ?? chosen.request.seed ?? randomSeed();
   const planned = baseRun(chosen, runtime, seed);
@@ -81,6 +82,9 @@ export async function planSweep(
   for (const text of opened.notes) observer.warning?.(text);
   if ('successor' in opened)
     return planSweep({ ...request, settings: { ...settings, resume: opened.successor } }, observer);
+  for (const text of events?.notes ?? []) observer.warning?.(text);
+  const derivesBudget = settings.timeLimitMs === undefined && String(levels) === 'scenarios';
+  const derivesJobs = events !== undefined && settings.jobs === undefined && runtime.name !== 'sim';
   return {
     chosen: { ...chosen, request: { ...chosen.request, metrics: chosen.request.metrics ?? false } },
     ...{ runtime, signal, planned, kinds, events, unavailable, isApplication },
@@ -99,12 +103,14 @@ export async function planSweep(
       levels: withStepLevels(levels, { kinds, events }),
     },
     notes: [...planned.notes, ...notes, ...opened.notes],
-    timeLimitMs:
-      settings.timeLimitMs ?? (String(levels) === 'scenarios' ? SCENARIOS_LIMIT_MS : TIME_LIMIT_MS),
+    timeLimitMs: settings.timeLimitMs ?? (derivesBudget ? SCENARIOS_LIMIT_MS : TIME_LIMIT_MS),
+    derivesBudget,
+    meter: derivesJobs ? createMeter(runtime) : undefined,
     jobs:
       runtime.name === 'sim'
         ? 1
         : (settings.jobs ?? affordableJobs(Boolean(events), planned.spec.nodes)),
+    policy: request.policy,
     bail: settings.bail === true,
   };
 }

@@ -57,6 +57,7 @@ async function runOne(state: SweepState, regression: Regression): Promise<void> 
   state.report(`regression test ${name}`);
   const { answer, trials, outcome } = await runRegression(regression, {
     ...{ registry: chosen.registry, runtime, jobs: state.jobs, signal: state.signal },
+    meter: state.sweep.meter,
     budgetMs: state.leftMs,
     createDirectory: () => createNewFolder(directory, 'run-regression'),
     onTrial: (trial) => observe(state, name, trial),

@@ -3,6 +3,7 @@
 
 import { RESTART } from '../../checkers/restart.ts';
 import { scenarioNamed } from '../../nemeses/scenario/catalog.ts';
+import { stepFaultRecords } from '../../nemeses/scenario/step-faults.ts';
 import { hasTarget } from '../../nemeses/scenario/targets.ts';
 import { FAULT_NOUNS } from '../../nemeses/scenario/words.ts';
 import { type PointEffect, type PointFault, triggerOf } from '../faults/vocabulary/point.ts';
@@ -12,6 +13,7 @@ import { keyOf } from '../run/points/selection.ts';
 import type { RunResults } from '../run/types.ts';
 import { idOf } from '../verdict/outcome.ts';
 import type { Trial } from './ledger.ts';
+import { isScenarioLevel } from './required-levels.ts';
 import type { SweepState } from './state.ts';
 import { checkOf } from './violations.ts';
 
@@ -40,6 +42,26 @@ export function needsRestartAfter(kind: StepFault, { point, effect }: PointFault
   if (point.phase === 'event') return triggerOf(effect)?.inject === kind;
   return (scenarioNamed(point.scenario)?.steps ?? []).some(
     (step) => 'inject' in step && step.inject === kind && ['others', 'all'].includes(step.on),
+  );
+}
+
+/** Whether the trigger of this finding may let the sweep skip faults. `kinds` are its scenario's. */
+export function maySaveFaults(
+  { ledger, sweep: { selection } }: SweepState,
+  id: string,
+  results: RunResults,
+  kinds: readonly StepFault[],
+): boolean {
+  if (selection.only?.length || !preventsRestart(id, results)) return false;
+  // The faults of the other levels are not all known yet.
+  if (!isScenarioLevel(selection)) return true;
+  return ledger.trials.some(
+    ({ key, seen: { point }, effect, status }) =>
+      status === 'pending' &&
+      !ledger.claimed.has(key) &&
+      kinds.some(
+        (kind) => stepFaultRecords[kind].stops && needsRestartAfter(kind, { point, effect }),
+      ),
   );
 }
 

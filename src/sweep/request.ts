@@ -3,6 +3,7 @@
 import type { Snapshot } from '../launch/snapshot.ts';
 import type { Runtime } from '../runtime/types.ts';
 import type { Chosen } from '../spec/choose-parts.ts';
+import type { Policy } from '../verdict/gate.ts';
 import type { SkippedWrite, SweepSettings, UntestedWrite } from './types.ts';
 
 export interface SweepRequest {
@@ -10,6 +11,8 @@ export interface SweepRequest {
   readonly runtime: Runtime;
   readonly settings: SweepSettings;
   readonly signal: AbortSignal;
+  /** The known entries that the gate will apply. A cluster's accepted findings are not confirmed. */
+  readonly policy?: Policy | undefined;
   /** The absolute paths of files that may change before a resume. */
   readonly ignoredFiles?: readonly string[] | undefined;
   /** An existing directory to use instead of a new one. */

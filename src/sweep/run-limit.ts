@@ -74,6 +74,19 @@ export class RunLimit {
     };
   }
 
+  /** For a cluster that takes one scenario after another. Those that it has passed need the final check. */
+  watchScenarios(observer: RunObserver): RunObserver {
+    const { nextScenario } = observer;
+    if (nextScenario === undefined) return observer;
+    return {
+      ...observer,
+      nextScenario: (soFar) => {
+        this.#hasProgress = true;
+        return nextScenario(soFar);
+      },
+    };
+  }
+
   #abortAfter(delayMs: number): void {
     this.#after(delayMs, () => this.#abort.abort());
   }

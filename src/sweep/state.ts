@@ -13,6 +13,7 @@ import type { RunSpec } from '../run/types.ts';
 import { unreachedWarning } from '../run/warnings.ts';
 import { obstaclesOfControl } from '../verdict/assess/discovery.ts';
 import { lacksFailover, withRecurrence } from '../verdict/assess/failover.ts';
+import { Acceptance } from './acceptance.ts';
 import { CheckerVerdicts } from './checker-verdicts.ts';
 import { Costs } from './costs.ts';
 import { Decisions } from './decisions.ts';
@@ -41,6 +42,7 @@ import type {
 import { unsweptParts } from './unswept.ts';
 import { Violations } from './violations.ts';
 import { Warnings } from './warnings.ts';
+import { ScenarioRuns } from './write-gaps/scenario-runs.ts';
 
 /** The time limit applies only between simulated runs, so they are kept short. */
 const SIMULATED_FAULTS_MAX = 100;
@@ -58,6 +60,7 @@ export class SweepState {
   readonly levels: LevelPlan;
   readonly checkers: CheckerVerdicts;
   readonly runs: SweepRuns;
+  readonly acceptance: Acceptance;
   readonly violations: Violations;
   readonly decisions: Decisions = new Decisions(this);
   readonly gaps: Gaps;
@@ -68,6 +71,9 @@ export class SweepState {
   readonly races: RaceLevel | undefined;
   readonly clock: Clock;
   readonly jobs: number;
+  readonly costs: Costs;
+  /** The level `scenarios` may lower it once its first cluster has been measured. */
+  budgetMs: number;
   /** Aborted by the user, by `bail` and by an error. */
   readonly signal: AbortSignal;
   /** Undefined until the search for points is complete. */
@@ -83,6 +89,7 @@ export class SweepState {
   failure: { readonly error: unknown } | null = null;
   readonly sweep: PlannedSweep;
   readonly #footprints: FootprintFindings | undefined;
+  readonly #scenarios: ScenarioRuns;
   readonly #observer: SweepObserver;
   readonly #end = new AbortController();
   readonly #startedMs = hostMonotonicMs();
@@ -123,6 +130,8 @@ export class SweepState {
     const races = sweep.events?.races;
     this.races = races && new RaceLevel(races, sweep, this.ledger, this.warnings);
     const costs = new Costs(jobs, sweep.runtime.name === 'sim');
+    this.costs = costs;
+    this.budgetMs = sweep.timeLimitMs;
     this.levels = new LevelPlan(
       this.ledger,
       selection,
@@ -137,8 +146,10 @@ export class SweepState {
       faults === null && level !== 'core' ? level : [],
     );
     this.checkers = new CheckerVerdicts(this.ledger, stored);
+    this.acceptance = new Acceptance(sweep);
     this.violations = new Violations(stored, this.ledger, () => this.#elapsedMs);
     this.#footprints = sweep.hasFootprints ? new FootprintFindings(this.ledger, sweep) : undefined;
+    this.#scenarios = new ScenarioRuns(sweep);
     this.runs = new SweepRuns(
       {
         ...sweep,
@@ -156,9 +167,12 @@ export class SweepState {
           this.warnings.note({ code: 'start-abandoned', text, subject }),
         onFinished: (run, purpose) => {
           this.checkers.observe(run, purpose);
-          this.violations.observe(run);
+          for (const each of this.violations.observe(run))
+            if (sweep.events) observer.seen?.(each, this.acceptance.accepts([each]));
+          if (this.acceptance.endsSweep(run)) this.#end.abort();
           this.warnings.observe(run, purpose);
           this.races?.observe(run);
+          this.#scenarios.observe(run);
           if (this.#footprints) this.#footprints.observe(run);
           else this.#noteCrashes(run);
           if (run.results.explored !== undefined) this.#learn(run.results.explored);
@@ -188,7 +202,7 @@ export class SweepState {
   }
 
   get #leftMs(): number {
-    return this.#startedMs + this.sweep.timeLimitMs - hostMonotonicMs();
+    return this.#startedMs + this.budgetMs - hostMonotonicMs();
   }
 
   /** How long a new run may inject faults, if it must also start and end within the time limit. */
@@ -205,7 +219,7 @@ export class SweepState {
   }
 
   get hasEnded(): boolean {
-    return this.isLate || this.signal.aborted;
+    return this.isLate || this.signal.aborted || this.obstacles.length > 0;
   }
 
   /** A crash is not a violation if a restart policy makes up for it, but the user should know. */
@@ -214,9 +228,10 @@ export class SweepState {
       const fault = faults.findLast(({ injectedAt }) => injectedAt <= time);
       if (fault === undefined || this.#crashed.has(node)) continue;
       this.#crashed.add(node);
-      this.notes.add(
-        `${node} crashes and is restarted, for example if ${fault.evidence.summary} (${name})`,
-      );
+      const text = `${node} crashes and is restarted, for example if ${fault.evidence.summary} (${name})`;
+      this.notes.add(text);
+      // The summary of a cluster's sweep omits the notes.
+      if (this.sweep.events) this.warnings.add({ code: 'node-restarted', text });
     }
   }
 
@@ -270,7 +285,9 @@ export class SweepState {
         ...(isRestored && { isRestored }),
         ...(tlsServers && { tlsServers }),
         ...(undecryptable && { undecryptable }),
-        ...(this.levels.required.includes('second-faults') && { awaitsDelays: true }),
+        ...((this.levels.triesAll || this.levels.required.includes('second-faults')) && {
+          awaitsDelays: true,
+        }),
         scope: ledger.scope,
         faultsMax: runtime.name === 'sim' ? Math.min(faultsMax, SIMULATED_FAULTS_MAX) : faultsMax,
         settled: [...ledger.withheld(group), ...withheld],
@@ -323,13 +340,17 @@ export class SweepState {
     if (this.missedFailoverIn !== undefined) return withRecurrence(run, this.missedFailoverIn);
     this.missedFailoverIn = run.name;
     const text = `a promised failover did not happen in ${run.name}; it counts only if that recurs on a fresh cluster`;
-    this.notes.add(text);
+    this.warnings.note({ code: 'failover-repeated', text });
     this.#observer.warning?.(text);
     return run;
   }
 
   announceMap(): void {
     if (this.cluster?.map) this.#observer.cluster?.(this.cluster.map);
+  }
+
+  announcePlan(text: string): void {
+    this.#observer.plan?.(text);
   }
 
   announceLevels(): void {
@@ -404,7 +425,8 @@ export class SweepState {
   announce(violations: readonly SweepViolation[]): void {
     this.save();
     for (const each of violations) this.#observer.violation?.(each, this.sweep.directory);
-    if (this.sweep.bail && violations.length > 0) this.#end.abort();
+    if (!this.sweep.bail || violations.length === 0) return;
+    if (!this.acceptance.accepts([...violations, ...this.violations.others])) this.#end.abort();
   }
 
   /** Ends all runs. The first error is kept. */
@@ -445,6 +467,7 @@ export class SweepState {
       ),
     ];
     const reasons = reasonsOf(gaps);
+    const decided = this.provisional.results;
     const unmatched = (ending === 'complete' ? ledger.unmatchedInShard : []).map(
       (flag) => `this shard saw no point that matches ${flag}; check its spelling`,
     );
@@ -457,6 +480,7 @@ export class SweepState {
       ...(this.regressions.size > 0 && { regressions: [...this.regressions.values()] }),
       ...(nemesis && { nemesis }),
       ...(this.cluster?.map && { cluster: this.cluster.map }),
+      ...this.#scenarios.results({ violations, runs: runs.finished, points: decided.points }),
       ...(footprints && { footprints }),
       ...(this.races && { rareFunctions: this.races.coverage }),
       warnings: this.warnings.all,
@@ -467,7 +491,7 @@ export class SweepState {
       ...(Object.keys(this.checkers.all).length > 0 && checkedGuarantee(planned.spec)),
       runs: [...runs.finished],
       durationMs: this.#elapsedMs,
-      ...this.provisional.results,
+      ...decided,
       resume: {
         fingerprint,
         software: this.sweep.software,
@@ -522,8 +546,9 @@ export class SweepState {
       if (!this.hasPoints || this.levels.lacksRequiredPoints || lacksEvents)
         return [`${text} before it had found all points${progress}`];
       const { length } = this.provisional.keys;
+      const noun = String(this.sweep.selection.levels) === 'scenarios' ? 'scenario' : 'fault';
       return [
-        pending === length ? text : `${text} with ${count(pending - length, 'fault')} left to try`,
+        pending === length ? text : `${text} with ${count(pending - length, noun)} left to try`,
         ...(length === 0
           ? []
           : [`the final recovery was not checked after ${count(length, 'passed fault')}`]),

@@ -13,7 +13,7 @@ import {
 } from '../base/errors.ts';
 import { createNewFolder } from '../base/new-folder.ts';
 import type { Point, PointFault } from '../faults/vocabulary/point.ts';
-import type { executeRun } from '../launch/execute.ts';
+import type { Execution, executeRun } from '../launch/execute.ts';
 import type { prepareSnapshot, Snapshot } from '../launch/snapshot.ts';
 import { invalidOutcomeOf } from '../run/interruption.ts';
 import type { CallSite } from '../run/origin.ts';
@@ -25,7 +25,9 @@ import type { Chosen } from '../spec/choose-parts.ts';
 import type { PlannedRun } from '../spec/make-spec.ts';
 import { wasOverloaded } from '../verdict/assess/causes.ts';
 import type { NamedRun } from '../verdict/assess/types.ts';
+import { type ClusterMeter, type MeasuredRun, measureRun } from './cluster-meter.ts';
 import type { Costs } from './costs.ts';
+import { type ClusterSize, measuredJobs } from './jobs.ts';
 import { type Ending, RunLimit } from './run-limit.ts';
 import { StartQueue } from './start-queue.ts';
 import type { SweepResults, SweepRun } from './types.ts';
@@ -54,6 +56,8 @@ export interface SweepRunsParts extends Ending {
   readonly runtime: Runtime;
   readonly directory: string;
   readonly jobs: number;
+  /** If set, the first cluster runs alone until it has been measured. */
+  readonly meter?: ClusterMeter | undefined;
   /** How long a start usually takes. */
   readonly startMs: () => number;
   readonly onWarning: (text: string) => void;
@@ -78,14 +82,16 @@ export interface RunOptions {
   readonly discard?: AbortSignal | undefined;
   /** Its start is neither watched nor faulted, so another one may overlap it. */
   readonly hasPlainStart?: boolean;
-  /** Called once, when the start has succeeded or the run has ended. */
-  readonly onStarted?: () => void;
+  readonly reserve?: Execution['reserve'];
   /** Provides `FinishedRun.faults`. */
   readonly faultsIn?: (results: RunResults) => readonly PointFault[];
 }
 
 export class SweepRuns {
   readonly finished: SweepRun[];
+  /** That of the first cluster, if it has been measured. */
+  size: ClusterSize | undefined;
+  isMeasuring: boolean;
   readonly #parts: SweepRunsParts;
   readonly #limit: LimitFunction;
   readonly #running = new Set<Promise<unknown>>();
@@ -97,13 +103,19 @@ export class SweepRuns {
 
   constructor(parts: SweepRunsParts, stored: SweepResults | null) {
     this.#parts = parts;
-    this.#limit = pLimit(parts.jobs);
+    this.isMeasuring = parts.meter !== undefined;
+    this.#limit = pLimit(this.isMeasuring ? 1 : parts.jobs);
     this.finished = [...(stored?.runs ?? [])];
   }
 
   /** How many runs may be in progress. An overloaded host lowers it. */
   get jobs(): number {
     return this.#limit.concurrency;
+  }
+
+  /** Negative if runs wait for a job. */
+  get freeJobs(): number {
+    return this.jobs - this.#limit.activeCount - this.#limit.pendingCount;
   }
 
   /** How many clusters may start at once. */
@@ -147,11 +159,11 @@ export class SweepRuns {
     options: RunOptions = {},
   ): Promise<FinishedRun | null> {
     const started = new AbortController();
-    const phase = (name: RunPhase): void => {
+    const phase = (name: RunPhase, detail: string): void => {
+      options.observer?.phase?.(name, detail);
       if (name === 'main') this.#hasStarted = true;
       if (name !== 'start') started.abort();
     };
-    if (options.onStarted) started.signal.addEventListener('abort', options.onStarted);
     const running = this.#limit(async () => {
       const { hasPlainStart = false, discard } = options;
       const startMs = this.#parts.startMs();
@@ -208,6 +220,17 @@ export class SweepRuns {
     return runtime.name !== 'sim' && (this.#hasStarted || startMs() > 0);
   }
 
+  /** Measures the first cluster, and then sets the jobs. */
+  #measure(observer: RunObserver): MeasuredRun {
+    const { meter, costs, jobs } = this.#parts;
+    return measureRun(this.isMeasuring ? meter : undefined, observer, (found) => {
+      this.isMeasuring = false;
+      this.size = found?.size;
+      costs.jobs = found ? measuredJobs(found.size, found.host) : jobs;
+      this.#limit.concurrency = costs.jobs;
+    });
+  }
+
   #halveJobs(): void {
     this.#limit.concurrency = Math.ceil(this.#limit.concurrency / 2);
   }
@@ -232,6 +255,7 @@ export class SweepRuns {
       isTentative,
       discard,
       faultsIn,
+      reserve,
       isRestored = changes.exploration?.isRestored === true,
     }: RunOptions,
     isReplacement: boolean,
@@ -245,11 +269,14 @@ export class SweepRuns {
     const snapshot = isRestored ? this.#snapshot : undefined;
     const limit = new RunLimit(this.#parts, purpose === 'confirm');
     const signal = discard ? AbortSignal.any([limit.signal, discard]) : limit.signal;
-    const watching = group ? limit.watch(observer) : observer;
+    const measuring = this.#measure(observer);
+    const watching = group
+      ? limit.watch(measuring.observer)
+      : limit.watchScenarios(measuring.observer);
     const startedMs = hostMonotonicMs();
     try {
       const { results } = await execute(
-        { chosen, planned: { ...planned, spec }, runtime, directory, signal, snapshot },
+        { chosen, planned: { ...planned, spec }, runtime, directory, signal, snapshot, reserve },
         {
           ...costs.measure(group, watching),
           warning: onWarning,
@@ -259,6 +286,7 @@ export class SweepRuns {
           }),
         },
       ).catch(invalidOutcomeOf);
+      await measuring.end();
       if (discard?.aborted) return null;
       const name = basename(directory);
       const { verdict, faults } = results;

@@ -100,6 +100,7 @@ const violation = object(
   },
   {
     ...occurrences,
+    appearedIn: fault,
     diagnosis: object({ title: text, summary: text }),
     damage,
     recurrence: object({ failed: positive, clusters: positive }),
@@ -177,6 +178,11 @@ const cluster = object(
     isLearned: flag,
     sightings: record(list(list(sighting))),
   },
+);
+
+const writeGap = object(
+  { ms: time, fromMs: time, untriedMs: time },
+  { isOpen: { const: true }, shards: { enum: ['key', 'any'] } },
 );
 
 const survey = object(
@@ -257,6 +263,8 @@ export const sweepSchema: JsonObject = {
         }),
       ),
       cluster: map,
+      scenarios: list(object({ name: text, run, id: text, isReached: flag }, { writeGap })),
+      writeOperations: list(text),
       guarantee: object(
         { text },
         {

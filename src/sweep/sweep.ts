@@ -9,7 +9,9 @@ import { sweepGap } from '../verdict/assess/gaps.ts';
 import { Confirmer } from './confirmer.ts';
 import { discover, discoverRest } from './discovery.ts';
 import { EventSweep } from './events/event-sweep.ts';
+import type { FirstCluster } from './events/first-runs.ts';
 import { learnFromScenarios } from './events/learning.ts';
+import { mustWait } from './group-order.ts';
 import { GroupSweep } from './group-sweep.ts';
 import { lanesOf } from './lanes.ts';
 import { planSweep } from './plan-sweep.ts';
@@ -43,8 +45,8 @@ export async function runSweep(
 /** Leaves an error in `state.failure`. */
 export async function performRuns(state: SweepState): Promise<void> {
   try {
-    await discover(state);
-    if (state.hasPoints) await tryFaults(state);
+    const firstCluster = await discover(state);
+    if (state.hasPoints) await tryFaults(state, firstCluster);
   } catch (error) {
     state.fail(error);
   }
@@ -53,14 +55,14 @@ export async function performRuns(state: SweepState): Promise<void> {
 }
 
 /** Starts each group's next run as soon as it may. One group can find work for another. */
-async function tryFaults(state: SweepState): Promise<void> {
+async function tryFaults(state: SweepState, firstCluster: FirstCluster | undefined): Promise<void> {
   const confirmer = new Confirmer(state);
   const [first, ...others] = state.sweep.hasFootprints
     ? lanesOf(state.ledger.points, state.jobs, availableParallelism(), state.hasSlowActions)
     : [];
   const groups = faultGroups.map((group) =>
     group === 'events'
-      ? new EventSweep(state)
+      ? new EventSweep(state, firstCluster)
       : new GroupSweep(state, confirmer, group, group === 'calls' ? first : undefined),
   );
   groups.push(...others.map((lane) => new GroupSweep(state, confirmer, 'calls', lane)));
@@ -69,11 +71,15 @@ async function tryFaults(state: SweepState): Promise<void> {
     const task = work.catch((error) => state.fail(error)).finally(() => tasks.delete(task));
     tasks.add(task);
   };
-  // With one cluster, long faults go last, because a simple fault names a bug's step more directly.
-  const isDeferred = (group: GroupSweep | EventSweep): boolean =>
-    state.jobs === 1 &&
-    group === groups[faultGroups.indexOf('waits')] &&
-    groups.some((other) => other !== group && (other.isDriving || other.hasWork));
+  const steps = groups.filter((group) => group instanceof GroupSweep);
+  const mayStart = (group: GroupSweep | EventSweep): boolean =>
+    !group.isDriving && group.hasWork && !mustWait(group, groups, state.jobs);
+  let wake = (): void => undefined;
+  // A fault of `core` that one run finds for an idle group does not wait for the end of that run.
+  for (const group of state.jobs > 1 ? steps : [])
+    group.onPoints = (): void => {
+      if (steps.some((each) => each.priority === 'core' && mayStart(each))) wake();
+    };
   let isExtended = false;
   if (state.cluster) state.races?.begin(state.cluster.hasLeader);
   skipRepeatedFaults(state);
@@ -86,13 +92,20 @@ async function tryFaults(state: SweepState): Promise<void> {
     const isSettled = state.ledger.counts.pending === 0 || tasks.size === 0;
     const isFirstPause =
       !isExtended && isSettled && groups.every(({ hasWork, isDriving }) => !hasWork && !isDriving);
-    if (isFirstPause) isExtended = true;
+    if (isFirstPause) {
+      isExtended = true;
+      if (state.ledger.counts.pending === 0) state.ledger.beginOptional();
+    }
     if (isExtended) state.extendLevels();
     skipRepeatedFaults(state);
-    for (const group of groups)
-      if (group.hasWork && !group.isDriving && !isDeferred(group)) group.start().forEach(start);
+    const urgent = steps.filter(({ priority }) => priority === 'core');
+    for (const group of new Set([...urgent, ...groups]))
+      if (mayStart(group)) group.start().forEach(start);
     if (isFirstPause && state.levels.wantsSearch) start(discoverRest(state));
     if (tasks.size === 0) return;
-    await Promise.race(tasks);
+    const woken = new Promise<void>((resolve) => {
+      wake = resolve;
+    });
+    await Promise.race([...tasks, woken]);
   }
 }

@@ -32,7 +32,7 @@ export interface SweepSettings {
   readonly levels?: readonly SweepLevel[] | undefined;
   /** Limits the whole sweep. Runs in progress get 35 s more for their checks. Default: 10 minutes, or 30 for the level `scenarios` alone. */
   readonly timeLimitMs?: number | undefined;
-  /** Stops after the first confirmed violation. */
+  /** Stops at the first violation. Except at the level `scenarios`, it is confirmed first. */
   readonly bail?: boolean | undefined;
   /** Only the points with one of these ids, or with one of these texts in their description. */
   readonly only?: readonly string[] | undefined;
@@ -117,6 +117,8 @@ export interface SweepViolation extends Occurrences {
   readonly faults: readonly PointFault[];
   /** Whether these faults alone reproduced it on a fresh cluster. */
   readonly isConfirmed: boolean;
+  /** Only for an unconfirmed violation of a cluster: the one of `faults` in which it appeared. */
+  readonly appearedIn?: PointFault;
   /** Only for scenarios and events. */
   readonly recurrence?: Recurrence;
   /** Whether the sweep had the time to try the simpler triggers. Only for scenarios and events. */
@@ -170,6 +172,33 @@ export interface SweepRun {
   readonly faults: number;
 }
 
+/** The longest time for which clients tried to write, and no write was acknowledged. */
+export interface WriteGap {
+  readonly ms: number;
+  /** Its beginning, since the start of the run. */
+  readonly fromMs: number;
+  /** Its longest part in which no write was sent, because of the rate or because clients were blocked. */
+  readonly untriedMs: number;
+  /** Set if no write ended it, so that `ms` is a lower bound. */
+  readonly isOpen?: true;
+  /** With shards, it is measured for each `key`. If writes have no key, one on `any` shard ends it. */
+  readonly shards?: 'key' | 'any';
+}
+
+/** The run that represents a scenario: that of its violation, or else the one with the longest gap. */
+export interface SweptScenario {
+  /** As in its point, such as `leader-killed`. */
+  readonly name: string;
+  /** Relative to the sweep's directory. */
+  readonly run: string;
+  /** Its id in the plan and the results of that run. */
+  readonly id: string;
+  /** Whether all of its steps were performed, and its premises occurred. */
+  readonly isReached: boolean;
+  /** Absent if no fault was injected, or no write was tried after the first one. */
+  readonly writeGap?: WriteGap;
+}
+
 export interface RegressionResult {
   readonly name: string;
   /** A resumed sweep repeats a test whose file has changed. */
@@ -218,7 +247,10 @@ export interface SweepWarning extends Omit<RunWarning, 'code'> {
     | 'regression-skipped'
     | 'regression-ambiguous'
     | 'points-not-swept'
-    | 'start-abandoned';
+    | 'start-abandoned'
+    | 'group-too-small'
+    | 'node-restarted'
+    | 'failover-repeated';
 }
 
 export interface SweepResults {
@@ -229,6 +261,10 @@ export interface SweepResults {
   readonly selection: Pick<SweepSettings, 'points' | 'only' | 'shard' | 'levels'>;
   /** The map of the first cluster of a sweep of scenarios. Absent for bundled systems. */
   readonly cluster?: ClusterMap;
+  /** One for each scenario that has run. Absent if none has, and in sweeps of earlier releases. */
+  readonly scenarios?: readonly SweptScenario[];
+  /** With `scenarios`: the operations of the workload that count as writes. */
+  readonly writeOperations?: readonly string[];
   /** With the level `races`: how many it has learned, and in how many it has held a thread. */
   readonly rareFunctions?: { readonly learned: number; readonly delayed: number };
   /** Set if the user restricted the sweep to these nemeses. */
@@ -305,10 +341,14 @@ export interface SweepObserver {
   progress?(progress: SweepProgress): void;
   /** Called once, if the sweep has a map of its cluster. */
   cluster?(map: ClusterMap): void;
+  /** Called once the first cluster has been measured, with the number of clusters and the budget. */
+  plan?(text: string): void;
   /** Called after the search for points, and before each further set of levels. */
   levels?(levels: readonly LevelResult[]): void;
   /** Called as soon as a check stays broken after a fault, before its confirmation. */
   suspect?(text: string): void;
+  /** Called once for each id in a sweep of a cluster, when a run first shows it. */
+  seen?(violation: SweepViolation, isAccepted: boolean): void;
   violation?(violation: SweepViolation, directory: string): void;
   warning?(text: string): void;
 }

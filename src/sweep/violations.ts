@@ -21,6 +21,7 @@ import { callKey } from '../run/points/calls/call-names.ts';
 import { keyOf } from '../run/points/selection.ts';
 import { violationsOf } from '../run/signature.ts';
 import { INSIDE } from '../system/invariant.ts';
+import { scenarioOfViolation } from '../verdict/assess/attribution.ts';
 import { type Finding, idOf } from '../verdict/outcome.ts';
 import { faultsOfScenario } from './events/scenario-points.ts';
 import { diagnosisOf, mainFindingsOf, symptomOf } from './events/symptoms.ts';
@@ -41,6 +42,8 @@ export class Violations {
   readonly #confirmed: SweepViolation[];
   /** By id, the invalid run with the fewest faults. */
   readonly #observed = new Map<string, { violation: SweepViolation; faults: number }>();
+  /** By id, the scenarios that count as violated without a confirmation. */
+  readonly #attributed = new Map<string, readonly PointFault[]>();
   readonly #log = new FindingLog();
   readonly #elapsedMs: () => number;
   readonly #ledger: Ledger;
@@ -52,8 +55,10 @@ export class Violations {
     this.#elapsedMs = elapsedMs;
     // A resumed sweep decides again which faults it skips.
     this.#confirmed = stored.flatMap(({ untested, ...each }) => (each.isConfirmed ? each : []));
-    for (const violation of stored.filter(({ isConfirmed }) => !isConfirmed))
+    for (const violation of stored.filter(({ isConfirmed }) => !isConfirmed)) {
       this.#observed.set(idOf(violation), { violation, faults: Number.POSITIVE_INFINITY });
+      this.#attributed.set(idOf(violation), scenariosOfUnconfirmed(violation));
+    }
   }
 
   get signatures(): readonly string[] {
@@ -69,8 +74,26 @@ export class Violations {
       this.explains(violation) ? [] : violation,
     );
     return [...this.#confirmed, ...unexplained].map((each) =>
-      this.#log.complete({ ...each, similar: distinctFirst(each) }),
+      this.#log.complete({
+        ...each,
+        similar: distinctFirst({ ...each, similar: this.#similarTo(each) }),
+      }),
     );
+  }
+
+  #similarTo(violation: SweepViolation): readonly PointFault[] {
+    const { faults, appearedIn, similar } = violation;
+    const listed = [...(appearedIn ? [appearedIn] : faults), ...similar].map(keyOf);
+    const attributed = (this.#attributed.get(idOf(violation)) ?? []).filter(
+      (each) => !listed.includes(keyOf(each)) && this.#ledger.statusOf(keyOf(each)) === 'violated',
+    );
+    return [...similar, ...new Map(attributed.map((each) => [keyOf(each), each])).values()];
+  }
+
+  /** Records that the findings of this run appeared in this scenario, which is not tried alone. */
+  attribute({ results }: FinishedRun, fault: PointFault): void {
+    for (const id of mainFindingsOf(results).map(idOf))
+      this.#attributed.set(id, [...(this.#attributed.get(id) ?? []), fault]);
   }
 
   /** `all` groups the undiagnosed anomalies of a cluster, but each needs its own known entry. */
@@ -110,20 +133,42 @@ export class Violations {
     }
   }
 
-  observe(run: FinishedRun): void {
+  /** Returns the violations whose ids are new. */
+  observe(run: FinishedRun): readonly SweepViolation[] {
     this.#logFindings(run);
+    const { length } = faultsOf(run);
+    const found = this.#describeUnconfirmed(run);
+    const fresh = found.filter((each) => !this.#observed.has(idOf(each)) && !this.explains(each));
+    for (const violation of found) {
+      const known = this.#observed.get(idOf(violation));
+      if (known === undefined || length < known.faults)
+        this.#observed.set(idOf(violation), { violation, faults: length });
+    }
+    return fresh;
+  }
+
+  #describeUnconfirmed(run: FinishedRun): readonly SweepViolation[] {
     const faults = faultsOf(run);
+    if (run.results.scenarios && faults.length > 0) {
+      const findings = mainFindingsOf(run.results);
+      return findings
+        .filter((each, index) => findings.map(idOf).indexOf(idOf(each)) === index)
+        .flatMap((finding) => {
+          const appearedIn = faults[scenarioOfViolation(run.results, finding)] as PointFault;
+          const condition = `in a run in which ${this.#ledger.labels.faults(appearedIn)}`;
+          return this.#describe(run, faults, condition, [finding]).map((each) => ({
+            ...each,
+            appearedIn,
+          }));
+        });
+    }
     const condition =
       faults.length === 0
         ? 'without any fault'
         : faults.length <= FAULTS_LISTED_MAX
           ? `in a run in which ${this.#ledger.labels.faults(...faults)}`
           : `in a run with ${count(faults.length, 'fault')}`;
-    for (const violation of this.#describe(run, faults, condition)) {
-      const known = this.#observed.get(idOf(violation));
-      if (known === undefined || faults.length < known.faults)
-        this.#observed.set(idOf(violation), { violation, faults: faults.length });
-    }
+    return this.#describe(run, faults, condition);
   }
 
   /** Records that these faults alone gave this run. Returns the violations that are new. */
@@ -278,6 +323,14 @@ export class Violations {
         };
       });
   }
+}
+
+/** The scenarios in which a violation appeared, if none has confirmed it. */
+export function scenariosOfUnconfirmed({
+  appearedIn,
+  similar,
+}: SweepViolation): readonly PointFault[] {
+  return appearedIn ? [appearedIn, ...similar] : [];
 }
 
 /** A user's check may have the same name, but its anomalies have no subject. */

@@ -1,5 +1,6 @@
 // Collects the warnings of a sweep and of its runs, and restores them for `--resume`.
 
+import { permittedId } from '../system/advice.ts';
 import { scopeInSweep } from '../verdict/assess/warnings.ts';
 import type { FinishedRun } from './sweep-runs.ts';
 import type { SweepResults, SweepRun, SweepWarning } from './types.ts';
@@ -9,9 +10,11 @@ export class Warnings {
   readonly unsafeSettings: Set<string> = new Set();
   readonly #warnings = new Map<string, SweepWarning>();
   readonly #notes: Set<string>;
+  #hasRunWorkload: boolean;
 
   constructor(stored: SweepResults | null, notes: Set<string>) {
     this.#notes = notes;
+    this.#hasRunWorkload = stored?.runs.some(({ verdict }) => verdict === 'valid') ?? false;
     for (const warning of stored?.warnings ?? [])
       if (scopeInSweep(warning.code) !== 'attempt') this.add(warning);
   }
@@ -33,15 +36,17 @@ export class Warnings {
 
   observe({ results }: FinishedRun, purpose: SweepRun['purpose']): void {
     const { warnings = [], verdict, scenarios, advice = [] } = results;
-    for (const { findings, text } of advice.filter(({ isDocumented }) => !isDocumented)) {
-      // The stated guarantee may allow the anomaly of one checker, unless that is a loss.
-      const id = findings.find((each) => !each.includes('/') || each.endsWith('/lost-element'));
-      if (id !== undefined) this.unsafeSettings.add(`a setting permits ${id}: ${text}`);
+    for (const each of advice) {
+      const id = permittedId(each);
+      if (id !== undefined) this.unsafeSettings.add(`a setting permits ${id}: ${each.text}`);
     }
+    // A sweep of a real cluster may have no run without faults.
+    const isFirst = !this.#hasRunWorkload && scenarios !== undefined;
+    this.#hasRunWorkload ||= verdict === 'valid';
     for (const warning of warnings) {
       const scope = scopeInSweep(warning.code);
       if (scope === 'sweep') this.note(warning);
-      if (scope === 'workload' && purpose === 'control') this.add(warning);
+      if (scope === 'workload' && (purpose === 'control' || isFirst)) this.add(warning);
     }
     if (verdict !== 'valid' || scenarios === undefined) return;
     // Scenarios run the whole workload, for longer than the control.

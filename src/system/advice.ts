@@ -18,3 +18,10 @@ export interface Advice {
 export interface LiveAdvice extends Advice {
   readonly id: string;
 }
+
+/** The finding to warn of even if it did not occur. Undefined if no setting prevents it. */
+export function permittedId({ findings, isDocumented }: Advice): string | undefined {
+  if (isDocumented) return undefined;
+  // The stated guarantee may allow the anomaly of one checker, unless that is a loss.
+  return findings.find((each) => !each.includes('/') || each.endsWith('/lost-element'));
+}

@@ -19,7 +19,7 @@ export interface RegressionResult extends Verification {
 
 export async function runRegression(
   regression: Regression,
-  options: TrialPlace & Pick<RepeatOptions, 'signal' | 'jobs' | 'budgetMs' | 'onTrial'>,
+  options: TrialPlace & Pick<RepeatOptions, 'signal' | 'jobs' | 'meter' | 'budgetMs' | 'onTrial'>,
 ): Promise<RegressionResult> {
   const { name, spec, trials: needed } = regression;
   const label = `regression test ${name}`;

@@ -13,6 +13,7 @@ export const facts: ServerFacts = {
   peers: [2380],
   services,
   logs: { snapshotInstalled: /\b(applying|applied) incoming (Raft )?snapshot/ },
+  snapshotRemedy: 'start each member with --snapshot-count=30',
   client: {
     // The driver also serves `append` and `revisions`, if the config lists them.
     workloads: ['register', 'list-append', 'lock', 'lease', 'fenced-register', 'watch', 'set'],

@@ -1,6 +1,7 @@
 // Reads the hash of a member's key-value store at one revision.
 
-import { connect, type IncomingHttpHeaders } from 'node:http2';
+import type { IncomingHttpHeaders } from 'node:http2';
+import { withSession } from './grpc-sessions.ts';
 import { isTokenRefusal, type Token, tokenFor } from './tokens.ts';
 import type { MemberLinks } from './transport.ts';
 
@@ -45,9 +46,7 @@ export async function hashKv(
     signal.addEventListener('abort', () => reject(signal.reason), { once: true });
     tokenFor(links).then(resolve, reject);
   });
-  // The request reports the errors of its session.
-  const session = connect(links.url('client'), { ...links.tls?.() }).on('error', () => undefined);
-  try {
+  return withSession(links, async (session) => {
     const request = session.request(
       {
         ':method': 'POST',
@@ -72,9 +71,7 @@ export async function hashKv(
     }
     const isWhole = response.readUInt32BE(1) === response.length - PREFIX_BYTES;
     return isWhole ? integerFields(response.subarray(PREFIX_BYTES)) : new Map();
-  } finally {
-    session.destroy();
-  }
+  });
 }
 
 function varint(value: number): readonly number[] {

@@ -9,7 +9,8 @@ import type { Links, SecretLinks } from 'ordeal';
 export type MemberLinks = Pick<Links, 'url'> & Partial<Links & SecretLinks>;
 
 /** Closes idle connections, because the address of a node may soon belong to another cluster. */
-const POOL = { keepAlive: true, timeout: 4_000 };
+export const IDLE_MS = 4_000;
+const POOL = { keepAlive: true, timeout: IDLE_MS };
 const plainAgent = new http.Agent(POOL);
 /** By TLS settings, because a reused connection is not verified again. */
 const secureAgents = new WeakMap<object, https.Agent>();

@@ -33,6 +33,7 @@ export const facts: ServerFacts = {
   ports: { mongodb: 27_017 },
   services,
   logs: { snapshotInstalled: /\bInitial sync done\b/ },
+  snapshotRemedy: 'expected, as MongoDB replays its oplog',
   client: {
     workloads: ['set', 'register', 'append', 'list-append'],
     packages: ['mongodb'],

@@ -17,6 +17,7 @@ export const facts: ServerFacts = {
   ports: { amqp: 5672 },
   peers: [4369, 25_672],
   services,
+  snapshotRemedy: 'expected, as quorum queues rarely take one',
   client: {
     workloads: ['total-queue', 'set'],
     singleKeyWorkloads: ['total-queue'],

@@ -17,6 +17,7 @@ export const facts: ServerFacts = {
   ports: { redis: 6379, sentinel: 26_379 },
   services,
   logs: { snapshotInstalled: /REPLICA sync: Finished with success/ },
+  snapshotRemedy: 'lower repl-backlog-size',
   client: {
     // Not `lock`, because Redlock needs independent servers.
     workloads: ['set', 'register'],

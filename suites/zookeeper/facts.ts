@@ -12,6 +12,7 @@ export const facts: ServerFacts = {
   peers: [2888, 3888],
   services,
   logs: { snapshotInstalled: /Getting a snapshot from leader/ },
+  snapshotRemedy: 'set -Dzookeeper.snapCount=50 -Dzookeeper.forceSnapshotSync=true',
   client: {
     workloads: ['set', 'register'],
     packages: [],

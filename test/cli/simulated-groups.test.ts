@@ -9,8 +9,9 @@ describe('the gate of two groups behind a gateway', SLOW, () => {
 
   it('passes the scenarios of the second group and the gateway', async () => {
     const output = await project('two-groups')(`sweep store ${GATE} --only @b --only gateway`, 0);
-    expect(output.match(/cluster a: a\d \(leader\).*?; b: b\d \(leader\)/g)).toHaveLength(1);
-    expect(output).toContain('Scenarios 4 passed');
+    // Once in the progress, and once in the result.
+    expect(output.match(/cluster a: a\d \(leader\).*?; b: b\d \(leader\)/g)).toHaveLength(2);
+    expect(output).toMatch(/checked \d+ scenarios: 4 passed/);
   });
 
   it('does not take the writes of one group for a failover of the other', async () => {
@@ -26,14 +27,14 @@ describe('the gate of two groups behind a gateway', SLOW, () => {
   });
 
   nightlyTest('is unknown if the second group does not fail over', async () => {
-    const output = await project('two-groups')(SECOND, 2, { STUCK: 'b' });
+    const output = await project('two-groups')(`${SECOND} --verbose`, 2, { STUCK: 'b' });
     expect(output).toContain('again on a fresh cluster');
   });
 });
 
 describe('the gate of an application', SLOW, () => {
   it.each([
-    ['none', 0, 'Scenarios 1 passed'],
+    ['none', 0, 'scenarios: 1 passed'],
     ['a', 1, 'if the leader is isolated'],
   ])('with the lossy group %s exits with %i', async (LOSSY, code, text) => {
     const command = `sweep shop ${GATE} --only leader-isolated`;

@@ -37,7 +37,7 @@ describeWithEngine('a sweep of races', () => {
       const { stdout, stderr, exitCode } = await sweep('process', 'unlocked-trim');
       expect(stdout, stderr).toMatch(/if `trim` runs while `trim_records` is delayed/);
       expect(stdout).toMatch(/occurred on [23] of 3 fresh clusters/);
-      expect(stdout).toMatch(/^ {2}\d+ races: \d+ violated/m);
+      expect(stdout).toMatch(/^ {2}checked +\d+ races: \d+ violated/m);
       expect(exitCode).toBe(1);
     },
     TIMEOUT_MS,

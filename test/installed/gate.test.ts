@@ -52,6 +52,8 @@ describeWithEngine("the gate of a user's etcd", { timeout: 700_000 }, () => {
     expect(passed.map(({ point }) => point.scenario)).toEqual(
       expect.arrayContaining(['leader-isolated', 'leader-killed', 'majority-loses-power']),
     );
+    const clusters = new Set(results.scenarios.map(({ run }) => run));
+    expect(clusters.size).toBeLessThan(results.scenarios.length);
   });
 
   it('fails for a change to serializable reads', async () => {

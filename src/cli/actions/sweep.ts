@@ -3,6 +3,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
+import { policyOf } from '../../campaign/applied-known.ts';
 import { isYaml } from '../../config/find-config.ts';
 import { openResumed } from '../../launch/resumed-sweep.ts';
 import { RECORDED_CONFIG } from '../../record/file-names.ts';
@@ -111,7 +112,13 @@ async function sweep(
     continueInside,
   });
   for (const text of announcements(chosen, choice)) note(text);
-  const request = { chosen, runtime: choice.runtime, settings, ignoredFiles: reporting.files };
+  const request = {
+    chosen,
+    runtime: choice.runtime,
+    settings,
+    policy: policyOf(reporting),
+    ignoredFiles: reporting.files,
+  };
   const view = startSweepView(output);
   const outcome = await interruptible(
     output,

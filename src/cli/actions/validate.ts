@@ -117,6 +117,7 @@ export async function run(
       const trial = trials.get(chance.name);
       if (trial === undefined || chance.obstacle !== null || signal.aborted) continue;
       if (rehearsalFindings(first).length > 0) break;
+      output.progress([span('dim', 'note  '), ` trying the fault ${chance.name} on a new cluster`]);
       const parts = chooseParts({ ...request, ...trial, rate: RATE, liveness: 'none' }, registry);
       const finding = await trialFinding(chance, perform(parts, signal), violations.length > 0);
       changes.set(chance.name, finding);

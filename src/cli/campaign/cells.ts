@@ -2,6 +2,7 @@
 // tests and runs of real nodes start in this thread.
 
 import pLimit from 'p-limit';
+import { hostTimestamp } from '../../base/clock.ts';
 import { InterruptedError } from '../../base/errors.ts';
 import { hunt } from '../../campaign/hunt.ts';
 import { regressionCell } from '../../campaign/regressions.ts';
@@ -73,7 +74,12 @@ export async function createCellMaker(
   // Simulated sweeps run in this thread, where each would use up the others' time limits.
   const oneAtATime = pLimit(1);
   return {
-    async perform({ id, spec, hunt: planned, sweep, regression }, directory, signal, keep) {
+    async perform(
+      { id, spec, hunt: planned, sweep, regression, expect, known },
+      directory,
+      signal,
+      keep,
+    ) {
       if (regression !== undefined) {
         const runtime = chosen.get(spec.runtime) as Runtime;
         const place = { registry, runtime, directory, signal, jobs: clusterJobs ?? 1 };
@@ -81,7 +87,8 @@ export async function createCellMaker(
       }
       const runtime = runtimes.get(spec.runtime);
       if (sweep !== undefined) {
-        const place = { ...context.software, registry, directory, signal };
+        const policy = { expect, known, today: hostTimestamp().slice(0, 10) };
+        const place = { ...context.software, registry, directory, signal, policy };
         if (runtime !== undefined) {
           const jobs = sweepJobs({ spec, sweep }, { clusterJobs, clusterCells }, registry);
           return sweepCell(sweep, { ...place, runtime, jobs });

@@ -68,9 +68,9 @@ export const sweepOptions = {
     ...runOptions.timeLimit,
     group,
     summary: 'time limit of the whole sweep; runs in progress are then checked',
-    shown: '10m; 30m for --level scenarios',
+    shown: '10m; up to 30m for --level scenarios',
   },
-  bail: flagRow('stop after the first confirmed violation', group),
+  bail: flagRow('stop at the first violation', group),
   only: valueRow<readonly string[] | undefined>({
     group,
     placeholder: 'id|text',
@@ -94,7 +94,7 @@ export const sweepOptions = {
     summary: 'parallel runs',
     parse: wholeNumber(1, 64),
     initial: undefined,
-    shown: 'up to 4 (events: 8), as memory allows; always 1 in a simulation',
+    shown: 'up to 4 (events: 8), as memory and CPU allow; always 1 in a simulation',
   }),
   urlVariable: valueRow<readonly string[]>({
     group,
@@ -136,7 +136,7 @@ export const sweepOptions = {
   invariants: runOptions.invariants,
   ...reportOptions,
   out,
-  verbose: { ...runOptions.verbose, summary: 'list every point and every similar fault' },
+  verbose: { ...runOptions.verbose, summary: 'print the full result, with every point and limit' },
   json,
 };
 

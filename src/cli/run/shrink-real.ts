@@ -18,6 +18,7 @@ import { trialJobs } from '../../search/trials/run-trials.ts';
 import type { StoredFinding } from '../../search/trials/stored-finding.ts';
 import { problemsOfPlan } from '../../spec/plan-file.ts';
 import { SWEEP_FILE } from '../../sweep/stored-sweep.ts';
+import { scenarioOfViolation } from '../../verdict/assess/attribution.ts';
 import { idOf } from '../../verdict/outcome.ts';
 import type { CommandContext } from '../command.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
@@ -95,13 +96,14 @@ export async function shrinkRealRun(
 
 function search(
   output: Output,
-  { run: { directory, results }, registry, spec, finding }: StoredFinding,
+  { run: { directory, results }, registry, spec, finding, violation }: StoredFinding,
   clusters: CandidateClusters,
   budget: number | null,
 ): Promise<RealShrunk> {
   const system = systemNamed(spec.system, registry);
   const history = join(directory, RunFile.history);
   const witness = witnessTimes(results, finding, existsSync(history) ? openHistory(history) : []);
+  const isUnsearched = results.scenarios && violation && !violation.isSimplest;
   const budgetMs = budget ?? shrinkDefaults.budgetMs;
   const began = hostMonotonicMs();
   const elapsedMs = (): number => hostMonotonicMs() - began;
@@ -117,6 +119,7 @@ function search(
   );
   return shrinkReal({
     ...{ spec, witness, clusters, budgetMs, elapsedMs },
+    suspect: isUnsearched ? spec.plan?.[scenarioOfViolation(results, finding)] : undefined,
     records: results.faults,
     roles: rolesHit(results),
     settleAfterMs: budget ?? SETTLE_AFTER_MS,

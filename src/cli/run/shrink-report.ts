@@ -1,7 +1,10 @@
 // The output of `ordeal shrink` for real clusters, and the lines that simulations share with it.
 
 import { scenarioOf } from '../../../nemeses/index.ts';
+import { scenarioNamed } from '../../../nemeses/scenario/catalog.ts';
 import { stepCount } from '../../../nemeses/scenario/fewer-steps.ts';
+import { faultsIn } from '../../../nemeses/scenario/step-faults.ts';
+import { eventFaultText } from '../../../nemeses/scenario/words.ts';
 import { formatDuration, formatElapsed } from '../../base/duration.ts';
 import { intervalOf, intervalText, type Proportion } from '../../base/proportion.ts';
 import { count } from '../../base/text.ts';
@@ -15,6 +18,7 @@ import type { CandidateClusters } from '../../search/shrink/real/clusters.ts';
 import type { RealShrunk } from '../../search/shrink/real/search.ts';
 import { injectionsOf } from '../../search/shrink/real/variants.ts';
 import { counterpartOf } from '../../search/shrink/same-finding.ts';
+import { scenarioPoint } from '../../sweep/events/scenario-points.ts';
 import { type Finding, idOf } from '../../verdict/outcome.ts';
 import { shownPath } from '../shown-path.ts';
 
@@ -38,6 +42,8 @@ interface Measured {
 export interface RealReport extends Pick<Finding, 'signature' | 'id'> {
   readonly before: Measured;
   readonly after: Measured | null;
+  /** Set if the result is one of a sweep's scenarios, or a part of one. */
+  readonly trigger?: { readonly scenario: string; readonly text: string };
   /** Why the result is not smaller. */
   readonly notes: readonly string[];
   readonly attempts: number;
@@ -58,10 +64,34 @@ export function realReportOf(
     ...(id !== undefined && { id }),
     before: measured(original),
     after: smallest && measured({ ...smallest, ...(confirmation.of > 0 && confirmation) }),
+    ...triggerOf(shrunk),
     notes: notesOf(shrunk, clusters),
     attempts: clusters.runs,
     wallMs: Math.round(wallMs),
   };
+}
+
+/** A scenario loses its name with its first step, so the name comes from the plan before that. */
+function triggerOf({ smallest, tried }: RealShrunk): Pick<RealReport, 'trigger'> {
+  const only = ({ plan }: RunSpec): PlannedFault | undefined =>
+    plan?.length === 1 ? plan[0] : undefined;
+  const result = smallest && only(smallest.spec);
+  const kept = result && scenarioOf(result);
+  if (!kept || (kept.trigger ?? kept.race)) return {};
+  const [source] = [smallest, ...tried.filter(({ hits }) => hits > 0)]
+    .flatMap(({ spec }) => only(spec) ?? [])
+    .flatMap((fault) => (fault.id === result.id && scenarioOf(fault)) || [])
+    .filter(
+      ({ name = '', steps }) =>
+        scenarioNamed(name) && kept.steps.every((step) => steps.includes(step)),
+    )
+    .sort((a, b) => stepCount(a) - stepCount(b));
+  if (source?.name === undefined) return {};
+  const text =
+    faultsIn(kept).length < faultsIn(source).length
+      ? `${count(faultsIn(kept).length, 'fault')} of the scenario ${source.name}`
+      : eventFaultText(scenarioPoint(source.name, !source.ignoreRoles), 'scenario');
+  return { trigger: { scenario: source.name, text } };
 }
 
 function notesOf(shrunk: RealShrunk, { otherIds, isClosed }: Runs): readonly string[] {
@@ -126,9 +156,10 @@ export function idLines({ id }: Pick<Finding, 'id'>): readonly Line[] {
 }
 
 function summaryLines(report: RealReport): readonly Line[] {
-  const { before, after, notes, attempts, wallMs } = report;
+  const { before, after, trigger, notes, attempts, wallMs } = report;
   return [
     ...idLines(report),
+    ...(trigger ? [['  trigger ', trigger.text]] : []),
     ['  before  ', measuredText(before)],
     ...(after === null ? [] : [['  after   ', measuredText(after)]]),
     [span('dim', `  ${count(attempts, 'run')} tried in ${formatElapsed(wallMs)}`)],

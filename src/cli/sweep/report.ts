@@ -9,7 +9,6 @@ import {
   writeSweepReport,
 } from '../../report/stored/sweep-report.ts';
 import { junitSweep } from '../../report/sweep/junit.ts';
-import { terminalSweep } from '../../report/sweep/terminal.ts';
 import { missingLevelFlags } from '../../report/sweep/words.ts';
 import type { TestRequest } from '../../spec/request.ts';
 import { settingArguments } from '../../spec/settings.ts';
@@ -23,6 +22,7 @@ import type { Output } from '../output.ts';
 import { tryReport } from '../run/report.ts';
 import { shownPath } from '../shown-path.ts';
 import { prepareReporting, type SweepReporting } from './reporting.ts';
+import { resultLines } from './result-lines.ts';
 
 interface PrintOptions extends Pick<SweepSettings, 'jobs'> {
   readonly json: boolean;
@@ -67,7 +67,7 @@ export function printSweep(
     }),
     folder: outcome.directory,
     document: { verdict, directory, repeats, resume, extend, results },
-    terminal: () => terminalSweep(sweep, verbose),
+    terminal: () => resultLines(sweep, outcome.directory, verbose),
     junit: (startedAt) => junitSweep(sweep, startedAt),
   };
   return reportCommand(output, result, { json, reporting });

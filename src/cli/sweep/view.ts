@@ -2,10 +2,12 @@
 
 import { type Clock, createRealClock } from '../../base/clock.ts';
 import { count, formatNumber } from '../../base/text.ts';
-import { span } from '../../report/line.ts';
+import { type Style, span } from '../../report/line.ts';
+import { levelResultText } from '../../report/sweep/words.ts';
 import { levelSize } from '../../sweep/coverage-limits.ts';
 import type { SweepObserver, SweepProgress } from '../../sweep/types.ts';
 import { describeMap } from '../../system/cluster-map.ts';
+import { idOf } from '../../verdict/outcome.ts';
 import { type Standing, showWork } from '../long-work.ts';
 import type { Output } from '../output.ts';
 
@@ -22,38 +24,75 @@ export function startSweepView(output: Output, clock: Clock = createRealClock())
     violations: 0,
     activity: 'starting',
   };
+  let isGate = false;
+  const began = clock.now();
+  const logged = new Set<string>();
+  let topic = '';
+  /** Parallel clusters report in turns. A log gets each activity once, and otherwise a sign of life. */
+  const logEntry = (activity: string): { readonly topic: string; readonly detail: string } => {
+    if (logged.has(activity))
+      return { topic, detail: `still running after ${Math.round((clock.now() - began) / 1e9)} s` };
+    logged.add(activity);
+    topic = activity;
+    return { topic, detail: activity };
+  };
   const standing = (): Standing => {
     const { points, tried, total, violations, activity } = latest;
-    if (total === 0) return { done: activity, share: 0 };
+    const isLog = output.live === null;
+    if (total === 0) {
+      if (!isLog) return { done: activity, share: 0 };
+      const entry = logEntry(activity);
+      return { done: entry.detail, topic: entry.topic, share: 0 };
+    }
     const found = violations === 0 ? '' : `, ${count(violations, 'violation')}`;
+    const size = isGate
+      ? count(total, 'scenario')
+      : `${count(total, 'fault')} at ${count(points, 'point')}`;
     return {
-      done: `${formatNumber(tried)} of ${count(total, 'fault')} at ${count(points, 'point')}${found}`,
-      share: total === 0 ? 0 : tried / total,
+      done: `${formatNumber(tried)} of ${size}${found}`,
+      share: tried / total,
       // Faults reveal new points, and the slowest faults come last.
       isUnpredictable: true,
-      ...(output.live === null
-        ? { detail: activity }
-        : { below: [[span('dim', `       ${activity}`)]] }),
+      ...(isLog && (isGate ? logEntry(activity) : { detail: activity })),
+      ...(!isLog && { below: [[span('dim', `       ${activity}`)]] }),
     };
   };
-  const printedLevels = new Set<string>();
+  const accepted = new Set<string>();
+  const printed = new Set<string>();
+  const printOnce = (style: Style, label: string, text: string): void => {
+    if (!printed.has(label + text)) output.progress([span(style, label.padEnd(6)), ` ${text}`]);
+    printed.add(label + text);
+  };
   const observer: SweepObserver = {
     progress: (progress) => {
       latest = progress;
     },
     cluster: (map) => output.progress([span('dim', 'cluster'), `  ${describeMap(map)}`]),
+    plan: (text) => printOnce('dim', 'plan', text),
     levels: (levels) => {
+      isGate =
+        levels.flatMap(({ level, isRequired }) => (isRequired ? level : [])).join() === 'scenarios';
       for (const each of levels) {
         if (each.faults === null && each.estimatedMs === 0) continue;
         const isDecided = each.result === 'valid' || each.result === 'invalid';
-        const text = ` ${each.level}: ${isDecided ? `${each.result}, ` : ''}${levelSize(each)}`;
-        if (!printedLevels.has(text)) output.progress([span('dim', 'level '), text]);
-        printedLevels.add(text);
+        const size = levelSize(each, each.level === 'scenarios' ? 'scenario' : 'fault');
+        printOnce(
+          'dim',
+          'level',
+          `${each.level}: ${isDecided ? `${levelResultText(each)}, ` : ''}${size}`,
+        );
       }
     },
-    suspect: (text) => output.progress([span('unknown', 'suspect'), ` ${text}`]),
-    violation: ({ text }) => output.progress([span('invalid', 'found '), ` ${text}`]),
-    warning: (text) => output.progress([span('unknown', 'note  '), ` ${text}`]),
+    suspect: (text) => printOnce('unknown', 'suspect', text),
+    seen: (violation, isAccepted) => {
+      if (isAccepted) accepted.add(idOf(violation));
+      printOnce(isAccepted ? 'dim' : 'invalid', isAccepted ? 'known' : 'seen', violation.text);
+    },
+    violation: (violation) => {
+      if (accepted.has(idOf(violation))) printOnce('dim', 'known', violation.text);
+      else printOnce('invalid', 'found', violation.text);
+    },
+    warning: (text) => printOnce('unknown', 'note', text),
   };
   return { observer, close: showWork(output, 'sweep', standing, clock).close };
 }

@@ -24,6 +24,8 @@ export interface ServerFacts {
     /** Matches a line that reports the death of a child process, and captures the signal's number. */
     readonly childKilled?: RegExp;
   };
+  /** In a few words: how to make a lagging node install a snapshot, or why it installs none. */
+  readonly snapshotRemedy?: string;
   /** Absent for a server without a driver. */
   readonly client?: ClientFacts;
 }

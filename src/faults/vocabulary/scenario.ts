@@ -161,6 +161,8 @@ export interface UnmetPremise {
   readonly premise: Premise;
   /** With the remedy. */
   readonly reason: string;
+  /** The remedy in a few words, if it depends on the system. */
+  readonly remedy?: string;
   /** Set if the config promises it, so that the result is `unknown`. */
   readonly isPromised?: true;
 }

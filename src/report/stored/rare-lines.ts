@@ -34,6 +34,8 @@ interface Candidate {
 
 export interface RareLines {
   readonly isSampled: boolean;
+  /** Every rare line that is near an anchor. */
+  all(): readonly WitnessEvent[];
   /** One line of each of the rarest messages. */
   near(anchor: Anchor): readonly WitnessEvent[];
 }
@@ -55,6 +57,7 @@ export function readRareLines(
   const rare = survey.candidates.filter(({ message }) => !message.isRoutine);
   return {
     isSampled: files.some(({ path }) => isLarge(path)),
+    all: () => rare.map(({ line, message }) => eventOf(line, message)),
     near: (anchor) => rarest(rare, anchor),
   };
 }
@@ -148,13 +151,17 @@ function rarest(candidates: readonly Candidate[], anchor: Anchor): readonly Witn
   const chosen = new Map<Message, LogLine>();
   for (const { line, message } of ranked)
     if (chosen.size < LINES_MAX && !chosen.has(message)) chosen.set(message, line);
-  return [...chosen].map(([{ times }, line]) => ({
+  return [...chosen].map(([message, line]) => eventOf(line, message));
+}
+
+function eventOf(line: LogLine, { times }: Message): WitnessEvent {
+  return {
     time: line.time,
     type: 'log',
     node: line.node,
     text: isOutput(line) ? line.text : `${line.event}  ${line.text}`.trimEnd(),
     times,
-  }));
+  };
 }
 
 /** A line that a program printed, as opposed to a named event. */

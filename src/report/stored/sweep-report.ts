@@ -9,6 +9,7 @@ import type { SweepOutcome } from '../../sweep/types.ts';
 import { sweepPage } from '../sweep/html.ts';
 import type { ScenarioPlan } from '../sweep/words.ts';
 import { ifReadable } from './if-readable.ts';
+import { readStrips } from './read-strips.ts';
 import { storedResumeCommand } from './resume-command.ts';
 import { storedRepeat } from './stored-repeat.ts';
 import { readSweepAssets, writeReport } from './write-report.ts';
@@ -37,11 +38,12 @@ export function writeSweepReport(
   const repeats = repeatCommands(outcome, shownDirectory);
   const plans = scenarioPlans(outcome, shownDirectory);
   const resumeCommand = storedResumeCommand(outcome, shownDirectory);
+  const strips = readStrips(outcome);
   const path = join(directory, RunFile.report);
   writeWholeFile(
     path,
     sweepPage(
-      { results, directory: shownDirectory, repeats, plans, linkOf, gate, resumeCommand },
+      { results, directory: shownDirectory, repeats, plans, strips, linkOf, gate, resumeCommand },
       readSweepAssets(),
     ),
   );

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { HarnessError } from '../../base/errors.ts';
 import { packageRoot } from '../../base/package-root.ts';
 import { RunFile, writeWholeFile } from '../../run/stored-run.ts';
+import { faultStyles } from '../fault-styles.ts';
 import { type PageAssets, reportPage } from '../html/page.ts';
 import { type ReportOptions, readReportData } from './read-run.ts';
 
@@ -32,7 +33,7 @@ export function readServeAssets(): PageAssets {
 
 /** Those of a sweep's report. */
 export function readSweepAssets(): PageAssets {
-  return { script: readBuilt('sweep-app.js'), style: readBuilt('report-app.css') };
+  return { script: readBuilt('sweep-app.js'), style: `${readPageStyle()}\n${faultStyles()}` };
 }
 
 /** The styles alone, for a page that has no script. */

@@ -8,20 +8,10 @@ import type { SweepResults } from '../../sweep/types.ts';
 import { codeSpans } from '../html/code-spans.ts';
 import { type Markup, markup, nothing } from '../html/markup.ts';
 import { tableSection, tallyPills, violationLink } from './summary-sections.ts';
-import {
-  eventPoints,
-  type SweptEvent,
-  scenarioPoints,
-  statusTexts,
-  violationNumbers,
-} from './tallies.ts';
+import { eventPoints, type SweptEvent, statusTexts, violationNumbers } from './tallies.ts';
 import { styleOf } from './words.ts';
 
 const TARGETS = ['node', 'leader'] as const;
-
-export function scenariosSection(results: SweepResults): Markup {
-  return statusTable('Scenarios', scenarioPoints(results), results);
-}
 
 export function racesSection(results: SweepResults): Markup {
   const races = eventPoints(results, 'race').toSorted((a, b) =>
@@ -30,7 +20,11 @@ export function racesSection(results: SweepResults): Markup {
   return statusTable('Races', races, results);
 }
 
-function statusTable(title: string, points: readonly SweptEvent[], results: SweepResults): Markup {
+export function statusTable(
+  title: string,
+  points: readonly SweptEvent[],
+  results: SweepResults,
+): Markup {
   const rows = points.map(({ point, trials: { race, scenario: status = race } }) => [
     point.scenario,
     codeSpans(eventText(point)),

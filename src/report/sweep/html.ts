@@ -18,7 +18,7 @@ import { type Content, type Markup, markup, nothing } from '../html/markup.ts';
 import { documentText, type PageAssets } from '../html/page.ts';
 import { standingSigns } from '../html/titles.ts';
 import { commandLine, shellQuote } from '../repeat-command.ts';
-import { eventsSection, racesSection, scenariosSection } from './events-sections.ts';
+import { eventsSection, racesSection } from './events-sections.ts';
 import {
   diagnosisTexts,
   type Field,
@@ -33,6 +33,7 @@ import {
   withNewFirst,
 } from './findings.ts';
 import { pointsSection } from './points-section.ts';
+import { type DrawnSweep, scenariosSection } from './scenarios-section.ts';
 import { stepLists } from './step-words.ts';
 import { actionsSection, levelsSection } from './summary-sections.ts';
 import { coverageText } from './tallies.ts';
@@ -47,9 +48,10 @@ import {
   SUSPECTS_TITLE,
 } from './words.ts';
 
-export interface LinkedSweep extends ReportedSweep {
-  /** The relative URL of a run's report; null if it has none. */
-  readonly linkOf: (run: string) => string | null;
+/** More would push the findings and the scenarios off the first screen. */
+const LIMITS_SHOWN_MAX = 4;
+
+export interface LinkedSweep extends ReportedSweep, DrawnSweep {
   /** Absent or null if the sweep has not stored its arguments. */
   readonly resumeCommand?: string | null;
 }
@@ -76,7 +78,7 @@ ${reviewSection(sweep, labels)}
 ${untestedSection(sweep)}
 ${suggestionSection(sweep)}
 ${listSection(SUSPECTS_TITLE, results.suspects ?? [])}
-${scenariosSection(results)}
+${scenariosSection(sweep)}
 ${actionsSection(results)}
 ${levelsSection(results)}
 ${listSection('Notes', otherNotes(results))}
@@ -116,10 +118,14 @@ function summarySection(sweep: LinkedSweep): Markup {
     entry('Scope', findingSummaries(sweep)),
     delayed !== null && entry('Races', [delayed]),
     entry('Incomplete', gapTexts(sweep).map(codeSpans)),
-    entry('Limits', limits),
+    entry('Limits', limits.length > LIMITS_SHOWN_MAX ? [foldedLimits(limits)] : limits),
     isResumable(results) && entry('Resume', [resume([])]),
     levelFlags.length > 0 && entry('Extend', [resume(levelFlags)]),
   ]}</dl></section>`;
+}
+
+function foldedLimits(limits: readonly Content[]): Markup {
+  return markup`<details><summary>${count(limits.length, 'limit')} of this test</summary><ul>${limits.map((limit) => markup`<li>${limit}</li>`)}</ul></details>`;
 }
 
 function listSection(title: string, texts: readonly string[]): Content {

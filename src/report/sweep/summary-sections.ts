@@ -43,12 +43,20 @@ export function tableSection(
   rows: readonly (readonly Content[])[],
 ): Markup {
   if (rows.length === 0) return nothing;
+  return markup`<section id="${title.toLowerCase()}"><h2>${title}</h2>
+${table(title, columns, rows)}</section>`;
+}
+
+export function table(
+  title: string,
+  columns: readonly string[],
+  rows: readonly (readonly Content[])[],
+): Markup {
   const body = rows.map(
     ([head = '', ...cells]) => markup`
 <tr><th scope="row">${head}</th>${cells.map((cell) => markup`<td>${cell}</td>`)}</tr>`,
   );
-  return markup`<section id="${title.toLowerCase()}"><h2>${title}</h2>
-<div class="scroll" tabindex="0" role="group" aria-label="${title}"><table>
+  return markup`<div class="scroll" tabindex="0" role="group" aria-label="${title}"><table>
 <thead><tr>${columns.map((column) => markup`<th scope="col">${column}</th>`)}</tr></thead>
-<tbody>${body}</tbody></table></div></section>`;
+<tbody>${body}</tbody></table></div>`;
 }

@@ -65,13 +65,16 @@ export function scenarioPoints(results: SweepResults): readonly SweptEvent[] {
   return results.selection.levels?.join() === 'races' ? [] : eventPoints(results, 'scenario');
 }
 
-/** The confirmed violations that a matching fault caused, counted from 1. */
+/** The violations that a matching fault caused, or in whose scenario they appeared, counted from 1. */
 export function violationNumbers(
   { violations }: SweepResults,
   matches: (fault: PointFault) => boolean,
 ): readonly number[] {
-  return violations.flatMap(({ faults, similar, isConfirmed }, index) =>
-    isConfirmed && [...faults.slice(-1), ...similar].some(matches) ? index + 1 : [],
+  return violations.flatMap(({ faults, similar, isConfirmed, appearedIn }, index) =>
+    (isConfirmed || appearedIn) &&
+    [...(appearedIn ? [appearedIn] : faults.slice(-1)), ...similar].some(matches)
+      ? index + 1
+      : [],
   );
 }
 

@@ -1,21 +1,23 @@
-// The result of a sweep for a terminal.
+// The full result of a sweep for a terminal. For a cluster, the default is the summary in screen/.
 
 import { displayWidth } from '../../base/display-width.ts';
 import { count, formatNumber } from '../../base/text.ts';
 import {
-  type CoverageLimit,
   coverageLimits,
+  isUnrequestedLevel,
   levelSize,
   otherNotes,
 } from '../../sweep/coverage-limits.ts';
 import { otherIdsOf } from '../../sweep/outcome.ts';
 import { PointLabels } from '../../sweep/point-labels.ts';
 import type { SweepResults, SweepViolation, SweptPoint } from '../../sweep/types.ts';
+import { describeMap } from '../../system/cluster-map.ts';
 import { idOf } from '../../verdict/outcome.ts';
 import { siteText } from '../call-sites.ts';
 import { guaranteeTexts } from '../check-notes.ts';
 import { limitsSuffix, reasonHints, suggestionLines } from '../gate.ts';
 import { indent, type Line, span } from '../line.ts';
+import type { NextStep } from '../next-step.ts';
 import { checkersLine } from '../terminal.ts';
 import {
   acceptedOf,
@@ -32,6 +34,8 @@ import {
   UNTESTED_TITLE,
   withNewFirst,
 } from './findings.ts';
+import type { Evidence } from './screen/types.ts';
+import { evidenceLines, newViolations } from './screen/violations.ts';
 import {
   actionSummaries,
   coverageText,
@@ -50,36 +54,41 @@ import {
   confirmationText,
   delayedText,
   factTexts,
+  leaderLossText,
   levelResultText,
+  type PrintedSweep,
   type ReportedSweep,
   restrictionText,
   SUSPECTS_TITLE,
   styleOf,
 } from './words.ts';
 
-export interface PrintedSweep extends ReportedSweep {
-  /** The path of the HTML report, if it was written. */
-  readonly page: string | null;
-  /** The command that continues the sweep, if work is left. */
-  readonly resume: string | null;
-  /** The command that adds the optional levels, if any is unfinished. */
-  readonly extend: string | null;
-}
-
 const LISTED_MAX = 3;
 const gaps: readonly ShownStatus[] = ['inconclusive', 'pending', 'not-reached'];
 
+/** The parts that the summary of a cluster has too. */
+interface Extras {
+  readonly evidence?: Evidence | undefined;
+  readonly steps?: readonly NextStep[];
+}
+
 /** `isVerbose` lists every point and every similar fault. */
-export function terminalSweep(stored: PrintedSweep, isVerbose = false): Line[] {
+export function terminalSweep(
+  stored: PrintedSweep,
+  isVerbose = false,
+  { evidence, steps = [] }: Extras = {},
+): Line[] {
   const sweep = withNewFirst(stored);
   const { results, directory, page, resume, extend } = sweep;
   const labels = new PointLabels(results.points);
+  const [worst] = newViolations(sweep);
   const blocks: Line[][] = [
     headLines(sweep, isVerbose),
     ...results.violations.map((violation, index) =>
       violationLines(violation, index, sweep, labels, isVerbose),
     ),
     titled(OTHERS_TITLE, briefLines(otherIdsOf(results), sweep)),
+    worst && evidence ? titled(`Evidence of ${idOf(worst)}`, evidenceLines(evidence)) : [],
     titled(REVIEW_TITLE, reviewLines(sweep, labels, isVerbose)),
     titled(UNTESTED_TITLE, briefLines(openFindings(sweep).untested, sweep)),
     titled(
@@ -111,6 +120,10 @@ export function terminalSweep(stored: PrintedSweep, isVerbose = false): Line[] {
     ...blocks.flatMap((lines) => (lines.length === 0 ? [] : [...lines, []])),
     [span('heading', 'Files'), `   ${directory}`],
     ...(page === null ? [] : [[span('heading', 'Report'), `  ${page}`]]),
+    ...steps.map(({ label, command }) => [
+      span('heading', label.padEnd(8)),
+      span('command', command),
+    ]),
     ...(resume === null ? [] : [[span('heading', 'Resume'), '  ', span('command', resume)]]),
     ...(extend === null ? [] : [[span('heading', 'Extend'), '  ', span('command', extend)]]),
   ];
@@ -119,10 +132,13 @@ export function terminalSweep(stored: PrintedSweep, isVerbose = false): Line[] {
 function headLines(sweep: ReportedSweep, isVerbose: boolean): Line[] {
   const { results } = sweep;
   const headline = headlineOf(sweep);
+  const loss = leaderLossText(results);
   const details: Line[] = [
+    results.cluster ? [`cluster: ${describeMap(results.cluster)}`] : [],
+    loss === null ? [] : [`downtime: ${loss}`],
     [coverageText(results)],
     ...findingSummaries(sweep).map((text) => [text]),
-    checkersLine(Object.entries(results.checkers)),
+    checkersLine(Object.entries(results.checkers), sweep.gate?.status === 'known'),
     ...guaranteeTexts(results).map((text) => [`checked: ${text}`]),
     ...abridge(
       gapTexts(sweep).map((text) => [span('unknown', 'incomplete: '), text]),
@@ -145,12 +161,6 @@ function headLines(sweep: ReportedSweep, isVerbose: boolean): Line[] {
     ],
     ...details.filter((line) => line.length > 0).map((line) => indent(line, 2)),
   ];
-}
-
-/** A level that `--level` left out needs no remedy. The verdict line and the table of levels name it. */
-function isUnrequestedLevel({ code, subject }: CoverageLimit, results: SweepResults): boolean {
-  if (code !== 'level-not-covered' || results.selection.levels === undefined) return false;
-  return results.levels?.some(({ level, isRequired }) => level === subject && !isRequired) ?? false;
 }
 
 function violationLines(

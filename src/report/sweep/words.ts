@@ -8,6 +8,7 @@ import { unfinishedLevels } from '../../sweep/coverage-limits.ts';
 import type { LevelResult, SweepLevel, SweepResults, SweepViolation } from '../../sweep/types.ts';
 import { shellQuote } from '../repeat-command.ts';
 import type { ShownStatus } from './tallies.ts';
+import { writeGapText } from './write-gap-words.ts';
 
 /** The stored plan of the run that shows a violation. */
 export interface ScenarioPlan {
@@ -28,6 +29,15 @@ export interface ReportedSweep {
   readonly repeats: readonly (string | null)[];
   /** For each violation; null if its plan has no scenarios or cannot be read. */
   readonly plans?: readonly (ScenarioPlan | null)[];
+}
+
+export interface PrintedSweep extends ReportedSweep {
+  /** The path of the HTML report, if it was written. */
+  readonly page: string | null;
+  /** The command that continues the sweep, if work is left. */
+  readonly resume: string | null;
+  /** The command that adds the optional levels, if any is unfinished. */
+  readonly extend: string | null;
 }
 
 export const levelContents: Readonly<Record<SweepLevel, string>> = {
@@ -84,6 +94,7 @@ export function confirmationText(violation: SweepViolation): string {
   if (faults.length === 0) return 'observed without a fault';
   if (faults.some(({ point }) => point.kind === 'events')) {
     if (isConfirmed) return 'occurred with this scenario alone on a fresh cluster';
+    if (violation.appearedIn) return 'observed, but not confirmed; `ordeal shrink` confirms it';
     return faults.length === 1
       ? 'observed, but not confirmed on a fresh cluster'
       : `observed in a run of ${faults.length} scenarios, but not confirmed with one of them alone`;
@@ -92,6 +103,22 @@ export function confirmationText(violation: SweepViolation): string {
   return isConfirmed
     ? `confirmed with ${alone} in a fresh run`
     : 'observed, but not confirmed with a single fault';
+}
+
+/** In order of preference: an isolated leader may still acknowledge writes. */
+const LEADER_LOSSES = { 'leader-killed': 'killed', 'leader-isolated': 'isolated' };
+
+/** The longest time without a write after the loss of the leader. Null if it was not measured. */
+export function leaderLossText({ scenarios = [], points }: SweepResults): string | null {
+  for (const [scenario, fault] of Object.entries(LEADER_LOSSES)) {
+    const gap = scenarios.find(({ name, isReached }) => name === scenario && isReached)?.writeGap;
+    if (gap === undefined) continue;
+    const hasNoRoles = points.some(
+      ({ point }) => point.kind === 'events' && point.scenario === scenario && point.hasNoRoles,
+    );
+    return `${writeGapText(gap)} when ${hasNoRoles ? 'one node' : 'the leader'} was ${fault}`;
+  }
+  return null;
 }
 
 export function delayedText({ rareFunctions }: SweepResults): string | null {

@@ -6,6 +6,8 @@ import type { ServiceTraffic } from '../../runtime/abilities/traffic.ts';
 import type { UsedLink } from '../../runtime/faults.ts';
 
 const INTERVAL_MS = 1_000;
+/** Once all links are known, only the display waits for a poll: faults and results refresh them. */
+const COMPLETE_INTERVAL_MS = 10_000;
 
 export class ServiceWatch {
   /** The nodes, followed by the helpers. */
@@ -42,7 +44,8 @@ export class ServiceWatch {
   async run(signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
       await this.#observe();
-      await sleep(this.#clock, INTERVAL_MS, signal);
+      const intervalMs = this.#traffic.isComplete?.() ? COMPLETE_INTERVAL_MS : INTERVAL_MS;
+      await sleep(this.#clock, intervalMs, signal);
     }
   }
 

@@ -11,7 +11,7 @@
 
 import { nemesisOf } from '../../../nemeses/index.ts';
 import type { Patience, Probes } from '../../../workloads/probes.ts';
-import { type Clock, OVER, sleep } from '../../base/clock.ts';
+import { type Clock, nextPoll, OVER, sleep } from '../../base/clock.ts';
 import type { Op } from '../../history/types.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { Remote } from '../../runtime/abilities/remote.ts';
@@ -190,7 +190,7 @@ export class RecoveryWatch {
         isReported = true;
         onLongJoin(joining);
       }
-      await sleep(clock, TICK_MS, signal);
+      await nextPoll(clock, TICK_MS, signal);
     }
   }
 
@@ -212,14 +212,14 @@ export class RecoveryWatch {
     while (this.failure === null && !signal.aborted && clock.now() < end) {
       const hasFault = this.#active.size > 0 || (awaitsProcedures && this.#procedures.size > 0);
       if (!this.isWaiting && !hasFault) return true;
-      await sleep(clock, TICK_MS, signal);
+      await nextPoll(clock, TICK_MS, signal);
     }
     return false;
   }
 
   /** Also ends if the first round fails. */
   async awaitFirstWrite(): Promise<void> {
-    while (this.isStarting) await sleep(this.#parts.clock, TICK_MS, this.#parts.signal);
+    while (this.isStarting) await nextPoll(this.#parts.clock, TICK_MS, this.#parts.signal);
   }
 
   /** Ends the wait in progress, because a sweep has seen the system serve. */
@@ -302,7 +302,7 @@ export class RecoveryWatch {
       const servedAt = await this.#awaitRound(acceptsRefusals, signal, upSince, perNode);
       if (servedAt === null || shards === null) return servedAt;
       while (this.hasLoad && shards.isAwaited(clock.now(), this.#isLastWait)) {
-        await sleep(clock, TICK_MS, signal);
+        await nextPoll(clock, TICK_MS, signal);
         if (signal.aborted || this.#parts.signal.aborted || isFutile()) return null;
       }
       const obstacle = this.#procedures.size > 0 ? null : shards.obstacle(clock.now());
@@ -334,7 +334,7 @@ export class RecoveryWatch {
     const starvation = isRealTime ? new Starvation(limitMs, this.#parts.remoteShare) : null;
     this.round = round;
     for (let before = from; ; ) {
-      await sleep(clock, TICK_MS, signal);
+      await nextPoll(clock, TICK_MS, signal);
       if (signal.aborted || this.#parts.signal.aborted || isFutile()) return null;
       const now = clock.now();
       starvation?.paused(TICK_MS, (now - before) / 1e6);

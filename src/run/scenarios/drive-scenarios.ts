@@ -26,6 +26,7 @@ import { Cast } from './cast.ts';
 import type { EventFeed } from './event-feed.ts';
 import { Execution } from './execution.ts';
 import { FailoverTiming } from './failover-timing.ts';
+import { nextScenario } from './next-scenario.ts';
 import { describeUnmet } from './premises.ts';
 import { learnCommonFunctions } from './race/common-functions.ts';
 import { Race } from './race/race.ts';
@@ -39,7 +40,7 @@ import { Waits } from './waits.ts';
 /** A deposed leader needs some time to notice. */
 const ONE_LEADER_FAILOVERS = 3;
 /** A scenario that is tried alone needs stored data and a first snapshot too. */
-const WARM_UP = { writes: 60, limitMs: 3_000 };
+export const WARM_UP = { writes: 60, limitMs: 3_000 };
 
 interface Context {
   readonly run: PreparedRun;
@@ -65,7 +66,8 @@ export async function driveScenarios(
   const start = cluster.clock.now();
   const until = (timeMs: number, signal: AbortSignal): Promise<void> =>
     sleep(cluster.clock, Math.max(0, timeMs - (cluster.clock.now() - start) / 1e6), signal);
-  if (needsOf(run.plan).some(disturbsClocks)) await controller.readClocks();
+  const possible = [...run.plan, ...(run.dependencies.reserve ?? [])];
+  if (needsOf(possible).some(disturbsClocks)) await controller.readClocks();
   await recovery?.awaitService(run.spec.timeLimitMs / 2);
   await learnTopology(run, live);
   if (reactions.leadership.lastElected === null && expectsLeader(run, live)) {
@@ -78,8 +80,8 @@ export async function driveScenarios(
   if (topology.contradictions.length > 0) return;
   const ignoresRoles = ({ group }: ScenarioParams): boolean =>
     run.plan.map(scenarioOf).some((each) => each?.ignoreRoles && each.group === group);
-  const learns = run.plan.some((fault) => scenarioOf(fault)?.race?.learn);
-  const common = learns ? await learnCommonFunctions(live, topology.group) : new Set<string>();
+  const common = new Set<string>();
+  let hasLearned = false;
   const contexts = new Map<string, Context>();
   const contextOfTarget = (params: ScenarioParams): Context => {
     const { name } = topology.target;
@@ -98,13 +100,18 @@ export async function driveScenarios(
     contexts.set(name, context);
     return context;
   };
-  for (const fault of run.plan) {
+  for (;;) {
+    const fault = run.plan[records.length] ?? (await nextScenario(run, live, controller, records));
+    if (fault === undefined) return;
+    if (!hasLearned && run.plan.some((each) => scenarioOf(each)?.race?.learn)) {
+      for (const name of await learnCommonFunctions(live, topology.group)) common.add(name);
+      hasLearned = true;
+    }
     await until(fault.at, signals.work);
     if (signals.work.aborted || recovery?.failure || isKnownInvalid(run, live)) return;
     if (fault.mayMiss && records.length > 0 && run.dependencies.observer.isHurried?.()) return;
     // The remaining scenarios of a sweep would wait in vain for a node that nothing restarts.
     if (fault.mayMiss && records.length > 0 && live.exits.hasAbandonedNode) return;
-    if (run.dependencies.observer.beginsScenario?.(records.length) === false) return;
     const params = scenarioOf(fault) as ScenarioParams;
     if (!aimAt(live, params)) {
       const text = `scenario ${params.name ?? fault.id}: the cluster has no ${params.gateway === undefined ? `group ${params.group}` : `gateway ${params.gateway}`} (${describeMap(topology.map)})`;
@@ -177,7 +184,7 @@ async function perform(
   }
   // The premise of a trigger is its event.
   const premises = outcome.outcome === 'performed' && !params.trigger ? steps.unmet : [];
-  const unmet = describeUnmet(premises, parts);
+  const unmet = describeUnmet(premises, parts, run.dependencies.system.snapshotRemedy);
   if (unmet !== undefined) reportUnmet(run, fault, unmet);
   return {
     ...{ id: fault.id, ...outcome, from, until: live.recording.recorder.history.length },

@@ -11,25 +11,43 @@ import type { StepParts } from './steps.ts';
 
 const NO_REPLICA = 'the busiest shard has no replica; give each shard one';
 const SHORT_LOG =
-  'configure a snapshot every 20 to 50 writes and a short log (in Nomad and Consul: raft_snapshot_threshold, raft_snapshot_interval and raft_trailing_logs), or add a `maintenance` command that truncates the log';
+  'configure a snapshot every 20 to 50 writes and a short log, or add a `maintenance` command that truncates the log';
 
 /** Describes the first of them, unless a later one is promised. */
 export function describeUnmet(
   unmet: readonly Premise[],
   parts: StepParts,
+  snapshotRemedy?: string,
 ): UnmetPremise | undefined {
   const premise = unmet.find((each) => isPromisedBy(parts, each)) ?? unmet[0];
   if (premise === undefined) return undefined;
-  if (parts.scope.lacksReplica) return { premise, reason: NO_REPLICA };
+  if (parts.scope.lacksReplica)
+    return { premise, reason: NO_REPLICA, remedy: 'give each shard a replica' };
   const isPromised = isPromisedBy(parts, premise);
-  return { premise, reason: reasonFor(premise, parts), ...(isPromised && { isPromised }) };
+  const reason = reasonFor(premise, parts, snapshotRemedy);
+  const remedy =
+    premise === 'snapshot'
+      ? (snapshotRemedy ?? 'snapshot every 20 to 50 writes (docs/gate.md)')
+      : premise === 'failover' && failoverRemedy(parts);
+  return { premise, reason, ...(remedy && { remedy }), ...(isPromised && { isPromised }) };
+}
+
+function failoverRemedy({ timing }: StepParts): string {
+  if (!timing.failsOver) return 'it needs automatic failover and three nodes';
+  return timing.isPromised
+    ? 'none is promised (docs/clusters.md)'
+    : 'set `failoverWithin` and `progress: majority`';
 }
 
 function isPromisedBy({ snapshots }: StepParts, premise: Premise): boolean {
   return premise === 'quorum' || (premise === 'snapshot' && snapshots.isDeclared);
 }
 
-function reasonFor(premise: Premise, { timing, snapshots }: StepParts): string {
+function reasonFor(
+  premise: Premise,
+  { timing, snapshots }: StepParts,
+  snapshotRemedy: string | undefined,
+): string {
   switch (premise) {
     case 'roles':
       return 'another node had become the leader before the fault; use fewer --jobs, or a longer election timeout';
@@ -48,6 +66,10 @@ function reasonFor(premise: Premise, { timing, snapshots }: StepParts): string {
     case 'reads':
       return 'the remaining nodes served no read; if they need more time, raise `failoverWithin` or --rate';
     case 'snapshot':
+      if (snapshotRemedy !== undefined)
+        return snapshots.isDeclared
+          ? `the lagging node did not show the moment ${INSTALL_MOMENT}; check its event; ${snapshotRemedy}`
+          : `no snapshot was seen to be installed on the lagging node; ${snapshotRemedy}`;
       return snapshots.isDeclared
         ? `the lagging node did not show the moment ${INSTALL_MOMENT}; correct its event, or ${SHORT_LOG}`
         : `no snapshot was seen to be installed on the lagging node; ${SHORT_LOG}; if the node logs an install, declare that line as the moment ${INSTALL_MOMENT} (see "Snapshots" in docs/gate.md)`;

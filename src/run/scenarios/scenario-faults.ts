@@ -1,10 +1,11 @@
 // The active faults of one scenario, which the controller injects and heals.
 
-import { stepFaultRecords } from '../../../nemeses/scenario/step-faults.ts';
+import { stepFaultRecords, unaimedFields } from '../../../nemeses/scenario/step-faults.ts';
 import { allEnded } from '../../faults/control/pacing.ts';
 import type { FaultController } from '../../faults/controller.ts';
 import type { CastRole, StepFault } from '../../faults/vocabulary/scenario.ts';
 import type { NodeId } from '../../node/types.ts';
+import { disturbsClocks } from '../../runtime/clocks/wrong-clocks.ts';
 import { VOTERS_MIN } from '../../system/quorum.ts';
 import type { LiveRun } from '../live-run.ts';
 import type { Cast } from './cast.ts';
@@ -111,6 +112,10 @@ export class ScenarioFaults {
         this.#omission ??= `${name} on ${on} leaves no node on the other side`;
       return;
     }
+    // The start of the tools must not count as time under the fault.
+    const prepare = cluster.clocks?.prepare;
+    if (prepare && nemesis.needs(unaimedFields(name)).some(disturbsClocks))
+      await allEnded(nodes.map((node) => prepare(node)));
     const id = `${this.#id}.${this.#ids.length + 1}`;
     this.#ids.push(id);
     const at = Math.floor(cluster.clock.now() / 1e6);

@@ -1,7 +1,7 @@
 // Waits for the reactions of a cluster during a scenario.
 
 import { findWorkload } from '../../../workloads/index.ts';
-import { OVER, sleep, within } from '../../base/clock.ts';
+import { nextPoll, OVER, within } from '../../base/clock.ts';
 import { messageOf } from '../../base/errors.ts';
 import { hook } from '../../base/hook.ts';
 import type { Op } from '../../history/types.ts';
@@ -54,7 +54,7 @@ export class Waits {
     const { clock } = this.#live.cluster;
     const end = this.held.freeNs + limitMs * 1e6;
     while (!holds() && !signal.aborted && !this.isFutile() && this.held.freeNs < end)
-      await sleep(clock, TICK_MS, signal);
+      await nextPoll(clock, TICK_MS, signal);
     return holds();
   }
 

@@ -51,9 +51,8 @@ export function redactingHistory(file: LineFile | null, secrets?: Secrets): Line
 export function withSecrets(dependencies: RunDependencies, secrets: Secrets): RunDependencies {
   const { observer, onMessage } = dependencies;
   const clean = <T>(record: T): T => redactRecord(secrets, record);
-  const redacting: Required<Omit<RunObserver, 'measured'>> & RunObserver = {
+  const redacting: Required<Omit<RunObserver, 'measured' | 'nextScenario'>> & RunObserver = {
     isHurried: () => observer.isHurried?.() === true,
-    beginsScenario: (index) => observer.beginsScenario?.(index) ?? true,
     abandonsStartAtExit: () => observer.abandonsStartAtExit?.(),
     abandonStartAfterMs: () => observer.abandonStartAfterMs?.(),
     phase: (phase, detail) => observer.phase?.(phase, clean(detail)),
@@ -67,6 +66,9 @@ export function withSecrets(dependencies: RunDependencies, secrets: Secrets): Ru
     warning: (text) => observer.warning?.(clean(text)),
     // Its presence makes a run read metrics.
     ...(observer.measured && { measured: (line) => observer.measured?.(clean(line)) }),
+    ...(observer.nextScenario && {
+      nextScenario: async (soFar) => observer.nextScenario?.(clean(soFar)),
+    }),
   };
   return {
     ...dependencies,

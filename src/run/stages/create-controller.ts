@@ -26,7 +26,7 @@ export function createController(
   externalClients?: ExternalClients,
 ): FaultController {
   const { cluster, monitor, recording, encounters, services, attempts } = live;
-  const { system, observer } = run.dependencies;
+  const { system, observer, reserve = [] } = run.dependencies;
   const oneByOne = run.spec.runtime === 'sim';
   // One slow status request must not aim the opening failover at a follower.
   const withSilentLeader = (survey: Survey): Survey => {
@@ -64,7 +64,7 @@ export function createController(
       },
     },
     capabilities: run.capabilities,
-    plan: run.plan.filter((fault) => pointOf(fault) === undefined),
+    plan: [...run.plan, ...reserve].filter((fault) => pointOf(fault) === undefined),
     // Of the seed itself: the faults stay as they are where the run branches.
     random: createRandom(run.spec.seed).fork('targets'),
     recorder: recording.recorder,

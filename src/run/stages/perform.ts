@@ -1,5 +1,6 @@
 // The second stage of a run: starts the cluster, drives it, and always stops it.
 
+import { scenarioOf } from '../../../nemeses/index.ts';
 import { hostTimestamp } from '../../base/clock.ts';
 import { hook } from '../../base/hook.ts';
 import type { JsonObject } from '../../base/json.ts';
@@ -110,8 +111,9 @@ function listenerOf({ dependencies, serviceUse }: PreparedRun): RecordMessage | 
 }
 
 function clusterSpecOf(run: PreparedRun): ClusterSpec {
-  const { spec, dependencies, runId, plan, invariants, spares, versions } = run;
-  const { system, directory, watchClients, needs = [] } = dependencies;
+  const { spec, dependencies, runId, invariants, spares, versions } = run;
+  const { system, directory, watchClients, needs = [], reserve = [] } = dependencies;
+  const plan = [...run.plan, ...reserve];
   const nodes = nodeNames(spec);
   const main = declaredMap(system, nodes, spec.options)?.groups[0];
   return {
@@ -146,6 +148,8 @@ function clusterSpecOf(run: PreparedRun): ClusterSpec {
     ...invariants.listener,
     startWithinMs: system.recovery?.startWithinMs,
     hookedNodes: system.afterStart && (system.afterStart.nodes ?? nodes),
+    mayDelayClockFaults:
+      run.scenarios !== null && !plan.some((fault) => scenarioOf(fault)?.trigger),
     gate: run.points?.gate ?? run.scenarios?.gate,
     secrets: dependencies.secrets,
     onAssertion: run.assertions.record,

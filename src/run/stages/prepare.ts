@@ -3,7 +3,7 @@
 
 import type { CheckResult } from '../../../checkers/checker.ts';
 import type { LivenessAttempt } from '../../../checkers/liveness.ts';
-import { pointOf } from '../../../nemeses/index.ts';
+import { pointOf, scenarioOf } from '../../../nemeses/index.ts';
 import type { ProbedRun } from '../../../workloads/probes.ts';
 import type { WorkloadRun } from '../../../workloads/workload.ts';
 import { hostTimestamp } from '../../base/clock.ts';
@@ -110,7 +110,7 @@ export async function prepareRun(
   const parts = { nodes: nodeNames(spec), nemeses, system, intensity };
   const plan = makePlan(spec, parts);
   const withoutHttp = planWithoutHttp(spec, parts, capabilities);
-  const possible = [...plan, ...(withoutHttp?.plan ?? [])];
+  const possible = [...plan, ...(withoutHttp?.plan ?? []), ...(dependencies.reserve ?? [])];
   checkCapabilities(possible, capabilities, runtime.name);
   const nonce = spec.runtime === 'attach' ? randomSeed() : undefined;
   const work = createWork(workload, spec, random, nonce);
@@ -128,7 +128,7 @@ export async function prepareRun(
     plan,
     withoutHttp,
     points: pointRunOf(spec, dependencies, plan),
-    scenarios: scenarioRunOf(plan, dependencies),
+    scenarios: scenarioRunOf(possible, dependencies),
     inapplicableNemeses: [],
     spares: sparesFor(possible, system, nodeNames(spec)),
     versions: versionsFor(possible, system),
@@ -154,9 +154,10 @@ export async function prepareRun(
 
 function warnAboutCheckers(spec: RunSpec, { checkers }: WorkloadRun, run: WarnedRun): void {
   const { directory, observer } = run.dependencies;
-  // A run with points performs one operation at a time, and ends with its last fault.
-  const hasPoints = spec.exploration !== undefined || spec.plan?.some(pointOf);
-  const notice = directory === null || hasPoints ? null : memoryNotice(spec, checkers);
+  // A run with points or scenarios ends with its last fault, long before its time limit.
+  const endsEarly =
+    spec.exploration ?? spec.plan?.some((each) => pointOf(each) ?? scenarioOf(each));
+  const notice = directory === null || endsEarly ? null : memoryNotice(spec, checkers);
   // This forecast depends on the machine, and says nothing about a finished run.
   if (notice !== null) observer.warning?.(notice);
   if (spec.stopOnViolation && onlineCheckers(checkers).length === 0) {

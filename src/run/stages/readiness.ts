@@ -12,6 +12,7 @@ import { StartHooks } from '../lifecycle/start-hooks.ts';
 import type { LiveRun } from '../live-run.ts';
 import type { Statuses } from '../monitor.ts';
 import type { PreparedRun } from './prepare.ts';
+import { reportSlowStart } from './start-progress.ts';
 import { watchStart } from './stuck-start.ts';
 
 /** Time for a few last polls, if the recovery was already awaited or no node is left to recover. */
@@ -58,8 +59,10 @@ async function awaitReady(
     live.supervisor.unstable === null &&
     !session?.isBusy &&
     !startHooks?.problem();
+  let isSetUp = false;
+  const stopReports = reportSlowStart(run, live, limitMs, () => isSetUp);
   try {
-    const isSetUp = await (session?.repeatIfInterrupted(setUp) ?? setUp());
+    isSetUp = await (session?.repeatIfInterrupted(setUp) ?? setUp());
     if (isSetUp && (await monitor.until(isUp, limitMs, signal))) {
       live.failures.noteServed();
       run.points?.noteReady();
@@ -68,6 +71,8 @@ async function awaitReady(
   } catch (cause) {
     const isUnrelated = signals.run.aborted || cause instanceof HarnessError;
     throw isUnrelated ? cause : startError(system.name, live.refusals, cause);
+  } finally {
+    stopReports();
   }
   if (signals.run.aborted) return false;
   if (live.refusals.some(({ isOptional }) => !isOptional))

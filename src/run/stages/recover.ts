@@ -1,7 +1,7 @@
 // Connects the recovery watch to a live run of a user's system or a suite.
 
 import type { Probes } from '../../../workloads/probes.ts';
-import { OVER, sleep } from '../../base/clock.ts';
+import { nextPoll, OVER } from '../../base/clock.ts';
 import type { Pacing } from '../../faults/control/pacing.ts';
 import type { FaultController } from '../../faults/controller.ts';
 import type { Generator } from '../../generator/generator.ts';
@@ -255,7 +255,7 @@ async function interpretUntil(
 ): Promise<Interpreted> {
   const end = new AbortController();
   const look = async (): Promise<void> => {
-    while (!end.signal.aborted && !isOver()) await sleep(cluster.clock, LOOK_MS, end.signal);
+    while (!end.signal.aborted && !isOver()) await nextPoll(cluster.clock, LOOK_MS, end.signal);
     end.abort(OVER);
   };
   void look();

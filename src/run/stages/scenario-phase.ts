@@ -7,6 +7,7 @@ import type { FaultController } from '../../faults/controller.ts';
 import type { Generator } from '../../generator/generator.ts';
 import type { LiveRun } from '../live-run.ts';
 import { driveScenarios } from '../scenarios/drive-scenarios.ts';
+import { closePlan } from '../scenarios/next-scenario.ts';
 import type { ScenarioRun } from '../scenarios/scenario-run.ts';
 import { mainLoad } from './main-phase.ts';
 import type { PreparedRun } from './prepare.ts';
@@ -24,7 +25,10 @@ export async function scenarioPhase(
   run.phases.enter('main', `${count(run.plan.length, 'scenario')} planned`, cluster.clock);
   const load = mainLoad(run, live);
   const end = new AbortController();
-  const injecting = driveScenarios(run, live, faults, scenarios).finally(() => end.abort(OVER));
+  const injecting = driveScenarios(run, live, faults, scenarios).finally(() => {
+    closePlan(run);
+    end.abort(OVER);
+  });
   const working =
     recovery === null
       ? clients.interpret(load, timeLimitMs, end.signal)

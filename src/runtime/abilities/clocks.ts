@@ -3,6 +3,8 @@
 import type { NodeId } from '../../node/types.ts';
 
 export interface Clocks {
+  /** Starts the tools that `setClock` would otherwise start first. See `mayDelayClockFaults`. */
+  prepare?(node: NodeId): Promise<void>;
   /** Sets a node's wall clock; `{offsetMs: 0, ratePpm: 1_000_000}` is right again. */
   setClock(node: NodeId, state: ClockState): Promise<void>;
   /**

@@ -12,4 +12,9 @@ export interface ServiceTraffic {
    * some kernels keep no record of a connection that was closed a minute ago.
    */
   observe(): Promise<readonly UsedLink[]>;
+  /**
+   * True if every service has connected to every other, and the kernels record all connections.
+   * `observe` can then add only further ports, and finds them however late it is called.
+   */
+  isComplete?(): boolean;
 }

@@ -7,6 +7,8 @@ import { isRight } from './wrong-clocks.ts';
 
 /** Access to the processes of one server. */
 export interface ClockPatch {
+  /** See `Clocks.prepare`. */
+  prepareClock?(): Promise<void>;
   /** Also applies to later processes. Returns why a process could not be patched, or null. */
   setClock(setting: ClockSetting): Promise<string | null>;
   /** When the server last read its clock under this setting, in real epoch milliseconds. */
@@ -32,6 +34,7 @@ export function createServerClocks(
 ): Clocks {
   const applied = new Map<NodeId, Applied>();
   return {
+    prepare: async (id) => patchOf(id).prepareClock?.(),
     async setClock(id, state) {
       const [setting, since] = [{ ...state, sinceMs: wallMs() }, clock.now()];
       applied.delete(id);

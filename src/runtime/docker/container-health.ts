@@ -40,6 +40,7 @@ export function containerHealth(parts: ContainerHealthParts): HealthProbe {
   const { image, command = image.command } = parts;
   return {
     hasCheck: command.length > 0,
+    isCostly: true,
     imageTiming: image.timing,
     check: (timeoutMs) => runCheck(parts, command, timeoutMs),
     isInitializing: image.hasTemporaryServer ? watchInitialization(parts) : undefined,

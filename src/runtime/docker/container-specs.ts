@@ -152,6 +152,8 @@ export function sidecarSpec(
     OpenStdin: true,
     // Closes stdin when the harness dies, so that the agent removes its breakpoints.
     StdinOnce: traces,
+    // Spares the engine the two processes that set up even the network `none`.
+    NetworkDisabled: true,
     HostConfig: {
       ...common(traces ? TRACING_MEMORY_BYTES : SANDBOX_MEMORY_BYTES),
       ...(traces && { Tmpfs: { [TRACER_DIRECTORY]: 'exec,mode=700' } }),

@@ -114,6 +114,8 @@ export class DiskContainer {
       OpenStdin: true,
       // Closes stdin when the harness dies.
       StdinOnce: true,
+      // Spares the engine the two processes that set up even the network `none`.
+      NetworkDisabled: true,
       HostConfig: {
         NetworkMode: 'none',
         // All nodes wait for it, so it must not queue behind them.

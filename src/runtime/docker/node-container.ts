@@ -189,9 +189,10 @@ export class NodeContainer {
     await this.#act('resuming', 'paused', () => this.#container.unpause());
   }
 
-  /** Inspecting is expensive, so polls reuse the state `running` until a fault or an exit. */
+  /** Inspecting is expensive, so polls reuse `running` and `down` until a fault, exit or start. */
   async state(isPoll = false): Promise<NodeState> {
     const life = this.#life;
+    if (isPoll && life === null) return { status: 'down', life: null };
     if (!isPoll || life === null || life.asked !== null) return this.#inspect();
     const { polled } = life;
     if (polled.state?.status !== 'running') polled.state = await this.#inspect();

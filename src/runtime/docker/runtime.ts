@@ -29,6 +29,7 @@ import { DockerCluster } from './cluster.ts';
 import { tryEngineMount } from './disk-container.ts';
 import { emulatedClock } from './emulated-clock.ts';
 import { call, type Engine, engineLost, findEngine, pingEngine } from './engine.ts';
+import { engineUsage } from './engine-usage.ts';
 import { findImage } from './find-image.ts';
 import { ensureNodeImage, type NodeImage } from './node-image.ts';
 import { findPayload, type Payload } from './package-files.ts';
@@ -55,6 +56,7 @@ export function createDockerRuntime(options: DockerRuntimeOptions = {}): Runtime
     capabilities: async (kind) =>
       offered('docker', kind.kind, await findCapabilities(await ready(), kind)),
     tryMount: () => ready().then(({ engine, image }) => tryEngineMount(engine, image.id)),
+    usage: async () => engineUsage((await ready()).engine),
     images: {
       prepare: async (process) => (await (await ready()).servers.of(process)).id,
       find: async (name) => (await findImage((await ready()).engine, name))?.Id ?? null,

@@ -56,7 +56,9 @@ export interface ServerNodeParts extends SidecarParts {
   readonly addresses: AddressPlan;
   /** Null without storage faults. */
   readonly volumes: ContainerVolumes | null;
-  readonly spec: LaunchSpec & Pick<ClusterSpec, 'needs' | 'onWarning' | 'snapshot' | 'secrets'>;
+  readonly spec: LaunchSpec &
+    SidecarParts['spec'] &
+    Pick<ClusterSpec, 'needs' | 'onWarning' | 'snapshot' | 'secrets'>;
   readonly launches: LaunchTable;
   /** The address under which nodes reach a node. */
   readonly hostOf: (node: NodeId) => string;

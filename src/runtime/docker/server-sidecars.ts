@@ -6,9 +6,11 @@ import type Docker from 'dockerode';
 import type { ClockSetting } from '../abilities/clocks.ts';
 import type { TraceRule, TraceStatus } from '../abilities/functions.ts';
 import type { ClockPatch } from '../clocks/server-clocks.ts';
+import { isRight } from '../clocks/wrong-clocks.ts';
 import type { Agent } from '../sandbox/agent.ts';
 import { mergeStatuses } from '../sandbox/tracing/merge-statuses.ts';
 import type { NodeTracing, TracedNode } from '../sandbox/tracing/protocol.ts';
+import type { ClusterSpec } from '../types.ts';
 import { attachAgent } from './attach-agent.ts';
 import { type NodePlace, sidecarSpec, TRACER_DIRECTORY } from './container-specs.ts';
 import { call, type Engine } from './engine.ts';
@@ -21,6 +23,7 @@ export interface SidecarParts {
   readonly place: NodePlace;
   /** Only if the plan traces functions. */
   readonly tracing?: NodeTracing | undefined;
+  readonly spec: Pick<ClusterSpec, 'mayDelayClockFaults'>;
 }
 
 export class ServerSidecars implements ClockPatch, TracedNode {
@@ -34,6 +37,8 @@ export class ServerSidecars implements ClockPatch, TracedNode {
   /** From a rule until its release is complete. */
   #isTracing = false;
   #made = 0;
+  /** The containers whose current incarnation has no sidecar yet. */
+  readonly #deferred = new Set<NodeContainer>();
 
   constructor(parts: SidecarParts) {
     this.#parts = parts;
@@ -41,22 +46,50 @@ export class ServerSidecars implements ClockPatch, TracedNode {
 
   /** Starts a server's container and its sidecar. Resolves once the clock and the rule apply. */
   async start(server: NodeContainer): Promise<void> {
+    const { resources, spec, tracing } = this.#parts;
+    const mayDefer = spec.mayDelayClockFaults && tracing === undefined && !this.#isSkewed;
+    // The sidecar can start only after the server, so everything else is done before.
+    const startSidecar = mayDefer ? null : await this.#create(server);
+    this.#deferred.delete(server);
+    this.#agents.delete(server);
+    await server.start(resources);
+    if (startSidecar === null) this.#deferred.add(server);
+    else this.#agents.set(server, startSidecar());
+    // A clock fault may have begun meanwhile.
+    if (this.#isSkewed) await this.prepareClock();
+    // A rule that is set during the start is applied by `setTrace`.
+    await Promise.all([this.#applyClock(server), this.#rule && this.#applyRule(server)]);
+  }
+
+  async prepareClock(): Promise<void> {
+    const running = [...this.#deferred].filter(({ isUp }) => isUp);
+    this.#deferred.clear();
+    for (const server of running)
+      this.#agents.set(
+        server,
+        this.#create(server).then((start) => start()),
+      );
+    await Promise.all(running.map((server) => this.#ask(server, (agent) => agent.ready())));
+  }
+
+  get #isSkewed(): boolean {
+    return this.#setting !== null && !isRight(this.#setting);
+  }
+
+  /** Creates a sidecar, and returns the function that starts it. */
+  async #create(server: NodeContainer): Promise<() => Promise<Agent>> {
     const { engine, resources, place, tracing } = this.#parts;
     const where = `the sidecar of ${place.id}`;
     const what = `starting ${where}`;
     const name = `${place.containerName}-clock-${++this.#made}`;
     const spec = sidecarSpec(place, name, server.containerId, tracing !== undefined);
-    // The sidecar can start only after the server, so everything else is done before.
     const container = await call(
       what,
       resources.make('container', name, () => engine.docker.createContainer(spec)),
     );
     const agent = await call(what, attachAgent(container, where));
     this.#attached.push(agent);
-    await server.start(resources);
-    this.#agents.set(server, call(what, this.#startAgent(container, agent, server)));
-    // A rule that is set during the start is applied by `setTrace`.
-    await Promise.all([this.#applyClock(server), this.#rule && this.#applyRule(server)]);
+    return () => call(what, this.#startAgent(container, agent, server));
   }
 
   async #startAgent(
@@ -96,6 +129,7 @@ export class ServerSidecars implements ClockPatch, TracedNode {
 
   async setClock(setting: ClockSetting): Promise<string | null> {
     this.#setting = setting;
+    if (this.#isSkewed) await this.prepareClock();
     const refusals = await Promise.all(this.#servers.map((server) => this.#applyClock(server)));
     return refusals.find((refusal) => refusal !== null) ?? null;
   }

@@ -16,6 +16,11 @@ const DOCKER_DEFAULTS: HealthTiming = {
 const INTERVAL_MS_MAX = 120_000;
 /** Docker's `timeout` excludes the start of the command, which can take this long. */
 const EXEC_MS = 1_000;
+/**
+ * A check such as `mongosh` takes a second of CPU time from the service that it waits for. A pause of
+ * this many times its duration limits it to a third of a core.
+ */
+const REST_FACTOR = 2;
 
 /** Why a service is not healthy. `pending`: there is no result yet. */
 export interface HealthProblem {
@@ -27,6 +32,8 @@ export interface HealthProblem {
 export interface HealthProbe {
   /** Whether the service or its image defines a health check. */
   readonly hasCheck: boolean;
+  /** Whether a check is a real process, which competes with the service. */
+  readonly isCostly?: boolean;
   readonly imageTiming?: Partial<HealthTiming>;
   /** Runs the health check once. Null if it passes. */
   check(timeoutMs: number): Promise<HealthProblem | null>;
@@ -39,7 +46,7 @@ export interface HealthProbe {
 /**
  * - `scheduled`: check at Docker's times.
  * - `restored`: check early once the service is reachable, because its data already exists.
- * - `immediate`: check at each poll.
+ * - `immediate`: check at each poll, except in the pause after a costly check that failed.
  */
 export type HealthPace = 'scheduled' | 'restored' | 'immediate';
 
@@ -51,6 +58,8 @@ export interface HealthMonitorParts {
   readonly runsCheck: boolean;
   readonly startWithinMs: number | undefined;
   pace(): HealthPace;
+  /** Whether the duration of this start is checked, so that no pause may lengthen it. */
+  isTimed?(): boolean;
 }
 
 const PENDING: HealthProblem = { kind: 'pending', text: 'its health check has not run yet' };
@@ -99,7 +108,7 @@ export class HealthMonitor {
       if (this.#problem === null) return null;
       this.#delayMs = this.#intervalMs;
       if (this.#elapsedMs < this.#latest.toMs + this.#intervalMs) return this.#problem;
-    }
+    } else if (this.#isResting) return this.#problem;
     this.#checking ??= this.#check().finally(() => {
       this.#checking = null;
     });
@@ -167,6 +176,15 @@ export class HealthMonitor {
   get #intervalMs(): number {
     const { startPeriodMs, startIntervalMs, intervalMs } = this.#timing;
     return this.#latest.toMs < startPeriodMs ? startIntervalMs : intervalMs;
+  }
+
+  /** The pause is never longer than Docker's would be. */
+  get #isResting(): boolean {
+    const { probe, isTimed } = this.#parts;
+    if (!probe.isCostly || this.#problem?.kind !== 'failed' || isTimed?.()) return false;
+    const { fromMs, toMs } = this.#latest;
+    const longestMs = Math.min(this.#intervalMs, this.#timing.startIntervalMs);
+    return this.#elapsedMs < toMs + Math.min(REST_FACTOR * (toMs - fromMs), longestMs);
   }
 
   get #isScheduled(): boolean {

@@ -233,6 +233,7 @@ export class Startup {
       runsCheck: isAwaited || isChecked,
       startWithinMs: spec.startWithinMs,
       pace: () => (ordersStart ? this.#pace : 'immediate'),
+      isTimed: () => spec.gate?.hasInjected?.() === true,
     });
     if (this.#isJob(id)) progress.goal = 'completed';
     else if (isChecked || ordersStart || probe.isInitializing) progress.goal = 'healthy';

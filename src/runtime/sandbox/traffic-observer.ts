@@ -43,7 +43,11 @@ export class TrafficObserver {
   }
 
   get ability(): ServiceTraffic {
-    return { services: () => this.#services, observe: () => this.#observe() };
+    return {
+      services: () => this.#services,
+      observe: () => this.#observe(),
+      isComplete: () => this.#isComplete(),
+    };
   }
 
   /** Must be called before the service starts. */
@@ -55,6 +59,14 @@ export class TrafficObserver {
   /** Connections from the service's earlier addresses still count. */
   addAddress(id: NodeId, address: string): void {
     this.#byAddress.set(address, id);
+  }
+
+  #isComplete(): boolean {
+    const others = this.#services.length - 1;
+    return (
+      this.#polled.length === 0 &&
+      this.#services.every((id) => (this.#ports.get(id)?.size ?? 0) === others)
+    );
   }
 
   async #observe(): Promise<readonly UsedLink[]> {

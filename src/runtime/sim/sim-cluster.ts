@@ -69,7 +69,7 @@ export class SimCluster implements Cluster {
   readonly processes: Processes;
   readonly links: Links;
   readonly holds: Holds;
-  readonly clocks: Required<Omit<Clocks, 'refusal'>>;
+  readonly clocks: Required<Omit<Clocks, 'refusal' | 'prepare'>>;
   readonly disks: SimDisks;
   readonly launches: Launches;
   readonly messages: Messages;

@@ -6,7 +6,8 @@ import type { OrdealError } from '../../base/errors.ts';
 import { expectedError } from '../../base/system-error.ts';
 import { invalidOutcomeOf } from '../../run/interruption.ts';
 import type { RunObserver, RunOutcome, RunSpec } from '../../run/types.ts';
-import { affordableJobs } from '../../sweep/jobs.ts';
+import { type ClusterMeter, measureRun } from '../../sweep/cluster-meter.ts';
+import { affordableJobs, measuredJobs } from '../../sweep/jobs.ts';
 import { StartQueue } from '../../sweep/start-queue.ts';
 import { wasOverloaded } from '../../verdict/assess/causes.ts';
 
@@ -28,6 +29,8 @@ export interface TrialRunnerOptions {
   readonly perform: Perform;
   /** See `trialJobs`. */
   readonly jobs: number;
+  /** If set, the first cluster runs alone until it has been measured, which may lower `jobs`. */
+  readonly meter?: ClusterMeter | undefined;
   readonly signal: AbortSignal;
   /** Called once for each distinct text. */
   readonly onWarning?: (text: string) => void;
@@ -50,10 +53,12 @@ export class TrialRunner {
   readonly #limit: LimitFunction;
   readonly #starts = new StartQueue();
   readonly #warnings = new Set<string>();
+  #meter: ClusterMeter | undefined;
 
   constructor(options: TrialRunnerOptions) {
     this.#options = options;
-    this.#limit = pLimit(options.jobs);
+    this.#meter = options.meter;
+    this.#limit = pLimit(options.meter ? 1 : options.jobs);
   }
 
   /** How many runs may be in progress. An overloaded host or a run that fails to finish lowers it. */
@@ -80,7 +85,7 @@ export class TrialRunner {
     signal: AbortSignal,
     started: AbortController,
   ): Promise<Trial | null> {
-    const { perform, onWarning } = this.#options;
+    const { perform, onWarning, jobs } = this.#options;
     const fewerJobs = Math.ceil(this.jobs / 2);
     const slowDown = (): void => {
       this.#limit.concurrency = Math.min(this.jobs, fewerJobs);
@@ -94,8 +99,15 @@ export class TrialRunner {
         this.#warnings.add(text);
       },
     };
+    const measuring = measureRun(this.#meter, observer, (found) => {
+      this.#meter = undefined;
+      this.#limit.concurrency = Math.min(jobs, found ? measuredJobs(found.size, found.host) : jobs);
+    });
     try {
-      const outcome = await perform(spec, { observer, signal }).catch(invalidOutcomeOf);
+      const outcome = await perform(spec, { observer: measuring.observer, signal }).catch(
+        invalidOutcomeOf,
+      );
+      await measuring.end();
       if (wasOverloaded(outcome.results)) slowDown();
       return outcome;
     } catch (thrown) {

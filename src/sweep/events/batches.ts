@@ -1,94 +1,79 @@
-// Chooses the scenarios and faults that share a cluster.
+// The scenarios and faults that share a cluster. A real cluster takes one after another, for as long
+// as it passes and recovers. A simulated run gets all of them at its start, so that it can be replayed.
 
-import type { EventPoint } from '../../faults/vocabulary/point.ts';
-import { lengthOf } from './scenario-points.ts';
+import type { Clock } from '../../base/clock.ts';
+import type { Need } from '../../faults/vocabulary/nemesis.ts';
+import type { RunPhase } from '../../run/types.ts';
+import type { SweepState } from '../state.ts';
+import { type EventTask, needsOfTasks } from './event-runs.ts';
+import type { Progress } from './pace.ts';
+import { totalLength } from './scenario-points.ts';
 
-/** In the units of `lengthOf`. */
-export const RUN_LENGTH = {
-  /** About four simple scenarios. A run that fails then wastes little. */
-  usual: 18,
-  /** A slow start costs more than a simple scenario, so a shorter run saves no time. */
-  minimum: 6,
-  /** With slow starts. Six such runs hold all faults of `core` at events. */
-  maximum: 42,
-};
-
-interface Task {
-  readonly point: EventPoint;
+/** How a cluster begins. */
+export interface Opening {
+  readonly tasks: readonly EventTask[];
+  /** It is set up for further tasks like these. Absent if it takes none. */
+  readonly reserve?: readonly EventTask[] | undefined;
+  /** It changes the cluster for good, so it comes after all others. */
+  readonly last?: EventTask | undefined;
 }
 
-export interface Capacity {
-  readonly jobs: number;
-  /** The tasks of the runs in progress. */
-  readonly running: readonly Task[];
-  /** Whether fewer starts are worth longer runs. */
-  readonly savesStarts: boolean;
-  /** Whether this run has to wait for the start of another one. */
-  readonly isQueued: boolean;
-}
+export class Batch {
+  /** Those in the run's plan. */
+  readonly tasks: EventTask[];
+  /** The abilities of its cluster. Undefined if it takes no further task. */
+  readonly needs: readonly Need[] | undefined;
+  last: EventTask | undefined;
+  /** `ending`: its scenarios are over. */
+  phase: 'starting' | 'working' | 'ending' | 'stopped' = 'starting';
+  /** How long its start took, beside the other clusters. */
+  startMs = 0;
+  readonly #clock: Clock;
+  #finished = { finishedLength: 0, finishedMs: 0 };
+  #since: number | undefined;
 
-export function totalLength(tasks: readonly Task[]): number {
-  return tasks.reduce((sum, { point }) => sum + lengthOf(point), 0);
-}
-
-/** The first of `waiting`, and the next ones that `mayJoin` it. Each job gets a similar share. */
-export function nextBatch<T extends Task>(
-  waiting: readonly T[],
-  mayJoin: (task: T) => boolean,
-  { jobs, running, savesStarts, isQueued }: Capacity,
-): readonly T[] {
-  const share = totalLength([...waiting, ...running]) / jobs;
-  const limit = savesStarts ? RUN_LENGTH.maximum : RUN_LENGTH.usual;
-  const least = isQueued ? RUN_LENGTH.usual : RUN_LENGTH.minimum;
-  const wanted = Math.max(share, savesStarts ? least : 0);
-  const batch = waiting.slice(0, 1);
-  for (const task of waiting.slice(1).filter(mayJoin))
-    if (totalLength(batch) < wanted && totalLength([...batch, task]) <= limit) batch.push(task);
-  return batch;
-}
-
-/** The tasks of a run in progress. Durations are hard to predict, so an idle job can take some over. */
-export class Batch<T extends Task> {
-  isStarting = true;
-  #tasks: readonly T[];
-  /** The position of the task in progress. */
-  #current = 0;
-
-  constructor(tasks: readonly T[]) {
-    this.#tasks = tasks;
+  constructor({ tasks, reserve, last }: Opening, state: SweepState) {
+    this.tasks = [...tasks];
+    this.needs = reserve && needsOfTasks([...tasks, ...reserve], state);
+    this.last = last;
+    this.#clock = state.clock;
   }
 
-  get tasks(): readonly T[] {
-    return this.#tasks;
+  get claimed(): readonly EventTask[] {
+    return this.tasks.concat(this.last ?? []);
   }
 
-  get unfinished(): readonly T[] {
-    return this.#tasks.slice(this.#current);
+  get isActive(): boolean {
+    return this.phase === 'starting' || this.phase === 'working';
   }
 
-  /** The later half of the unfinished tasks, if they are worth another start. */
-  get surplus(): readonly T[] {
-    const { unfinished } = this;
-    const half = unfinished.slice(Math.ceil(unfinished.length / 2));
-    return totalLength(half) >= RUN_LENGTH.minimum ? half : [];
+  /** Call it with each phase of its run. */
+  enter(phase: RunPhase): void {
+    const now = this.#clock.now();
+    if (phase === 'start') this.#since ??= now;
+    else if (phase === 'main') {
+      this.startMs = (now - (this.#since ?? now)) / 1e6;
+      this.phase = 'working';
+      this.#since = now;
+    } else if (this.phase === 'working') this.phase = 'ending';
   }
 
-  /** Returns false if this task has been handed over. */
-  begin(index: number): boolean {
-    this.#current = index;
-    return index < this.#tasks.length;
+  /** Call it when the latest task has passed. */
+  finish(): void {
+    const { finishedMs, currentMs } = this.progress;
+    this.#finished = {
+      finishedLength: totalLength(this.tasks),
+      finishedMs: finishedMs + currentMs,
+    };
+    this.#since = this.#clock.now();
   }
 
-  handOver(): readonly T[] {
-    const { surplus } = this;
-    this.#tasks = this.#tasks.slice(0, this.#tasks.length - surplus.length);
-    return surplus;
+  get progress(): Progress {
+    if (this.phase !== 'working') return { ...this.#finished, currentLength: 0, currentMs: 0 };
+    return {
+      ...this.#finished,
+      currentLength: totalLength(this.tasks) - this.#finished.finishedLength,
+      currentMs: (this.#clock.now() - (this.#since ?? 0)) / 1e6,
+    };
   }
-}
-
-/** Removes the largest surplus from its batch. Empty while a cluster starts, because another would have to wait. */
-export function takeOver<T extends Task>(batches: readonly Batch<T>[]): readonly T[] {
-  if (batches.some(({ isStarting }) => isStarting)) return [];
-  const [busiest] = batches.toSorted((a, b) => totalLength(b.surplus) - totalLength(a.surplus));
-  return busiest?.handOver() ?? [];
 }

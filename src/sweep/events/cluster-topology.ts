@@ -3,7 +3,7 @@
 import { type Scenario, suits } from '../../../nemeses/scenario/catalog.ts';
 import { joinName } from '../../../nemeses/scenario/targets.ts';
 import { count, sentenceList } from '../../base/text.ts';
-import type { RunResults } from '../../run/types.ts';
+import type { ScenariosSoFar } from '../../run/types.ts';
 import { type ClusterMap, type Group, votersOf } from '../../system/cluster-map.ts';
 import { whyFailoverIsUnprovable } from '../../system/replication.ts';
 import { describeTopology } from '../../system/topology.ts';
@@ -22,7 +22,7 @@ const OTHER_SHARDS_MAX = 4;
 /** Call it once `state.cluster` is set. Returns the names of the main group's scenarios. */
 export function adoptTopology(
   state: SweepState,
-  { topology, cluster: map, warnings = [] }: RunResults,
+  { topology, cluster: map, warnings = [] }: ScenariosSoFar,
   scenarios: readonly Scenario[],
 ): readonly string[] {
   const cluster: ClusterFacts = {
@@ -41,7 +41,7 @@ export function adoptTopology(
     (scenario) => map !== undefined && !fitsGroup(scenario, group, map),
   );
   const text = `the scenarios apply to a ${group.isShard ? 'shard' : 'group'} of ${count(votersOf(group).length, 'voter')}, which is too small for ${sentenceList(omitted.map(({ name }) => name))}`;
-  if (omitted.length > 0) state.notes.add(text);
+  if (omitted.length > 0) state.warnings.note({ code: 'group-too-small', text });
   return suited.flatMap((scenario) => (omitted.includes(scenario) ? [] : scenario.name));
 }
 

@@ -1,7 +1,11 @@
-// The first runs of a sweep of events: one without faults, and one that measures a failover.
+// Begins a sweep of events: its first scenario measures a failover, and shows which others apply.
 
+import type { Scenario } from '../../../nemeses/scenario/catalog.ts';
 import { hasTarget } from '../../../nemeses/scenario/targets.ts';
 import { formatElapsed } from '../../base/duration.ts';
+import type { ScenarioRecord } from '../../faults/vocabulary/scenario.ts';
+import { keyOf } from '../../run/points/selection.ts';
+import type { ScenariosSoFar } from '../../run/types.ts';
 import { obstaclesOfFirstScenario } from '../../verdict/assess/discovery.ts';
 import { withoutMissingFailover } from '../../verdict/assess/failover.ts';
 import { sweepGap } from '../../verdict/assess/gaps.ts';
@@ -13,28 +17,87 @@ import type { FinishedRun } from '../sweep-runs.ts';
 import { hasLeaderIn } from './cluster-groups.ts';
 import { adoptOtherParts, adoptTopology } from './cluster-topology.ts';
 import { type EventTask, runScenarios } from './event-runs.ts';
-import { runFirstScenario } from './first-runs.ts';
+import { type FirstCluster, passesWithoutFaults, runFirstScenario } from './first-runs.ts';
+import { planBudget } from './gate-budget.ts';
 import type { PlannedEvents } from './plan-events.ts';
 import { namesOnlyScenarios, scenarioPoint } from './scenario-points.ts';
 
 const NO_FAILOVER = 'no other node took over from the leader, so failover was not tested';
 
-export async function discoverCluster(state: SweepState, events: PlannedEvents): Promise<void> {
+/** Returns the first cluster, if it waits for its next scenario. */
+export async function discoverCluster(
+  state: SweepState,
+  events: PlannedEvents,
+): Promise<FirstCluster | undefined> {
   const { scenarios } = events;
   const first = scenarios.find(({ isRehearsal }) => isRehearsal) ?? scenarios[0];
   if (first === undefined) {
     state.obstacles = [sweepGap('no scenario applies to this system and its nemeses')];
-    return;
+    return undefined;
   }
-  const task = { point: scenarioPoint(first.name, true), effect: 'scenario', turn: 0 } as const;
-  const rehearsal = await rehearse(state, task, events);
-  if (rehearsal === null) return;
-  const { scenarios: [record] = [], durationsMs } = rehearsal.results;
+  const begun = await runFirstScenario(state, taskOf(first, true), events);
+  const isRunning = begun !== null && 'resume' in begun;
+  if (isRunning && adoptRunning(state, begun, events, first)) return begun;
+  const ended = isRunning ? await finish(state, begun) : begun;
+  const rehearsal = ended && (await confirmFailover(state, taskOf(first, true), ended));
+  if (rehearsal !== null) adoptFinished(state, rehearsal, events, first);
+  return undefined;
+}
+
+function taskOf({ name }: Scenario, hasLeader: boolean): EventTask {
+  return { point: scenarioPoint(name, hasLeader), effect: 'scenario', turn: 0 };
+}
+
+/** False if the sweep does not include its scenario, as with `--only` or in another shard. */
+function adoptRunning(
+  state: SweepState,
+  { run: { batch }, soFar }: FirstCluster,
+  events: PlannedEvents,
+  first: Scenario,
+): boolean {
+  state.costs.noteScenarios(1, batch.progress.finishedMs);
+  adoptCluster(state, soFar, events, first);
+  state.save();
+  batch.tasks[0] = taskOf(first, state.cluster?.hasLeader === true);
+  return state.ledger.pending('events').includes(keyOf(batch.tasks[0]));
+}
+
+/** Null if the sweep has ended, or the run without faults has failed. */
+async function finish(
+  state: SweepState,
+  { run, resume }: FirstCluster,
+): Promise<FinishedRun | null> {
+  resume(undefined);
+  const ended = await run.finished;
+  return ended?.results.verdict === 'valid' || (await passesWithoutFaults(state)) ? ended : null;
+}
+
+function adoptFinished(
+  state: SweepState,
+  rehearsal: FinishedRun,
+  events: PlannedEvents,
+  first: Scenario,
+): void {
   state.obstacles = obstaclesOfFirstScenario(rehearsal);
+  const [record] = rehearsal.results.scenarios ?? [];
   if (record === undefined) return;
   state.decisions.apply(keepGaps(rehearsal, EVENT_POLICY), rehearsal);
   if (state.obstacles.length > 0) return;
-  const { hasLeader, failoverMs, settleMs } = record;
+  if (state.cluster === undefined) adoptCluster(state, rehearsal.results, events, first);
+  if (rehearsal.results.verdict === 'unknown') return;
+  const point = scenarioPoint(first.name, record.hasLeader);
+  state.rehearsal = { ...rehearsal, faults: [{ point, effect: 'scenario' }] };
+}
+
+/** Plans the sweep by its first scenario. */
+function adoptCluster(
+  state: SweepState,
+  soFar: ScenariosSoFar,
+  events: PlannedEvents,
+  first: Scenario,
+): void {
+  const { scenarios: [record] = [], durationsMs } = soFar;
+  const { hasLeader, failoverMs, settleMs } = record as ScenarioRecord;
   state.cluster = {
     hasLeader,
     failoverMs,
@@ -43,7 +106,7 @@ export async function discoverCluster(state: SweepState, events: PlannedEvents):
     turns: {},
     sightings: isScenarioLevel(state.sweep.selection) ? undefined : {},
   };
-  const applicable = adoptTopology(state, rehearsal.results, scenarios);
+  const applicable = adoptTopology(state, soFar, events.scenarios);
   if (failoverMs !== undefined)
     state.notes.add(`the scenarios are scaled to a failover of ${formatElapsed(failoverMs)}`);
   else if (hasLeader && first.isRehearsal)
@@ -51,26 +114,24 @@ export async function discoverCluster(state: SweepState, events: PlannedEvents):
   state.announceMap();
   // The other groups and the gateways come early, so that a slow cluster reaches them in time.
   addScenarios(state, applicable.toSpliced(1, 0, ...adoptOtherParts(state, events)));
-  if (rehearsal.results.verdict === 'unknown') return;
-  const point = scenarioPoint(first.name, hasLeader);
-  state.rehearsal = { ...rehearsal, faults: [{ point, effect: 'scenario' }] };
+  planBudget(state);
 }
 
 /** A sweep that continues with `core` has more scenarios for the other groups. */
 export function resumeCluster(state: SweepState, events: PlannedEvents): void {
   state.announceMap();
   addScenarios(state, adoptOtherParts(state, events));
+  planBudget(state);
 }
 
 /** Repeats the first scenario if it lacks a promised failover. */
-async function rehearse(
+async function confirmFailover(
   state: SweepState,
   task: EventTask,
-  events: PlannedEvents,
+  first: FinishedRun,
 ): Promise<FinishedRun | null> {
-  const first = await runFirstScenario(state, task, events);
-  const run = first && state.noteMissingFailover(first);
-  if (run === null || run.name !== state.missedFailoverIn) return run;
+  const run = state.noteMissingFailover(first);
+  if (run.name !== state.missedFailoverIn) return run;
   state.decisions.apply(keepGaps(withoutMissingFailover(run), EVENT_POLICY), run);
   const second = await runScenarios(state, 'confirm', [task]);
   return second && state.noteMissingFailover(second);

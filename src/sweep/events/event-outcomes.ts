@@ -18,13 +18,14 @@ import type { Finding } from '../../verdict/outcome.ts';
 import { idOf } from '../../verdict/outcome.ts';
 import { PARTS } from '../races/narrow-race.ts';
 import { needsRestartAfter, preventsRestart } from '../repeated-faults.ts';
+import { includesCore } from '../required-levels.ts';
 import type { SweepState } from '../state.ts';
 import type { FinishedRun } from '../sweep-runs.ts';
 import { faultsOf } from '../violations.ts';
 import { unreachedAfter, whyUnreached } from './cluster-facts.ts';
 import { hasLeaderIn } from './cluster-groups.ts';
 import type { EventFault, EventTask } from './event-runs.ts';
-import { hasSeveralElections, Repetitions } from './repetitions.ts';
+import { Repetitions } from './repetitions.ts';
 import { faultsOfScenario, needsOwnCluster } from './scenario-points.ts';
 import { mainFindingsOf, symptomOf } from './symptoms.ts';
 import { TriggerSearch } from './trigger-search.ts';
@@ -70,16 +71,12 @@ export class EventOutcomes {
     return { point: { ...point, scenario }, effect, turn };
   }
 
+  /** Whether an earlier result requires this task to be the only one of its run. */
   runsAlone(task: EventTask): boolean {
     const findings = this.#alone.get(keyOf(task)) ?? [];
     const isExplained =
       findings.length > 0 && findings.every((each) => this.#state.violations.explains(each));
-    return (
-      (this.#alone.has(keyOf(task)) && !isExplained) ||
-      needsOwnCluster(task.point) ||
-      this.#isHardToRepeat(task) ||
-      this.#willFail(task)
-    );
+    return (this.#alone.has(keyOf(task)) && !isExplained) || this.#willFail(task);
   }
 
   /** The other tasks of its run would have to be repeated. */
@@ -97,16 +94,6 @@ export class EventOutcomes {
     return (
       this.repetitions.isPremature(task) ||
       kinds.some((kind) => stepFaultRecords[kind].stops && needsRestartAfter(kind, task))
-    );
-  }
-
-  /** Such a scenario may fail only once, so that run must identify it. */
-  #isHardToRepeat({ point }: EventTask): boolean {
-    if (point.phase !== 'scenario' || this.#state.sweep.runtime.name === 'sim') return false;
-    return (
-      !point.hasNoRoles &&
-      hasSeveralElections(point.scenario) &&
-      faultsOfScenario(point).includes('kill')
     );
   }
 
@@ -133,14 +120,20 @@ export class EventOutcomes {
 
   async settle(run: FinishedRun, tasks: readonly EventTask[]): Promise<void> {
     const state = this.#state;
-    const decisions = assess(this.#describe(run, tasks), state.decisions.earlier, EVENT_POLICY);
+    const described = this.#describe(run, tasks);
+    const decisions = assess(described, state.decisions.earlier, EVENT_POLICY).map((each) =>
+      state.acceptance.endsSweep(run) ? each : withFurtherTurns(each, described),
+    );
     state.decisions.apply(decisions, run);
     for (const [index, task] of tasks.entries())
       for (const decision of decisions)
         if ('fault' in decision && decision.fault === keyOf(task))
           this.#schedule(decision, task, run, index);
-    if (decisions.some(({ kind }) => kind === 'violated'))
-      await this.#triggers.examine(run, (tasks[0] as EventTask).turn);
+    const violated = decisions.flatMap((each) => (each.kind === 'violated' ? each.fault : []));
+    const cause = faultsOf(run).find((fault) => violated.includes(keyOf(fault)));
+    if (cause === undefined) return;
+    if (tasks.length > 1 || state.acceptance.endsSweep(run)) state.violations.attribute(run, cause);
+    else await this.#triggers.examine(run, (tasks[0] as EventTask).turn);
   }
 
   /** For a fault whose cluster could not be started. */
@@ -156,8 +149,11 @@ export class EventOutcomes {
       ...noted,
       isFirstWithoutFailover: run.name === state.missedFailoverIn,
       kind: 'scenarios',
+      skipsConfirmation: this.#skipsConfirmation(run),
+      learnsEvents: includesCore(state.sweep.selection),
       planned: tasks.map((task, index) => ({
         fault: keyOf(task),
+        isPlain: task.point.phase === 'scenario',
         isAtMoment: splitEvent(task.point.event ?? '')[0] === 'moment',
         unreached: whyUnreached(cluster, task, run.results.scenarios?.[index]),
         hasMoreTurns:
@@ -168,6 +164,12 @@ export class EventOutcomes {
       topology: cluster?.topology,
       isRequested: this.#isRequested,
     };
+  }
+
+  #skipsConfirmation(run: FinishedRun): boolean {
+    const ids = mainFindingsOf(run.results).map(idOf);
+    const isWaived = ids.length > 0 && ids.every((id) => !this.#triggers.isNeeded(id, run));
+    return isWaived || this.#state.acceptance.endsSweep(run);
   }
 
   #schedule(decision: Decision, task: EventTask, run: FinishedRun, index: number): void {
@@ -225,13 +227,23 @@ export class EventOutcomes {
     if (isOfPower && state.cluster) state.cluster = { ...state.cluster, storesNothing: true };
   }
 
-  #noteLikelyCause(task: EventTask, { results }: FinishedRun): void {
+  #noteLikelyCause(task: EventTask, run: FinishedRun): void {
     const state = this.#state;
+    const { results } = run;
     const findings = mainFindingsOf(results);
     state.decisions.likelyCauses.set(keyOf(task), findings);
     const fresh = findings.find((each) => !state.violations.explains(each));
-    if (fresh) state.announceSuspect(`${symptomOf(fresh, results)}, possibly`, keyOf(task));
+    if (fresh && !this.#skipsConfirmation(run))
+      state.announceSuspect(`${symptomOf(fresh, results)}, possibly`, keyOf(task));
   }
+}
+
+/** Each turn of the gate targets another node, so an accepted violation in one does not end them. */
+function withFurtherTurns(decision: Decision, run: ScenarioRun): Decision {
+  if (decision.kind !== 'violated' || !run.skipsConfirmation || run.learnsEvents) return decision;
+  const { fault } = decision;
+  const goesOn = run.planned.some((each) => each.fault === fault && each.hasMoreTurns);
+  return goesOn ? { kind: 'retry', fault, cause: 'next-turn' } : decision;
 }
 
 function kindsOf({ point, effect }: EventFault): readonly StepFault[] {

@@ -3,6 +3,8 @@
 import { SCENARIO } from '../../../nemeses/index.ts';
 import { scenarioNamed, stepsAfterEvent } from '../../../nemeses/scenario/catalog.ts';
 import { faultsIn, stepFaultRecords } from '../../../nemeses/scenario/step-faults.ts';
+import { needsOf } from '../../faults/capabilities.ts';
+import type { Need } from '../../faults/vocabulary/nemesis.ts';
 import { type EventPoint, type PointFault, triggerOf } from '../../faults/vocabulary/point.ts';
 import {
   type ScenarioParams,
@@ -11,15 +13,15 @@ import {
 } from '../../faults/vocabulary/scenario.ts';
 import { runDefaults } from '../../run/defaults.ts';
 import { idsOfRun } from '../../run/findings.ts';
-import type { RunSpec } from '../../run/types.ts';
-import type { PlannedFault } from '../../runtime/faults.ts';
+import { WARM_UP } from '../../run/scenarios/drive-scenarios.ts';
+import type { RunSpec, ScenariosSoFar } from '../../run/types.ts';
+import type { FaultPlan, PlannedFault } from '../../runtime/faults.ts';
 import { includesCore } from '../required-levels.ts';
 import type { SweepState } from '../state.ts';
 import type { FinishedRun, RunOptions } from '../sweep-runs.ts';
 import type { SweepRun } from '../types.ts';
-import { RUN_LENGTH, totalLength } from './batches.ts';
 import { type PlannedEvents, plannedScenario, withPossiblePromotions } from './plan-events.ts';
-import { scenarioPoint } from './scenario-points.ts';
+import { RUN_LENGTH, scenarioPoint, totalLength } from './scenario-points.ts';
 
 /** Each wait has its own limit, so this one only has to be generous. */
 const LIMIT_FAILOVERS = 10;
@@ -47,12 +49,26 @@ export function shows({ results }: FinishedRun, id: string): boolean {
   return idsOfRun(results).includes(id);
 }
 
+/** Lets a real cluster take further tasks. */
+interface Continuation {
+  /** It is set up for tasks like these. */
+  readonly reserve: readonly EventTask[];
+  /** Resolves to whether it has appended a task to the run's list. */
+  next(soFar: ScenariosSoFar): Promise<boolean>;
+  /** For a sweep's first cluster: how long it serves before its first fault. */
+  readonly calmMs?: number | undefined;
+}
+
+interface ScenarioOptions extends Pick<RunOptions, 'discard' | 'observer'> {
+  readonly continuation?: Continuation;
+}
+
 /** The run's `scenarios` are in the order of `tasks`, but may end early. Null if the sweep has ended. */
 export function runScenarios(
   state: SweepState,
   purpose: SweepRun['purpose'],
   tasks: readonly EventTask[],
-  options: Pick<RunOptions, 'discard' | 'observer' | 'onStarted'> = {},
+  { continuation, ...options }: ScenarioOptions = {},
 ): Promise<FinishedRun | null> {
   const faultInjected = ({ id }: PlannedFault): void => {
     const task = tasks.find((_, index) => id.startsWith(`${idAt(index)}.`));
@@ -63,12 +79,17 @@ export function runScenarios(
     else if (state.cluster === undefined) state.report(`measuring a failover: ${text}`);
     else state.noteInjected(task, isRepeated ? `again on another cluster: ${text}` : text);
   };
-  return state.runs.run(purpose, () => (state.isLate ? null : specOf(state, tasks)), {
+  const spec = (): Partial<RunSpec> => specOf(state, tasks, continuation);
+  const nextScenario = async (soFar: ScenariosSoFar): Promise<PlannedFault | undefined> =>
+    (await continuation?.next(soFar)) ? spec().plan?.at(-1) : undefined;
+  return state.runs.run(purpose, () => (state.isLate ? null : spec()), {
     ...options,
+    reserve: planOf(continuation?.reserve ?? [], state),
     hasPlainStart: true,
     observer: {
       ...options.observer,
       faultInjected,
+      ...(continuation && { nextScenario }),
       isHurried: () => state.isLate && state.sweep.runtime.name !== 'sim',
     },
     faultsIn: ({ scenarios = [] }) =>
@@ -86,17 +107,25 @@ function idAt(index: number): string {
   return `s${index + 1}`;
 }
 
-function specOf(state: SweepState, tasks: readonly EventTask[]): Partial<RunSpec> {
+function specOf(
+  state: SweepState,
+  tasks: readonly EventTask[],
+  continuation: Continuation | undefined,
+): Partial<RunSpec> {
   const events = state.sweep.events as PlannedEvents;
   const { failoverWithinMs = 0, withinMs = 0 } = state.sweep.chosen.system.recovery ?? {};
   const timeLimitMs =
-    Math.ceil(totalLength(tasks) / RUN_LENGTH.usual) *
+    Math.ceil((continuation ? RUN_LENGTH.maximum : totalLength(tasks)) / RUN_LENGTH.usual) *
     LIMIT_FAILOVERS *
     Math.max(runDefaults.failoverWithinMs, failoverWithinMs, withinMs);
+  const { calmMs = 0 } = continuation ?? {};
+  const at = Math.max(0, calmMs - WARM_UP.limitMs);
   // A plan with one scenario may become a regression test, which must not pass without its event.
+  // The first scenario of a sweep must wait for its failover.
+  const mayMiss = tasks.length > 1 || (continuation !== undefined && calmMs === 0);
   const plan = tasks.map((task, index) => ({
-    ...{ id: idAt(index), kind: SCENARIO, at: 0, until: timeLimitMs },
-    ...(tasks.length > 1 && { mayMiss: true as const }),
+    ...{ id: idAt(index), kind: SCENARIO, at, until: timeLimitMs },
+    ...(mayMiss && { mayMiss }),
     params: paramsOf(task, state),
   }));
   const spec = { plan, timeLimitMs, rate: events.rate, options: events.options };
@@ -105,6 +134,14 @@ function specOf(state: SweepState, tasks: readonly EventTask[]): Partial<RunSpec
   if (system.singleKeyWorkloads?.includes(workload.name)) return spec;
   const { operationsPerKeyMax = RACE_OPERATIONS_PER_KEY } = state.sweep.chosen.request;
   return { ...spec, operationsPerKeyMax };
+}
+
+function planOf(tasks: readonly EventTask[], state: SweepState): FaultPlan {
+  return specOf(state, tasks, undefined).plan ?? [];
+}
+
+export function needsOfTasks(tasks: readonly EventTask[], state: SweepState): readonly Need[] {
+  return needsOf(planOf(tasks, state));
 }
 
 /** Whether the task's cluster needs Ordeal's file system, which slows down all of its tasks. */

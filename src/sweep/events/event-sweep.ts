@@ -1,34 +1,46 @@
 // Schedules the scenarios and the faults at events. Several share a cluster, because a start is slow.
 
+import { OVER, sleep } from '../../base/clock.ts';
 import { CapabilityError } from '../../base/errors.ts';
 import { keyOf } from '../../run/points/selection.ts';
 import { skipRepeatedFaults } from '../repeated-faults.ts';
-import { isScenarioLevel } from '../required-levels.ts';
 import type { SweepState } from '../state.ts';
 import type { FinishedRun } from '../sweep-runs.ts';
-import { Batch, nextBatch, takeOver } from './batches.ts';
+import { Batch } from './batches.ts';
 import { EventOutcomes } from './event-outcomes.ts';
-import { type EventFault, type EventTask, needsFileSystem, runScenarios } from './event-runs.ts';
+import type { EventFault, EventTask } from './event-runs.ts';
+import { type FirstCluster, LateControl } from './first-runs.ts';
 import { learnFromScenarios } from './learning.ts';
+import { Placement } from './placement.ts';
 import { plannedScenario } from './plan-events.ts';
-import { lengthOf, needsOwnCluster } from './scenario-points.ts';
+import { needsOwnCluster } from './scenario-points.ts';
+import { SharedRun } from './shared-run.ts';
 
-/** Starting containers takes longer than this, and starting small processes does not. */
-const SLOW_START_MS = 2_000;
+/** Scenarios that take longer than expected can make another cluster worth its start. */
+const REVIEW_MS = 3_000;
 
 export class EventSweep {
   isDriving = false;
   readonly #state: SweepState;
   readonly #outcomes: EventOutcomes;
-  #onStarted: (() => void) | undefined;
+  readonly #placement: Placement;
+  readonly #control: LateControl;
+  /** Each includes the examination of its run's violations. */
+  readonly #running = new Set<Promise<unknown>>();
+  #changed = new AbortController();
+  #firstCluster: FirstCluster | undefined;
 
-  constructor(state: SweepState) {
+  constructor(state: SweepState, firstCluster?: FirstCluster) {
+    this.#firstCluster = firstCluster;
     this.#state = state;
     this.#outcomes = new EventOutcomes(state);
+    this.#control = new LateControl(state);
+    this.#placement = new Placement(state, this.#outcomes);
   }
 
   get hasWork(): boolean {
-    const { hasEnded, ledger } = this.#state;
+    const { hasEnded, ledger, rehearsal } = this.#state;
+    if ((this.#firstCluster ?? rehearsal) !== undefined) return true;
     return !hasEnded && ledger.pending('events').length > 0;
   }
 
@@ -44,37 +56,43 @@ export class EventSweep {
 
   async #drain(): Promise<void> {
     const state = this.#state;
-    const running = new Map<Promise<unknown>, Batch<EventTask>>();
-    const begin = (tasks: readonly EventTask[], finished?: FinishedRun): void => {
-      const batch = new Batch(tasks);
-      const work: Promise<unknown> = this.#try(batch, finished)
-        .catch((error) => state.fail(error))
-        .finally(() => running.delete(work));
-      running.set(work, batch);
-    };
-    const { rehearsal } = state;
-    const rehearsed = this.#waiting.filter((task) =>
-      rehearsal?.faults?.map(keyOf).includes(keyOf(task)),
-    );
-    state.rehearsal = undefined;
-    for (const task of rehearsed) {
-      state.noteInjected(task);
-      // Only the confirmation of a violation takes time.
-      if (rehearsal?.results.verdict === 'valid') await this.#try(new Batch([task]), rehearsal);
-      else begin([task], rehearsal);
-    }
+    const running = this.#running;
+    this.#continueFirstCluster();
+    await this.#countRehearsal();
     do {
-      while (running.size < this.#jobs && !state.hasEnded) {
-        this.#skipUnplanned();
-        const tasks = this.#nextTasks([...running.values()]);
-        if (tasks.length === 0) break;
-        begin(tasks);
+      while (this.#mayStart) {
+        const opening = this.#placement.open(this.#due);
+        if (opening === null) break;
+        this.#share(new SharedRun(state, opening));
       }
-      const started = new Promise<void>((resolve) => {
-        this.#onStarted = resolve;
-      });
-      if (running.size > 0) await Promise.race([started, ...running.keys()]);
+      this.#changed = new AbortController();
+      const review = sleep(state.clock, REVIEW_MS, this.#changed.signal);
+      if (running.size > 0) await Promise.race([review, ...running]);
+      this.#changed.abort(OVER);
     } while (running.size > 0 || this.hasWork);
+  }
+
+  #continueFirstCluster(): void {
+    const state = this.#state;
+    if (this.#firstCluster === undefined) return;
+    const { run, resume } = this.#firstCluster;
+    this.#firstCluster = undefined;
+    for (const task of run.batch.tasks) state.noteInjected(task);
+    this.#share(run);
+    resume(this.#next(run.batch));
+  }
+
+  /** A finished run that measured the failover counts as its scenario's first turn. */
+  async #countRehearsal(): Promise<void> {
+    const state = this.#state;
+    const { rehearsal } = state;
+    state.rehearsal = undefined;
+    const task = this.#waiting.find((each) => rehearsal?.faults?.map(keyOf).includes(keyOf(each)));
+    if (rehearsal === undefined || task === undefined) return;
+    state.noteInjected(task);
+    const work = this.#track(new Batch({ tasks: [task] }, state), Promise.resolve(rehearsal));
+    // Only the confirmation of a violation takes time.
+    if (rehearsal.results.verdict === 'valid') await work;
   }
 
   /** After `--accept-changes`, a stored scenario may have no steps, and would pass without a fault. */
@@ -93,93 +111,83 @@ export class EventSweep {
     skipRepeatedFaults(this.#state);
   }
 
-  /** The runs that narrow a race must not wait behind long batches. */
-  get #jobs(): number {
-    const { jobs } = this.#state.runs;
-    return Math.max(1, jobs - this.#outcomes.reservedJobs);
+  get #mayStart(): boolean {
+    const { runs, hasEnded } = this.#state;
+    // The runs that narrow a race must not wait behind long batches.
+    const jobs = Math.max(1, runs.jobs - this.#outcomes.reservedJobs);
+    // Tasks that become due in the meantime can then open the next cluster.
+    return !hasEnded && this.#running.size < jobs && this.#count('starting') < runs.startsMax;
   }
 
-  get #savesStarts(): boolean {
-    const { sweep, cluster, violations } = this.#state;
-    const isSlow = sweep.runtime.name !== 'sim' && (cluster?.startMs ?? 0) >= SLOW_START_MS;
-    return isSlow && violations.all.length === 0;
+  #count(phase: Batch['phase']): number {
+    return this.#placement.batches.filter((batch) => batch.phase === phase).length;
   }
 
-  /** Lower values go first. */
-  #priorityOf({ point }: EventTask): number {
-    if (point.phase === 'race') return 0;
-    if (isScenarioLevel(this.#state.sweep.selection)) return lengthOf(point);
-    if (!this.#savesStarts) return 0;
-    // The short runs come last, so that all jobs end at about the same time.
-    return point.phase === 'event' ? Number(needsOwnCluster(point)) : -lengthOf(point);
-  }
-
-  /** In the order in which they are tried. */
   get #waiting(): readonly EventTask[] {
     const { ledger } = this.#state;
-    const outcomes = this.#outcomes;
     return ledger
       .pending('events')
-      .map((key) => outcomes.taskFor(ledger.chainOf(key).at(-1) as EventFault))
-      .toSorted(
-        (a, b) =>
-          outcomes.rankOf(a) - outcomes.rankOf(b) || this.#priorityOf(a) - this.#priorityOf(b),
-      );
+      .map((key) => this.#outcomes.taskFor(ledger.chainOf(key).at(-1) as EventFault));
   }
 
-  /** Empty if it is better to wait for the runs in progress. */
-  #nextTasks(batches: readonly Batch<EventTask>[]): readonly EventTask[] {
-    const state = this.#state;
-    const { runs, sweep } = state;
-    // Tasks that become due in the meantime can then join the next run, or go before it.
-    const starting = batches.filter(({ isStarting }) => isStarting);
-    if (starting.length >= runs.startsMax) return [];
-    const outcomes = this.#outcomes;
+  /** Excludes the tasks that the runs in progress may make needless. */
+  get #due(): readonly EventTask[] {
+    this.#skipUnplanned();
     const all = this.#waiting;
-    const due = all.filter((task) => !outcomes.isPremature(task));
-    const waiting = due.length + batches.length > 0 ? due : all;
-    const [first] = waiting;
-    if (first === undefined) return takeOver(batches);
-    if (outcomes.runsAlone(first)) return [first];
-    const isRace = first.point.phase === 'race';
-    const isReal = sweep.runtime.name !== 'sim';
-    const hasFileSystem = needsFileSystem(first, state);
-    const mayJoin = (task: EventTask): boolean =>
-      !outcomes.runsAlone(task) &&
-      (task.point.phase === 'race') === isRace &&
-      (!isReal || needsFileSystem(task, state) === hasFileSystem);
-    return nextBatch(waiting, mayJoin, {
-      jobs: runs.jobs,
-      running: batches.flatMap(({ unfinished }) => unfinished),
-      // A race may fail only once, and a short run leaves fewer candidates for its cause.
-      savesStarts: this.#savesStarts && !isRace,
-      isQueued: starting.length > 0,
-    });
+    const due = all.filter((task) => !this.#outcomes.isPremature(task));
+    return due.length + this.#running.size > 0 ? due : all;
   }
 
-  /** `finished` is a run that has already performed these tasks. */
-  async #try(batch: Batch<EventTask>, finished?: FinishedRun): Promise<void> {
-    const { tasks } = batch;
-    const observer = { beginsScenario: (index: number) => batch.begin(index) };
-    const onStarted = (): void => {
-      batch.isStarting = false;
-      this.#onStarted?.();
-    };
-    if (finished) onStarted();
-    const state = this.#state;
-    for (const task of tasks) state.ledger.claimed.add(keyOf(task));
+  #next(batch: Batch): EventTask | undefined {
+    if (this.#state.hasEnded) return undefined;
+    const [due, { last }] = [this.#due, batch];
+    const task = this.#mustMakeRoom(due) ? undefined : this.#placement.next(batch, due);
+    if (task === undefined) batch.last = undefined;
+    else this.#claim([task]);
+    return task ?? last;
+  }
+
+  /** Whether a confirmation, or the likely cause of a violation, waits for a job. */
+  #mustMakeRoom(due: readonly EventTask[]): boolean {
+    const outcomes = this.#outcomes;
+    const isUrgent = due.some((task) => outcomes.rankOf(task) < 0 && outcomes.runsAlone(task));
+    return Number(isUrgent) > this.#state.runs.freeJobs + this.#count('ending');
+  }
+
+  #claim(tasks: readonly EventTask[]): void {
+    for (const task of tasks) this.#state.ledger.claimed.add(keyOf(task));
     this.#outcomes.repetitions.begin(tasks);
+  }
+
+  #share(run: SharedRun): void {
+    run.next = () => this.#next(run.batch);
+    run.onChange = () => this.#changed.abort(OVER);
+    this.#placement.batches.push(run.batch);
+    void this.#track(run.batch, run.finished);
+  }
+
+  #track(batch: Batch, finished: SharedRun['finished']): Promise<unknown> {
+    const work: Promise<unknown> = this.#settle(batch, finished)
+      .catch((error) => this.#state.fail(error))
+      .finally(() => this.#running.delete(work));
+    this.#running.add(work);
+    return work;
+  }
+
+  async #settle(batch: Batch, finished: Promise<FinishedRun | null>): Promise<void> {
+    const state = this.#state;
+    this.#claim(batch.claimed);
     try {
-      const run =
-        finished ?? (await runScenarios(state, 'explore', tasks, { observer, onStarted }));
-      if (run !== null) await this.#outcomes.settle(run, tasks);
+      const run = await finished;
+      if (run !== null && !(await this.#control.explains(run)))
+        await this.#outcomes.settle(run, batch.tasks);
     } catch (error) {
       // Whether an image can have its clock shifted shows only at its start.
-      const task = tasks.find(({ point }) => needsOwnCluster(point));
+      const task = batch.claimed.find(({ point }) => needsOwnCluster(point));
       if (!(error instanceof CapabilityError) || task === undefined) throw error;
       this.#outcomes.skip(task, error.message);
     } finally {
-      for (const task of batch.tasks) state.ledger.claimed.delete(keyOf(task));
+      for (const task of batch.claimed) state.ledger.claimed.delete(keyOf(task));
     }
     this.#outcomes.repetitions.dropNeedless();
     this.#updateFaults();

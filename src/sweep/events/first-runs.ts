@@ -1,42 +1,100 @@
-// Performs the run without faults and the first scenario, side by side if the sweep has several jobs.
+// The first scenario of a sweep, and the run without faults. A real cluster saves that run: it serves
+// without faults before its first scenario, and continues with the others if all is well.
 
-import { InputError } from '../../base/errors.ts';
+import type { ScenariosSoFar } from '../../run/types.ts';
+import { wasShownByScenarios } from '../../verdict/assess/attribution.ts';
+import { wasOverloaded } from '../../verdict/assess/causes.ts';
+import { lacksFailover } from '../../verdict/assess/failover.ts';
 import type { SweepState } from '../state.ts';
 import type { FinishedRun } from '../sweep-runs.ts';
-import { type EventTask, runScenarios } from './event-runs.ts';
+import type { SweepRun } from '../types.ts';
+import { type EventTask, needsFileSystem, runScenarios } from './event-runs.ts';
 import type { PlannedEvents } from './plan-events.ts';
+import { needsOwnCluster, scenarioPoint } from './scenario-points.ts';
+import { SharedRun } from './shared-run.ts';
 
 /**
- * The run without faults lasts for this many operations, within these limits. It must show that the
- * workload passes, but the rest of the sweep waits for it.
+ * The workload runs without faults for this many operations, within these limits. It must show that it
+ * passes, but the rest of the sweep waits for it.
  */
 const CONTROL = { operations: 200, minimumMs: 5_000, maximumMs: 15_000 };
 
-/** Resolves to the scenario's run, or to null unless the run without faults has passed. */
+/** A cluster that has passed its first scenario, and waits for `resume`. */
+export interface FirstCluster {
+  readonly run: SharedRun;
+  readonly soFar: ScenariosSoFar;
+  resume(next: EventTask | undefined): void;
+}
+
+/** Null if the sweep has ended, or the run without faults has failed. */
 export async function runFirstScenario(
   state: SweepState,
   task: EventTask,
   events: PlannedEvents,
-): Promise<FinishedRun | null> {
-  const control = runControl(state, events);
-  if (state.jobs === 1) return (await control) ? runScenarios(state, 'explore', [task]) : null;
-  const discard = new AbortController();
-  const scenario = runScenarios(state, 'explore', [task], { discard: discard.signal });
-  // Any other error can wait, because the run without faults may explain it better.
-  scenario.catch((error: unknown) => {
-    if (error instanceof InputError) state.fail(error);
+): Promise<FirstCluster | FinishedRun | null> {
+  if (state.sweep.runtime.name === 'sim')
+    return (await passesWithoutFaults(state)) ? runScenarios(state, 'explore', [task]) : null;
+  state.report('starting the first cluster');
+  const reserve = events.scenarios
+    .map(({ name }) => ({ ...task, point: scenarioPoint(name, true) }))
+    .filter((each) => !needsOwnCluster(each.point))
+    .filter((each) => needsFileSystem(task, state) || !needsFileSystem(each, state));
+  const run = new SharedRun(state, { tasks: [task], reserve }, controlMs(events));
+  const passed = new Promise<FirstCluster>((resolve) => {
+    run.next = (soFar) => new Promise((resume) => resolve({ run, soFar, resume }));
   });
-  if (await control) return scenario;
-  discard.abort();
-  return null;
+  const first = await Promise.race([passed, run.finished]);
+  if (first === null || 'resume' in first || state.acceptance.endsSweep(first)) return first;
+  return (await passesWithoutFaults(state)) ? first : null;
 }
 
-async function runControl(state: SweepState, { rate, options }: PlannedEvents): Promise<boolean> {
-  const neededMs = Math.ceil(CONTROL.operations / (rate ?? CONTROL.operations)) * 1_000;
-  const timeLimitMs = Math.min(CONTROL.maximumMs, Math.max(CONTROL.minimumMs, neededMs));
+export async function passesWithoutFaults(state: SweepState): Promise<boolean> {
+  return state.acceptControl(await runControl(state));
+}
+
+/** Runs the workload without faults after all, if a run fails before any has passed its final check. */
+export class LateControl {
+  readonly #state: SweepState;
+  #control: Promise<FinishedRun | null> | undefined;
+
+  constructor(state: SweepState) {
+    this.#state = state;
+  }
+
+  /**
+   * Ends the sweep if this run failed for a reason that needs no fault. After a mistake in the final
+   * reads, for example, each scenario would be repeated, and blamed.
+   */
+  async explains({ results }: FinishedRun): Promise<boolean> {
+    const state = this.#state;
+    if (state.runs.finished.some(({ verdict }) => verdict === 'valid')) return false;
+    const needsFaults =
+      results.verdict === 'invalid'
+        ? state.sweep.stored === null && wasShownByScenarios(results)
+        : lacksFailover(results) || wasOverloaded(results);
+    if (needsFaults) return false;
+    this.#control ??= runControl(state, 'confirm');
+    const control = await this.#control;
+    if (control === null) return false;
+    const { verdict, doubts } = control.results;
+    const codes = results.doubts.map(({ code }) => code);
+    // Any other reason may come from the load of the other clusters.
+    const isSame = verdict === 'invalid' || doubts.some(({ code }) => codes.includes(code));
+    return isSame && !state.acceptControl(control);
+  }
+}
+
+function runControl(
+  state: SweepState,
+  purpose: SweepRun['purpose'] = 'control',
+): Promise<FinishedRun | null> {
+  const events = state.sweep.events as PlannedEvents;
+  const spec = { timeLimitMs: controlMs(events), rate: events.rate, options: events.options };
   state.report('running the workload without faults');
-  const run = await state.runs.run('control', () => ({ timeLimitMs, rate, options }), {
-    hasPlainStart: true,
-  });
-  return state.acceptControl(run);
+  return state.runs.run(purpose, () => spec, { hasPlainStart: true });
+}
+
+function controlMs({ rate }: PlannedEvents): number {
+  const neededMs = Math.ceil(CONTROL.operations / (rate ?? CONTROL.operations)) * 1_000;
+  return Math.min(CONTROL.maximumMs, Math.max(CONTROL.minimumMs, neededMs));
 }

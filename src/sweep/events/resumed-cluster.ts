@@ -3,6 +3,7 @@
 import type { PointSelection } from '../../run/points/types.ts';
 import { isScenarioLevel } from '../required-levels.ts';
 import type { SweepResults, SweptPoint } from '../types.ts';
+import { scenariosOfUnconfirmed } from '../violations.ts';
 import type { ClusterFacts } from './cluster-facts.ts';
 
 /**
@@ -15,9 +16,14 @@ function lacksPremises({ resume }: SweepResults): boolean {
 }
 
 export function resumedPoints(stored: SweepResults): readonly SweptPoint[] {
-  if (!lacksPremises(stored)) return stored.points;
+  // These run again, for the confirmation that `bail` has left out.
+  const unconfirmed =
+    stored.ending === 'bail' ? stored.violations.flatMap(scenariosOfUnconfirmed) : [];
+  const isRepeated = ({ point, trials: { scenario } }: SweptPoint): boolean =>
+    (scenario === 'passed' && lacksPremises(stored)) ||
+    (scenario === 'violated' && unconfirmed.some((each) => each.point.id === point.id));
   return stored.points.map((swept) =>
-    swept.trials.scenario === 'passed' ? { ...swept, trials: { scenario: 'pending' } } : swept,
+    isRepeated(swept) ? { ...swept, trials: { scenario: 'pending' } } : swept,
   );
 }
 

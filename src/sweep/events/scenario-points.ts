@@ -47,6 +47,18 @@ export function lengthOf({ phase, scenario }: EventPoint): number {
   );
 }
 
+/** In the units of `lengthOf`. */
+export const RUN_LENGTH = {
+  /** About four simple scenarios. A race may fail only once, and a short run has fewer candidates. */
+  usual: 18,
+  /** About ten. Scenarios are decided only by the final check, so this bounds what a lost run wastes. */
+  maximum: 42,
+};
+
+export function totalLength(tasks: readonly { readonly point: EventPoint }[]): number {
+  return tasks.reduce((sum, { point }) => sum + lengthOf(point), 0);
+}
+
 export function needsOwnCluster(point: Pick<EventPoint, 'scenario'>): boolean {
   return faultsOfScenario(point).some((name) => stepFaultRecords[name].needsOwnCluster);
 }

@@ -12,7 +12,7 @@ import { keepGaps } from '../../verdict/assess/replacement.ts';
 import { idOf } from '../../verdict/outcome.ts';
 import { raceOf } from '../races/race-points.ts';
 import { RaceSearch } from '../races/race-search.ts';
-import { preventsRestart } from '../repeated-faults.ts';
+import { maySaveFaults, preventsRestart } from '../repeated-faults.ts';
 import type { SweepState } from '../state.ts';
 import type { FinishedRun } from '../sweep-runs.ts';
 import type { SweepViolation } from '../types.ts';
@@ -28,6 +28,7 @@ import {
 import { plannedScenario } from './plan-events.ts';
 import { faultsOfScenario, scenarioPoint } from './scenario-points.ts';
 import { compareTriggers, simplerScenarios } from './simpler-triggers.ts';
+import { mainFindingsOf } from './symptoms.ts';
 
 export class TriggerSearch {
   /** By id, the searches in progress, and the attempts that began them. */
@@ -58,11 +59,27 @@ export class TriggerSearch {
       for (const id of idsOfRun(attempt.run.results)) {
         const known = state.violations.ofCluster(id);
         if (known === undefined || this.active.has(id)) continue;
+        if (!known.isSimplest && !this.isNeeded(id, attempt.run)) continue;
         if (attempt.task.point.race) await this.#races.examine(id);
         else if (known.isSimplest) this.#adoptIfSimpler(known, attempt);
         else await this.#search(known, attempt).finally(() => this.active.delete(id));
       }
     }
+  }
+
+  /** An accepted id needs its trigger only if an entry depends on it, or to skip further faults. */
+  isNeeded(id: string, run: FinishedRun): boolean {
+    const state = this.#state;
+    const main = mainFindingsOf(run.results).map(idOf);
+    // The other findings have no search of their own.
+    const findings = findingsOfRun(run.results).filter(
+      (each) => idOf(each) === id || !main.includes(idOf(each)),
+    );
+    if (!state.acceptance.waives(findings)) return true;
+    const kinds = (faultsOf(run) as EventFault[]).flatMap(({ point }) => faultsOfScenario(point));
+    return (
+      !state.violations.ofCluster(id)?.isSimplest && maySaveFaults(state, id, run.results, kinds)
+    );
   }
 
   /** `planned` is the task of a run that this search has started. Its event may not have occurred. */

@@ -1,10 +1,16 @@
 // Assesses a run of scenarios, and of faults at their events. If a run with several does not pass,
-// each is tried alone.
+// the likely cause is tried alone, and the others run again unless that run has checked them.
 
 import type { ScenarioRecord } from '../../faults/vocabulary/scenario.ts';
-import type { RunResults } from '../../run/types.ts';
 import { reasonOf } from '../reasons.ts';
+import { wasInterrupted } from '../run-facts.ts';
 import { afterImpossible, afterInconclusive, afterMiss } from './attempts.ts';
+import {
+  isLocated,
+  scenarioOfViolation,
+  scenariosBeforeAnomalies,
+  wasFullyChecked,
+} from './attribution.ts';
 import { sweepGap } from './gaps.ts';
 import type { TrialPolicy } from './policy.ts';
 import { requireRetest } from './replacement.ts';
@@ -39,15 +45,9 @@ function ofInvalidRun(
   policy: TrialPolicy,
 ): readonly Decision[] {
   const { planned, injected, results, name } = run;
-  if (planned.length > 1) {
-    const begun = planned.slice(0, Math.max(1, injected.length));
-    const likeliest = begun.at(scenarioOfViolation(results));
-    return begun.map((each) => ({
-      kind: 'try-alone',
-      fault: each.fault,
-      isLikelyCause: each === likeliest,
-    }));
-  }
+  // Its violation counts, but a resumed sweep must still check its scenarios for others.
+  if (run.skipsConfirmation && wasInterrupted(results)) return [];
+  if (planned.length > 1) return ofSharedViolation(run, earlier, policy);
   const [only] = planned as [PlannedScenario];
   const [cause] = injected;
   if (cause === undefined) {
@@ -57,6 +57,44 @@ function ofInvalidRun(
   // If the event did not occur, the scenario alone is the cause.
   const missed = cause === only.fault ? [] : [ofMissedEvent(only, earlier, policy)];
   return [...missed, { kind: 'violated', fault: cause }];
+}
+
+function ofSharedViolation(
+  run: ScenarioRun,
+  earlier: FaultHistory,
+  policy: TrialPolicy,
+): readonly Decision[] {
+  const { planned, injected, results, skipsConfirmation } = run;
+  const begun = planned.slice(0, Math.max(1, injected.length));
+  const likeliest = scenarioOfViolation(results);
+  const before = scenariosBeforeAnomalies(results);
+  const isChecked = wasFullyChecked(results);
+  // Otherwise, the damage of another scenario may have kept this one from being tested.
+  const wasTested = isChecked || before === begun.length - 1;
+  // The scenario may pass alone, and only then do its events get faults.
+  const hasEvents = run.learnsEvents && begun[likeliest]?.isPlain;
+  const isSettled =
+    skipsConfirmation &&
+    !hasEvents &&
+    isLocated(results) &&
+    wasTested &&
+    injected[likeliest] === begun[likeliest]?.fault;
+  return begun.map((each, index): Decision => {
+    const { fault, isPlain } = each;
+    if (index === likeliest)
+      return isSettled
+        ? { kind: 'violated', fault }
+        : { kind: 'try-alone', fault, isLikelyCause: true };
+    if (isChecked && isPlain && index < before) return ofScenario(run, index, earlier, policy);
+    return mayShareAgain(each, earlier)
+      ? { kind: 'retry', fault, cause: 'shared' }
+      : { kind: 'try-alone', fault, isLikelyCause: false };
+  });
+}
+
+/** After a second failed run, the scenario may be the cause itself. */
+function mayShareAgain({ fault, isPlain }: PlannedScenario, earlier: FaultHistory): boolean {
+  return isPlain === true && earlier(fault).retries('shared') === 0;
 }
 
 function ofInconclusiveRun(
@@ -70,15 +108,18 @@ function ofInconclusiveRun(
   const suspects = requireRetest(run, injected, policy);
   if (scenarios.length > 1) {
     const begun = planned.slice(0, scenarios.length);
+    const endedAtLast = scenarios.at(-1)?.outcome === 'unfinished';
     // A missing failover ends its run, and says nothing about the scenarios before it.
     const concernsLast =
-      run.isFirstWithoutFailover &&
-      doubts.every(({ code }) => code === 'no-failover') &&
-      scenarios.at(-1)?.outcome === 'unfinished';
-    const decide = ({ fault }: PlannedScenario, index: number): Decision =>
-      concernsLast && index < begun.length - 1
-        ? ofScenario(run, index, earlier, policy)
+      run.isFirstWithoutFailover && doubts.every(({ code }) => code === 'no-failover');
+    const decide = (each: PlannedScenario, index: number): Decision => {
+      const { fault } = each;
+      const isEarlier = endedAtLast && index < begun.length - 1;
+      if (isEarlier && concernsLast) return ofScenario(run, index, earlier, policy);
+      return isEarlier && mayShareAgain(each, earlier)
+        ? { kind: 'retry', fault, cause: 'shared' }
         : { kind: 'try-alone', fault };
+    };
     return [...suspects, ...begun.map(decide)];
   }
   if (
@@ -155,17 +196,4 @@ function ofMissedEvent(
     isAtMoment ? MOMENT_MISSES_MAX : policy.missesMax,
     SUSPECT_MISSED,
   );
-}
-
-/** The position of the scenario in which the first anomaly ended; -1 for the last one. */
-function scenarioOfViolation({ checkers, scenarios = [] }: RunResults): number {
-  const anomalies = Object.values(checkers).flatMap((result) =>
-    result.verdict === 'invalid' ? result.anomalies : [],
-  );
-  const end = scenarios.at(-1)?.until ?? 0;
-  // A loss that only a final read shows is nearer to its write.
-  const first = Math.min(
-    ...anomalies.flatMap(({ ops }) => ops.findLast((index) => index < end) ?? []),
-  );
-  return scenarios.findIndex(({ until }) => first < until);
 }

@@ -50,6 +50,8 @@ export interface ConfirmingRun extends NamedRun {
 
 export interface PlannedScenario {
   readonly fault: string;
+  /** False for a fault at an event and for a race, whose damage may show only in a later scenario. */
+  readonly isPlain?: boolean;
   readonly isAtMoment: boolean;
   /** Whether its group had a known leader in the sweep's first cluster. */
   readonly expectsLeader: boolean;
@@ -66,6 +68,10 @@ export interface ScenarioRun extends NamedRun {
   readonly planned: readonly PlannedScenario[];
   /** For each scenario that began: its fault, or the plain scenario if its event did not occur. */
   readonly injected: readonly string[];
+  /** Whether its violations stay unconfirmed, because they are accepted or end the sweep. */
+  readonly skipsConfirmation?: boolean;
+  /** Whether the sweep learns its events from the scenarios that pass. */
+  readonly learnsEvents?: boolean;
   /** Whether it is the sweep's first run that lacks a promised failover. */
   readonly isFirstWithoutFailover: boolean;
   /** That of the sweep's first cluster. */
@@ -76,7 +82,14 @@ export interface ScenarioRun extends NamedRun {
 
 export type AssessedRun = ExploringRun | ConfirmingRun | ScenarioRun;
 
-export type RetryCause = 'missed' | 'no-effect' | 'inconclusive' | 'not-reproduced' | 'next-turn';
+/** `shared`: another scenario was the likely reason why its run did not pass. */
+export type RetryCause =
+  | 'shared'
+  | 'missed'
+  | 'no-effect'
+  | 'inconclusive'
+  | 'not-reproduced'
+  | 'next-turn';
 
 export interface FaultFacts {
   readonly status: TrialStatus | undefined;

@@ -42,6 +42,7 @@ const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
   'reads the tracer that Ordeal has compiled': ['runtime/docker/server-sidecars.ts'],
   'reads /proc, /sys, /etc, or the markers of a live run': [
     'base/owner.ts',
+    'base/process-usage.ts',
     'runtime/docker/host-apt.ts',
     'runtime/docker/shared-files.ts',
     'runtime/process/account.ts',

@@ -25,6 +25,7 @@ async function start(healthcheck, options = {}) {
   const probe = {
     hasCheck: healthcheck !== undefined,
     imageTiming,
+    isCostly: options.isCostly,
     isInitializing: initializedAt && (async () => now() < initializedAt),
     isUnreachable: async () => now() < listensAt,
     async check(timeoutMs) {
@@ -60,6 +61,21 @@ async function start(healthcheck, options = {}) {
   await clock.runUntilSettled(running);
   return { ...seen, checks: seen.checks.map(Math.floor), end: Math.floor(now()) };
 }
+
+it.each([
+  ['for twice its duration', { takes: 2 }, [0, 6, 12]],
+  ['for at most start_interval', { takes: 4 }, [0, 9]],
+  [
+    'unless a fault was injected',
+    { takes: 2, spec: { gate: { hasInjected: () => true } } },
+    [0, 3, 6, 9],
+  ],
+])('pauses after a costly health check %s', async (_, options, checks) => {
+  const dependency = { condition: 'service_started' };
+  expect(
+    (await start({}, { ...options, dependency, isCostly: true, passesAt: 10 })).checks,
+  ).toEqual(checks);
+});
 
 describe('a health check that a service waits for', () => {
   const image = {

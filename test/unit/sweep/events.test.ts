@@ -220,7 +220,7 @@ describe('the sentences of a sweep of events', () => {
   });
 
   it.each([
-    [1, 6],
+    [1, 5],
     [2, 3],
   ])('after a run of %d of 3 scenarios, estimates the time of %d', async (length, attempts) => {
     const estimate = vi.spyOn(Costs.prototype, 'estimateMs');

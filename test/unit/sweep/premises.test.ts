@@ -61,7 +61,10 @@ it('names the nodes outside the quorums, and omits the scenarios that need them'
       cluster: mapOf([{ name: 'main', nodes: topology.group }], ['n1', 'n2', 'n3'], [], false),
     }),
   });
-  expect(results.warnings).toMatchObject([{ code: 'service-untested', subject: 'n3' }]);
+  expect(results.warnings).toMatchObject([
+    { code: 'group-too-small' },
+    { code: 'service-untested', subject: 'n3' },
+  ]);
   expect(results.performed.map(({ name }) => name)).not.toContain('bridge');
 });
 

@@ -3,7 +3,6 @@
 import { describe, expect, it } from 'vitest';
 import { scenarios } from '../../../nemeses/scenario/catalog.ts';
 import { sleep } from '../../../src/base/clock.ts';
-import { nextBatch } from '../../../src/sweep/events/batches.ts';
 import { StartQueue } from '../../../src/sweep/start-queue.ts';
 import { createVirtualClock } from '../../support/virtual-clock.ts';
 import { doubt, LOST, NAMES, sighting, sweepEvents } from './scripted-events.ts';
@@ -57,21 +56,6 @@ it.each([
 });
 
 it.each([
-  [36, 0, true, 6],
-  [6, 30, true, 6],
-  [600, 0, true, 7],
-  [36, 0, false, 3],
-  [3, 0, false, 1],
-])(
-  'with %d waiting, %d running and slow starts %s, a run gets %d faults',
-  (left, begun, savesStarts, size) => {
-    const tasks = (length) => Array(length).fill({ point: { phase: 'event' } });
-    const capacity = { jobs: 6, running: tasks(begun), savesStarts };
-    expect(nextBatch(tasks(left), () => true, capacity)).toHaveLength(size);
-  },
-);
-
-it.each([
   [1, true, 2],
   [0.1, true, 1],
   [1, false, 1],
@@ -87,18 +71,16 @@ it.each([
 
 it('lets an idle job take over the faults of a slow run, and tries each once', async () => {
   const clock = createVirtualClock();
-  const during = ({ trigger }, observer) => {
-    observer.phase('main');
-    return sleep(clock, trigger?.event === 'logs voting' ? 10_000 : Number(Boolean(trigger)));
-  };
+  const during = ({ trigger }) =>
+    sleep(clock, trigger?.event === 'logs voting' ? 10_000 : Number(Boolean(trigger)));
   const { verdict, triggers, counts } = await clock.runUntilSettled(
-    sweepEvents({ jobs: 2, during }),
+    sweepEvents({ jobs: 2, during, runtime: { name: 'process' } }),
   );
   expect([verdict, counts.passed]).toEqual(['valid', 9]);
   expect([triggers.length, new Set(triggers.map((each) => JSON.stringify(each))).size]).toEqual([
     6, 6,
   ]);
-  expect(clock.now()).toBe(20e9);
+  expect(clock.now()).toBe(20_001e6);
 });
 
 it('identifies restarts between elections as the cause of a violation that does not recur', async () => {

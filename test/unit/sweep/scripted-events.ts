@@ -24,33 +24,49 @@ export async function sweepEvents({
   result = () => null,
   record = () => null,
   during,
+  startMs = 0,
   selection = {},
   ...settings
 } = {}) {
   const performed = [];
   const specs = [];
-  const execute = async ({ planned: { spec } }, observer) => {
+  const recordOf = (params) => ({
+    ...{ outcome: 'performed', from: 0, until: 0, hasLeader: true, failoverMs: 700 },
+    ...(params.trigger && { there: 'n2', isPromoted: true }),
+    events: [
+      sighting('logs voting', 5),
+      sighting('logs installing snapshot'),
+      sighting(`logs once ${params.turn}`),
+    ],
+    ...record(params),
+  });
+  const execute = async ({ planned }, observer) => {
+    const spec = structuredClone(planned.spec);
     specs.push(spec);
-    const plan = [];
+    const [plan, records, durationsMs] = [[], [], { start: startMs }];
+    let outcome = null;
+    observer.phase('main');
     for (const { id, params } of spec.plan ?? []) {
-      if (observer.beginsScenario?.(plan.length) === false) break;
       observer.faultInjected({ id: `${id}.1` });
       plan.push(params);
       if (during) await during(params, observer);
+      records.push(recordOf(params));
+      if (observer.nextScenario === undefined) continue;
+      // A real cluster continues only while it passes.
+      outcome = result(plan) || {};
+      if (outcome.verdict !== undefined && !outcome.showsAtEnd) break;
+      const next = await observer.nextScenario({ scenarios: records, durationsMs, ...outcome });
+      if (next) spec.plan.push(next);
     }
     performed.push(...plan);
-    const records = plan.map((params) => ({
-      ...{ outcome: 'performed', from: 0, until: 0, hasLeader: true, failoverMs: 700 },
-      ...(params.trigger && { there: 'n2', isPromoted: true }),
-      events: [
-        sighting('logs voting', 5),
-        sighting('logs installing snapshot'),
-        sighting(`logs once ${params.turn}`),
-      ],
-      ...record(params),
-    }));
-    const results = { verdict: 'valid', checkers: {}, doubts: [], faults: [], durationsMs: {} };
-    return { results: { ...results, ...(spec.plan && { scenarios: records }), ...result(plan) } };
+    const results = { verdict: 'valid', checkers: {}, doubts: [], faults: [], durationsMs };
+    return {
+      results: {
+        ...results,
+        ...(spec.plan && { scenarios: records }),
+        ...(outcome ?? result(plan)),
+      },
+    };
   };
   const results = await sweep({
     ...{ executeEvents: execute, kinds: [], chosen: { system: {}, request: {} } },

@@ -100,6 +100,7 @@ export async function sweep({
     { chosen: { request: {} }, ...planned, ...settings },
     {
       warning: (text) => announced.push(text),
+      plan: (text) => announced.push(text),
       suspect: (text) => activities.push(text),
       progress: ({ activity, tried, total }) => {
         activities.push(activity);

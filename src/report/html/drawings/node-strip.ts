@@ -30,7 +30,7 @@ export interface NodeStrip {
 export function nodeStrip({ span, states, faults, intervals, peak }: NodeStrip): Markup {
   const x = (time: number): number =>
     round(WIDTH * Math.min(1, Math.max(0, time - span.from) / Math.max(1, span.to - span.from)));
-  const changes = states.filter((state, place) => !looksSame(state, states[place - 1]));
+  const changes = roleChanges(states);
   const roles = changes.map((state, place) =>
     roleBar(state, x(state.time), x(changes[place + 1]?.time ?? span.to)),
   );
@@ -39,16 +39,24 @@ export function nodeStrip({ span, states, faults, intervals, peak }: NodeStrip):
       markup`<g class="band ${kind}"><title>${id} ${faultText(kind, resolved)}</title><rect x="${x(injectedAt)}" y="${ROLE_HEIGHT + 1}" width="${Math.max(1, round(x(healedAt) - x(injectedAt)))}" height="${FAULT_HEIGHT}"/></g>`,
   );
   const height = BARS_TOP + (intervals.length > 0 ? BARS_HEIGHT : 0);
-  const label = clip(changes.map(changeText).join(', '), LABEL_LENGTH_MAX) || 'no role recorded';
+  const label = rolesLabel(changes);
   return markup`<svg class="node-strip" width="${WIDTH}" height="${height}" role="img" aria-label="${label}">${roles}${bands}${intervals.length > 0 && outcomeAreas(intervals, peak)}</svg>`;
 }
 
+export function roleChanges(states: readonly NodeState[]): readonly NodeState[] {
+  return states.filter((state, place) => !looksSame(state, states[place - 1]));
+}
+
+export function rolesLabel(changes: readonly NodeState[]): string {
+  return clip(changes.map(changeText).join(', '), LABEL_LENGTH_MAX) || 'no role recorded';
+}
+
 /** A spare or removed node is not expected to respond. */
-function roleText({ role, membership }: NodeState): string {
+export function roleText({ role, membership }: NodeState): string {
   return [role, membership].filter(Boolean).join(', ') || 'no response';
 }
 
-function changeText(state: NodeState): string {
+export function changeText(state: NodeState): string {
   return `${roleText(state)} from ${formatMoment(state.time)}`;
 }
 

@@ -11,6 +11,7 @@ import type { Request, Stepper } from '../stepper.ts';
 import type { Target } from '../targets.ts';
 import type { Learned } from '../types.ts';
 import { CallGate } from './call-gate.ts';
+import { callFault } from './faults/index.ts';
 import { PointSearch } from './point-search.ts';
 
 /** Long enough to see a job that runs every five seconds. */
@@ -28,6 +29,8 @@ const QUIET = { ns: 8e6, limitMs: 100 };
 const ATTEMPTS = { alone: 8, afterFault: 2, ofJob: 3, renewed: 3 };
 /** A branch may depend on an id or a counter, so actions must miss it this often or this long. */
 const MISSES_MIN = { actions: 200, ns: 15e9 };
+/** Enough quick requests to fill `IDLE_MS`. More would only lengthen the history. */
+const OVERLAPPING_MAX = 750;
 /** Bounds the wait for a restarted service's first call, which an idle service may never make. */
 const RESTART_MS = 5_000;
 /** A job can start late and needs time to run, so a wait of exactly its period could miss it. */
@@ -152,15 +155,18 @@ export class CallExplorer implements Explorer {
     return Math.max(periodMs, ...Object.values(lagsMs)) + JOB_MARGIN_MS;
   }
 
-  async #attempt(stepper: Stepper, { point, cause }: Target): Promise<void> {
+  #attemptsAt({ id }: Target['point']): Attempts {
+    const attempts = this.#attempts.get(id) ?? { count: 0, ...this.#misses };
+    this.#attempts.set(id, attempts);
+    return attempts;
+  }
+
+  async #attempt(stepper: Stepper, target: Target): Promise<void> {
+    const { point, cause, effect } = target;
     const session = this.#session;
     const { action, values, phase } = (cause?.point ?? point) as CallPoint;
-    const attempts = this.#attempts.get(point.id) ?? {
-      count: 0,
-      ...this.#misses,
-    };
+    const attempts = this.#attemptsAt(point);
     const from = stepper.now;
-    this.#attempts.set(point.id, attempts);
     // The recorded values may be used up, like a coupon. Then each one is varied in turn.
     const fields = Object.entries(values ?? {});
     const varied = (attempts.count % (fields.length + 1)) - 1;
@@ -173,7 +179,9 @@ export class CallExplorer implements Explorer {
     // Without a request's id in its calls, a job may be attributed to the wrong action.
     for (const other of awaitsJob && attempts.count > 0 ? stepper.work.required : [])
       if (!hasFault()) await this.#act(stepper, { action: other });
-    if (awaitsJob) await stepper.until(hasFault, this.#jobMs);
+    if (awaitsJob && callFault(effect).needsOverlap)
+      await this.#awaitOverlap(stepper, target, { action, values: kept });
+    else if (awaitsJob) await stepper.until(hasFault, this.#jobMs);
     if (hasFault()) {
       if (cause !== undefined) attempts.count += ATTEMPTS.alone / ATTEMPTS.afterFault;
       return;
@@ -181,6 +189,29 @@ export class CallExplorer implements Explorer {
     this.#misses.actions++;
     if (!awaitsJob) this.#misses.ns += stepper.now - from;
     attempts.count += awaitsJob ? ATTEMPTS.alone / ATTEMPTS.ofJob : 1;
+  }
+
+  /**
+   * Waits for a job, and after a first miss sends requests meanwhile. The same pool serves all calls of
+   * the job, so a wait in vain also counts as an attempt at its other points.
+   */
+  async #awaitOverlap(stepper: Stepper, target: Target, request: Request): Promise<void> {
+    const session = this.#session;
+    const { table } = session;
+    const hasFault = (): boolean => session.trial.length > 0;
+    const others = session.targets
+      .wanted('calls')
+      .filter(({ point, effect }) => effect === target.effect && point.id !== target.point.id)
+      .map(({ point }) => ({ point, sightings: table?.sightingsOf(point) }));
+    const end = stepper.now + this.#jobMs * 1e6;
+    let left = this.#attemptsAt(target.point).count > 0 ? OVERLAPPING_MAX : 0;
+    while (left-- > 0 && stepper.now < end && !hasFault() && !stepper.isOver)
+      await this.#act(stepper, request);
+    await stepper.until(hasFault, Math.max(0, Math.round((end - stepper.now) / 1e6)));
+    if (hasFault()) return;
+    for (const { point, sightings } of others)
+      if (point.phase === 'background' && table?.sightingsOf(point) !== sightings)
+        this.#attemptsAt(point).count += ATTEMPTS.alone / ATTEMPTS.ofJob;
   }
 
   async #act(stepper: Stepper, request?: Request): Promise<void> {

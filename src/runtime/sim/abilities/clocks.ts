@@ -8,7 +8,7 @@ import type { SimNode } from '../sim-node.ts';
 export function createSimClocks(
   nodeOf: (id: NodeId) => Pick<SimNode, 'wall' | 'state'>,
   scheduler: Scheduler,
-): Required<Omit<Clocks, 'refusal'>> {
+): Required<Omit<Clocks, 'refusal' | 'prepare'>> {
   return {
     async setClock(id, state) {
       nodeOf(id).wall.set(state, scheduler.now);

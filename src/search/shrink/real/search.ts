@@ -5,7 +5,7 @@
 
 import type { Proportion } from '../../../base/proportion.ts';
 import type { FaultRecord, RunSpec } from '../../../run/types.ts';
-import type { FaultPlan } from '../../../runtime/faults.ts';
+import type { FaultPlan, PlannedFault } from '../../../runtime/faults.ts';
 import { type Bar, type Clusters, emptyTally, fails, race, type Tally } from './race.ts';
 import {
   byRole,
@@ -15,6 +15,7 @@ import {
   withFewerFaults,
   withFewerSteps,
   withLessLoad,
+  withLoneFault,
 } from './variants.ts';
 import { suspectsOf } from './witness.ts';
 
@@ -24,6 +25,8 @@ export interface RealShrinkOptions {
   readonly records: readonly FaultRecord[];
   /** See `witnessTimes`. */
   readonly witness: readonly number[];
+  /** The scenario in which a sweep saw the finding, if it has not searched for the trigger. */
+  readonly suspect?: PlannedFault | undefined;
   /** By the id of each fault that hit a single node, the role of that node. */
   readonly roles: ReadonlyMap<string, 'leader' | 'follower'>;
   readonly clusters: Clusters;
@@ -127,8 +130,9 @@ class Search {
   }
 
   async #findStart(): Promise<Tally | undefined> {
-    const { spec, records, witness, roles } = this.#options;
-    const { near, wide } = suspectsOf(spec.plan ?? [], records, witness);
+    const { spec, records, witness, roles, suspect } = this.#options;
+    const { near: around, wide } = suspectsOf(spec.plan ?? [], records, witness);
+    const near = suspect ? [[suspect], ...around] : around;
     const asStored = (plan: FaultPlan): RunSpec => this.#excerpts.of(plan);
     const aimed = (plan: FaultPlan): RunSpec =>
       asStored(plan.map((fault) => byRole(fault, roles.get(fault.id))));
@@ -181,6 +185,7 @@ class Search {
         if (injectionsOf(spec) > 1 || spec.timeLimitMs === stored.timeLimitMs)
           yield ['removing faults', asLong.map((fewer) => ({ ...spec, plan: fewer }))];
       }
+      if (this.#options.suspect) yield ['trying each fault alone', withLoneFault(spec)];
       yield ['removing steps', withFewerSteps(spec)];
       const compact = this.#excerpts.of(plan ?? []);
       if (compact.timeLimitMs < spec.timeLimitMs) yield ['removing idle time', [compact], ALWAYS];

@@ -1,7 +1,10 @@
 // The smaller specs that shrinking tries on real clusters.
 
 import { nemesisOf, pointOf, scenarioOf } from '../../../../nemeses/index.ts';
+import { LONE_FAULTS, scenarioNamed } from '../../../../nemeses/scenario/catalog.ts';
 import { faultsIn } from '../../../../nemeses/scenario/step-faults.ts';
+import { joinName, splitName } from '../../../../nemeses/scenario/targets.ts';
+import { triggerFaults } from '../../../faults/vocabulary/scenario.ts';
 import type { FaultRecord, RunSpec } from '../../../run/types.ts';
 import type { FaultPlan, PlannedFault } from '../../../runtime/faults.ts';
 
@@ -111,6 +114,24 @@ export function* withFewerFaults(plan: FaultPlan): Generator<readonly FaultPlan[
     yield Array.from({ length }, (_, piece) => plan.toSpliced(piece * size, size)).reverse();
   }
   if (plan.length > 0) yield [[]];
+}
+
+/** Each fault of a sweep's scenario alone, on a follower and on the leader, as a sweep tries them. */
+export function withLoneFault(spec: RunSpec): readonly RunSpec[] {
+  const [fault, ...others] = spec.plan ?? [];
+  const params = fault && scenarioOf(fault);
+  if (!fault || !params?.name || others.length > 0 || (params.trigger ?? params.race)) return [];
+  const faults = faultsIn(params);
+  if (faults.length < 2) return [];
+  const { target } = splitName(params.name);
+  return triggerFaults
+    .filter((kind) => faults.includes(kind))
+    .flatMap((kind) => Object.values(LONE_FAULTS[kind]))
+    .flatMap((name) => scenarioNamed(name) ?? [])
+    .map(({ name, steps }) => ({
+      ...spec,
+      plan: [{ ...fault, params: { ...params, name: joinName(name, target), steps } }],
+    }));
 }
 
 export function withFewerSteps(spec: RunSpec): readonly RunSpec[] {

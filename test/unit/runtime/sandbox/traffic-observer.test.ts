@@ -41,6 +41,20 @@ it('counts connections between services, but no client, probe or own connection'
   expect(await traffic.observe()).toEqual(links);
 });
 
+it('is complete only when every service has connected to every other', async () => {
+  const files = {
+    app: accepted([11, 1], [12, 1]),
+    db: accepted([10, 1], [12, 1]),
+    mail: accepted([10, 1]),
+  };
+  const traffic = await observerOf(files);
+  await traffic.observe();
+  expect(traffic.isComplete()).toBe(false);
+  files.mail = accepted([11, 1]);
+  await traffic.observe();
+  expect(traffic.isComplete()).toBe(true);
+});
+
 it('keeps a limited number of ports for each link', async () => {
   const many = Array.from({ length: 500 }, (_, index) => [10, 40_000 + index]);
   const traffic = await observerOf({ app: accepted(), db: accepted(...many), mail: accepted() });

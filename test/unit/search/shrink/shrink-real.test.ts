@@ -4,6 +4,7 @@ import { setImmediate } from 'node:timers/promises';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { scenarioOf } from '../../../../nemeses/index.ts';
+import { scenarioNamed } from '../../../../nemeses/scenario/catalog.ts';
 import { createRandom } from '../../../../src/base/random.ts';
 import { realReportOf, shrunkLines } from '../../../../src/cli/run/shrink-report.ts';
 import { planProblems } from '../../../../src/faults/plan/rules.ts';
@@ -84,6 +85,29 @@ async function shrink(
   );
   return { ...shrunk, spec: shrunk.smallest?.spec, begun, peak, tookMs: now, notes };
 }
+
+it.each([
+  [
+    'leader-loses-power',
+    ({ steps }) => steps.some(({ inject, on }) => inject === 'power' && on === 'leader'),
+  ],
+  ['majority-loses-power', ({ name }) => name === 'majority-loses-power'],
+])(
+  'names %s as the trigger of a finding that a sweep has not confirmed',
+  async (scenario, fails) => {
+    const shared = ['bridge', 'majority-loses-power'].map((name, index) => ({
+      ...{ id: `s${index + 1}`, kind: 'scenario', at: 0, until: 35_000, mayMiss: true },
+      params: { name, steps: scenarioNamed(name).steps },
+    }));
+    const shrunk = await shrink((spec) => spec.plan.map(scenarioOf).some(fails), {
+      spec: { ...stored, plan: shared },
+      suspect: shared[1],
+    });
+    expect(idsOf(shrunk.begun[0])).toEqual(['s2']);
+    const { trigger } = realReportOf({ signature: 'a/b' }, shrunk, { otherIds: new Set() }, 0);
+    expect(trigger.text).toContain(`(scenario ${scenario})`);
+  },
+);
 
 describe('the search', () => {
   it('starts with the fault at the witness, and never runs the stored plan', async () => {

@@ -28,6 +28,13 @@ it('runs a spec the requested number of times, on a limited number of clusters',
   expect(options.counts).toEqual({ begun: 7, running: 0, peak: 3 });
 });
 
+it('runs a cluster alone if it does not fit twice', async () => {
+  const options = clusters(7);
+  const found = { size: { memoryBytes: 4e9, cores: 0 }, host: { cores: 2, freeBytes: 7e9 } };
+  await runTrials(spec, { ...options, meter: async () => found });
+  expect(options.counts).toEqual({ begun: 7, running: 0, peak: 1 });
+});
+
 it('cancels the other runs at an early stop or an interruption', async () => {
   const user = new AbortController();
   for (const stop of [

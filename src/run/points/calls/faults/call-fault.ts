@@ -44,6 +44,8 @@ export interface CallFault {
    * fault in a sweep.
    */
   readonly isExtended?: true;
+  /** It needs a second connection, which a pool opens only if a request overlaps other work. */
+  readonly needsOverlap?: boolean;
   /** Must be false if the fault would have no effect. */
   isPossible(site: FaultSite): boolean;
   /** Injects the fault, and heals it. */

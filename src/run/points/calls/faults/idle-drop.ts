@@ -12,6 +12,7 @@ const REQUESTS = 12;
 export const idleDrop: CallFault = {
   at: 'request',
   isExtended: true,
+  needsOverlap: true,
   isPossible: (site) => isAfterStart(site.tracked) && idleConnections(site).length > 0,
   async perform(fault) {
     const { call, tracked, load } = fault;

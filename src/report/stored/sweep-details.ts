@@ -1,0 +1,69 @@
+// Reads the facts of a sweep's summary from its runs, so sweeps of earlier releases have them too.
+
+import { join } from 'node:path';
+import { scenarioOf } from '../../../nemeses/index.ts';
+import type { UnmetPremise } from '../../faults/vocabulary/scenario.ts';
+import { RunFile, readStoredPlan, readStoredRun } from '../../run/stored-run.ts';
+import type { RunResults } from '../../run/types.ts';
+import type { SweepOutcome } from '../../sweep/types.ts';
+import type { Advice } from '../../system/advice.ts';
+import { findingsOf } from '../account.ts';
+import { exitDetails } from '../anomaly-details.ts';
+import { diagnosedFindings } from '../diagnoses.ts';
+import { nodeOf, operationsAt, outcomeText, requestText } from '../operations.ts';
+import type { Evidence, RunDetails } from '../sweep/screen/types.ts';
+import type { Violation } from '../sweep/screen/violations.ts';
+import { anchorsOfFinding } from '../witness.ts';
+import { ifReadable } from './if-readable.ts';
+import { readOperationsAt } from './stored-events.ts';
+import { readTellingLine } from './telling-line.ts';
+
+export function readRunDetails(sweep: SweepOutcome, worst: Violation | undefined): RunDetails {
+  const unmet = new Map<string, UnmetPremise>();
+  const advice = new Map<string, Advice>();
+  let evidence: Evidence | undefined;
+  for (const run of sweep.results.runs) {
+    const directory = join(sweep.directory, run.directory);
+    const results = ifReadable(() => readStoredRun(directory).results);
+    if (results === null) continue;
+    for (const each of results.advice ?? []) advice.set(each.text, each);
+    for (const record of results.scenarios ?? []) {
+      if (record.unmet === undefined) continue;
+      const fault = ifReadable(() => readStoredPlan(directory))?.find(({ id }) => id === record.id);
+      const name = fault && scenarioOf(fault)?.name;
+      if (name) unmet.set(name, record.unmet);
+    }
+    if (worst && (!('run' in worst) || worst.run === run.directory))
+      evidence ??= ifReadable(() => readEvidence(directory, results, worst)) ?? undefined;
+  }
+  return { unmet, advice: [...advice.values()], evidence };
+}
+
+function readEvidence(
+  directory: string,
+  results: RunResults,
+  { id, signature }: Violation,
+): Evidence | null {
+  const diagnosed = diagnosedFindings(results).find(({ diagnosis }) => diagnosis.id === id);
+  const finding =
+    id === undefined
+      ? findingsOf(results).find(
+          ({ checker, anomaly }) => `${checker}/${anomaly.kind}` === signature,
+        )
+      : diagnosed;
+  if (finding === undefined) return null;
+  const history = readOperationsAt(join(directory, RunFile.history), finding.anomaly.ops);
+  const anchors = anchorsOfFinding(finding, history);
+  // The diagnosis of a crash already quotes the node's error.
+  const isQuoted = diagnosed !== undefined && exitDetails(finding) !== null;
+  return {
+    diagnosis: diagnosed?.diagnosis,
+    operations: operationsAt(history, finding.anomaly.ops).map((operation) => ({
+      type: 'witness',
+      time: (operation.completion ?? operation.invoke).time,
+      node: nodeOf(operation),
+      text: `#${operation.invoke.index} ${requestText(operation)} → ${outcomeText(operation)}`,
+    })),
+    log: isQuoted ? undefined : readTellingLine(directory, anchors),
+  };
+}

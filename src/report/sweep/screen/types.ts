@@ -1,0 +1,21 @@
+// The facts of a sweep's summary that only its runs have stored.
+
+import type { UnmetPremise } from '../../../faults/vocabulary/scenario.ts';
+import type { Advice } from '../../../system/advice.ts';
+import type { WitnessEvent } from '../../witness.ts';
+
+export interface Evidence {
+  /** The diagnosis of the run, if it has one. */
+  readonly diagnosis?: { readonly title: string; readonly summary: string } | undefined;
+  readonly operations: readonly WitnessEvent[];
+  readonly log?: WitnessEvent | undefined;
+}
+
+/** Each part is empty if its runs were removed. */
+export interface RunDetails {
+  /** By the name of the scenario. */
+  readonly unmet: ReadonlyMap<string, UnmetPremise>;
+  readonly advice: readonly Advice[];
+  /** For the worst violation that is not accepted. */
+  readonly evidence?: Evidence | undefined;
+}

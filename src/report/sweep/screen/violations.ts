@@ -1,0 +1,95 @@
+// The violations in the summary of a cluster's sweep. The worst comes first, with its evidence.
+
+import { HYPOTHESES, hypothesesOf, titleOf } from '../../../../checkers/diagnosis/hypotheses.ts';
+import { asStatement } from '../../../../checkers/diagnosis/summary.ts';
+import { formatMoment } from '../../../base/duration.ts';
+import { clip } from '../../../base/text.ts';
+import { otherIdsOf } from '../../../sweep/outcome.ts';
+import type { OtherViolation, SweepViolation } from '../../../sweep/types.ts';
+import { idOf } from '../../../verdict/outcome.ts';
+import { acceptanceText } from '../../findings.ts';
+import { type Line, span } from '../../line.ts';
+import type { WitnessEvent } from '../../witness.ts';
+import { confirmationText, type ReportedSweep } from '../words.ts';
+import { labelled, TEXT_COLUMNS } from './rows.ts';
+import type { Evidence } from './types.ts';
+
+export type Violation = SweepViolation | OtherViolation;
+
+/** Two for the cause at the start of a witness, and two for the symptom at its end. */
+const OPERATIONS_MAX = 4;
+
+/** The violations that fail the gate, the most harmful first. */
+export function newViolations({
+  results,
+  gate,
+}: Pick<ReportedSweep, 'results' | 'gate'>): readonly Violation[] {
+  const isNew = (violation: Violation): boolean =>
+    gate?.findings.some((each) => idOf(each) === idOf(violation) && !each.isAccepted) ?? true;
+  return [...results.violations, ...otherIdsOf(results)]
+    .filter(isNew)
+    .sort((a, b) => rankOf(a) - rankOf(b));
+}
+
+/** An ambiguous id ranks between its hypotheses. Crashes and the like rank just before stale reads. */
+function rankOf(violation: Violation): number {
+  const order = Object.keys(HYPOTHESES);
+  const ranks = hypothesesOf(idOf(violation)).map((name) => order.indexOf(name));
+  if (ranks.length === 0) return order.indexOf('stale-read') - 0.5;
+  return ranks.reduce((sum, rank) => sum + rank) / ranks.length;
+}
+
+export function violationLines(
+  sweep: ReportedSweep,
+  evidence: Evidence | undefined,
+): readonly Line[] {
+  const advised = new Set<string>();
+  return newViolations(sweep).flatMap((violation, index): Line[] => {
+    const own = index === 0 ? evidence : undefined;
+    const [title, summary] = textsOf(violation, own);
+    const advice = (violation.advice ?? []).filter((text) => !advised.has(text));
+    for (const text of advice) advised.add(text);
+    const gated = sweep.gate?.findings.find(
+      (each) => idOf(each) === idOf(violation) && !each.isAccepted,
+    );
+    const expired = gated && acceptanceText(gated);
+    return [
+      [span('invalid', `${index + 1}. `), span('strong', title)],
+      ...(index === 0 && summary ? [[`  ${asStatement(summary)}`]] : []),
+      ...(own ? evidenceLines(own) : []),
+      ...advice.map((text) => labelled('advice', text)),
+      labelled('id', idText(violation)),
+      ...(expired ? [labelled('known', expired, 'unknown')] : []),
+    ];
+  });
+}
+
+function textsOf(
+  violation: Violation,
+  evidence: Evidence | undefined,
+): readonly [title: string, summary?: string] {
+  if ('run' in violation) return [violation.text, (violation.diagnosis ?? violation).summary];
+  if (evidence?.diagnosis) return [evidence.diagnosis.title, evidence.diagnosis.summary];
+  const hypotheses = hypothesesOf(idOf(violation));
+  return [hypotheses.length > 0 ? titleOf(hypotheses) : violation.text];
+}
+
+function idText(violation: Violation): string {
+  const others = violation.alsoFits ? ` (also fits ${violation.alsoFits.join(', ')})` : '';
+  const seen = 'run' in violation ? `; ${confirmationText(violation)} (${violation.run})` : '';
+  return idOf(violation) + others + seen;
+}
+
+export function evidenceLines({ operations, log }: Evidence): readonly Line[] {
+  const hidden = Math.max(0, operations.length - OPERATIONS_MAX);
+  const texts = operations.map(eventText);
+  if (hidden > 1) texts.splice(OPERATIONS_MAX / 2, hidden, `… ${hidden} more`);
+  return [
+    ...texts.map((text, index) => labelled(index === 0 ? 'history' : '', text)),
+    ...(log ? [labelled('log', eventText(log))] : []),
+  ];
+}
+
+function eventText({ time, node, text }: WitnessEvent): string {
+  return clip([formatMoment(time), node, text].filter(Boolean).join('  '), TEXT_COLUMNS);
+}

@@ -1,0 +1,39 @@
+// What the known entries and `bail` mean for a sweep of a cluster while it runs. They only decide
+// which runs it needs: the gate applies the entries again to its results.
+
+import { findingsOfRun } from '../run/findings.ts';
+import { NOTHING_KNOWN, type Policy } from '../verdict/gate.ts';
+import { gateFindings, type KnownFailure } from '../verdict/known.ts';
+import type { Finding } from '../verdict/outcome.ts';
+import type { PlannedSweep } from './plan-sweep.ts';
+import { isScenarioLevel } from './required-levels.ts';
+import type { FinishedRun } from './sweep-runs.ts';
+
+type Found = readonly Omit<Finding, 'kind'>[];
+
+export class Acceptance {
+  readonly #policy: Policy;
+  readonly #bailsAtOnce: boolean;
+
+  constructor({ policy, events, bail, selection }: PlannedSweep) {
+    this.#policy = events && policy?.expect === 'valid' ? policy : NOTHING_KNOWN;
+    this.#bailsAtOnce = bail && isScenarioLevel(selection);
+  }
+
+  accepts(findings: Found, entries: readonly KnownFailure[] = this.#policy.known): boolean {
+    const violations = findings.map((each): Finding => ({ ...each, kind: 'violation' }));
+    return gateFindings(violations, entries, this.#policy.today).every((each) => each.isAccepted);
+  }
+
+  /** Whether the findings are accepted whatever their trigger, so that they need no confirmation. */
+  waives(findings: Found): boolean {
+    const entries = this.#policy.known.filter(({ faults }) => faults === undefined);
+    return findings.length > 0 && this.accepts(findings, entries);
+  }
+
+  /** Whether this run ends the sweep without a confirmation. A race is narrowed first. */
+  endsSweep({ results, faults }: FinishedRun): boolean {
+    const isOfScenarios = faults?.every(({ point }) => point.phase === 'scenario') === true;
+    return this.#bailsAtOnce && isOfScenarios && !this.accepts(findingsOfRun(results));
+  }
+}

@@ -1,0 +1,33 @@
+// Estimates how long scenarios take, and whether another cluster is worth its start.
+
+import { USUAL_FAILOVER_MS } from '../../faults/plan/rehearsal.ts';
+import type { SweepState } from '../state.ts';
+
+/** The time to which the waits of the scenarios are scaled. */
+export function failoverMsOf({ cluster, sweep }: SweepState): number {
+  return cluster?.failoverMs ?? sweep.chosen.system.recovery?.failoverWithinMs ?? USUAL_FAILOVER_MS;
+}
+
+/** The scenarios of one cluster so far. Lengths are those of `lengthOf`. */
+export interface Progress {
+  readonly finishedLength: number;
+  readonly finishedMs: number;
+  readonly currentLength: number;
+  readonly currentMs: number;
+}
+
+/** The time for one unit of length. A scenario in progress counts only if it raises the estimate. */
+export function unitMs(clusters: readonly Progress[], assumedMs: number): number {
+  const total = (name: keyof Progress): number =>
+    clusters.reduce((sum, each) => sum + each[name], 0);
+  const [length, spentMs] = [total('finishedLength'), total('finishedMs')];
+  return Math.max(
+    length === 0 ? assumedMs : spentMs / length,
+    (spentMs + total('currentMs')) / Math.max(1, length + total('currentLength')),
+  );
+}
+
+/** Whether one more cluster shortens this work by more than its start, which slows down the others. */
+export function isWorthAStart(workMs: number, clusters: number, startMs: number): boolean {
+  return workMs / clusters - (workMs + startMs) / (clusters + 1) >= startMs;
+}

@@ -1,0 +1,186 @@
+// The summary of a cluster's sweep, and its progress.
+
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { summaryOf } from '../../../checkers/diagnosis/summary.ts';
+import { scenarios } from '../../../nemeses/scenario/catalog.ts';
+import { eventText } from '../../../nemeses/scenario/words.ts';
+import { applyKnown } from '../../../src/campaign/applied-known.ts';
+import { startSweepView } from '../../../src/cli/sweep/view.ts';
+import { plainText } from '../../../src/report/line.ts';
+import { readTellingLine } from '../../../src/report/stored/telling-line.ts';
+import { fitsOneScreen, sweepScreen } from '../../../src/report/sweep/screen/screen.ts';
+import { terminalSweep } from '../../../src/report/sweep/terminal.ts';
+import { describeUnmet } from '../../../src/run/scenarios/premises.ts';
+import { reportSlowStart } from '../../../src/run/stages/start-progress.ts';
+import { outcomeOfSweep } from '../../../src/sweep/outcome.ts';
+import { plainMap } from '../../../src/system/cluster-map.ts';
+import { footprintSweep, sampleSweep } from '../../support/sweep-results.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+const point = (scenario) => ({ kind: 'events', id: scenario, phase: 'scenario', scenario });
+const passed = {
+  ...sampleSweep(0),
+  ...{ verdict: 'valid', ending: 'complete', violations: [], reasons: [], notes: [] },
+  selection: { levels: ['scenarios'] },
+  levels: [{ level: 'core', result: 'not-run', isRequired: false, faults: null, estimatedMs: 0 }],
+  cluster: plainMap(['n1', 'n2']),
+  checkers: { set: 'valid' },
+  counts: { 'not-reached': 0, pending: 0 },
+  points: [{ point: point('leader-killed'), trials: { scenario: 'passed' } }],
+  scenarios: [{ name: 'leader-killed', isReached: true, writeGap: { ms: 2100, untriedMs: 0 } }],
+};
+const failed = {
+  verdict: 'invalid',
+  checkers: { set: 'invalid' },
+  violations: ['stale-read', 'lost-write'].map((id) => ({
+    ...{ id, signature: `set/${id}`, text: id.toUpperCase(), run: 'run-2', similar: [] },
+    faults: [{ point: point('bridge'), effect: 'scenario' }],
+    diagnosis: { title: id, summary: summaryOf('the add of 1 was lost', true) },
+  })),
+};
+
+function sweepWith(changes, accepted = []) {
+  const results = { ...passed, ...changes };
+  const known = accepted.map((signature) => ({ signature, reason: 'open', expires: '2999-01-01' }));
+  const gate = applyKnown(outcomeOfSweep(results), { file: 'F', known, today: '2026-06-15' });
+  return { results, gate, directory: 'D', page: 'PAGE', repeats: [], resume: null, extend: null };
+}
+
+const screen = (sweep, details = {}) =>
+  sweepScreen(sweep, { unmet: new Map(), advice: [], ...details }, []).map(plainText);
+
+/** `tick` fires the one pending timer. */
+function steppedClock() {
+  let [now, pending] = [0, null];
+  return {
+    now: () => now,
+    setTimer(ms, fire) {
+      pending = { ms, fire };
+      return { cancel: () => (pending = null) };
+    },
+    tick() {
+      now += (pending?.ms ?? 0) * 1e6;
+      pending?.fire();
+    },
+  };
+}
+
+it('groups the gaps of a pass by cause, and omits levels that were not requested', () => {
+  const warnings = ['a', 'b'].map((subject) => ({
+    code: 'scenario-not-reached',
+    subject,
+    text: subject,
+  }));
+  const unmet = new Map(['a', 'b'].map((name) => [name, { premise: 'snapshot', remedy: 'FIX' }]));
+  const advice = [{ findings: ['lost-write'], text: 'SETTING' }];
+  expect(screen(sweepWith({ warnings }), { unmet, advice })).toEqual([
+    'valid  no violation found in shop; not tested: 2 scenarios',
+    '  cluster   n1, n2',
+    '  checked   1 scenario: 1 passed; checkers: set',
+    '  downtime  2.1s without a successful write when the leader was killed',
+    '  unsafe    SETTING',
+    '  gap       a, b: no snapshot install; FIX',
+    '  report    PAGE (12.0s on sim)',
+  ]);
+});
+
+it('names the gaps that do not fit ten lines', () => {
+  const names = [...'abcdefghi'].map((letter) => `gap-${letter}`);
+  const warnings = names.map((text) => ({ code: 'guarantee-unchecked', subject: text, text }));
+  const lines = screen(sweepWith({ warnings }));
+  expect(lines).toHaveLength(10);
+  for (const name of [...names, '--verbose']) expect(lines.slice(1).join()).toContain(name);
+});
+
+it('gives an accepted finding one line, and never calls it invalid', () => {
+  const sweep = sweepWith(failed, ['stale-read', 'lost-write']);
+  expect(screen(sweep).filter((line) => /lost-write/i.test(line))).toEqual([
+    '  accepted  lost-write until 2999-01-01: open',
+  ]);
+  expect([screen(sweep), terminalSweep(sweep, true).map(plainText)].join()).not.toContain(
+    'invalid',
+  );
+});
+
+it('states the worst new finding first, and how to accept it', () => {
+  expect(screen(sweepWith(failed)).join('\n')).toMatch(
+    /^invalid {2}2 .*1\. LOST-WRITE\n {2}The add of 1 was lost.*2\. STALE.*signature: lost-write/s,
+  );
+  expect(screen(sweepWith(failed, ['lost-write'])).join()).toMatch(/1 new violation.*1\. STALE/);
+});
+
+it('keeps the full result for applications', () => {
+  expect([sampleSweep(0), footprintSweep(), passed].map(fitsOneScreen)).toEqual([
+    false,
+    false,
+    true,
+  ]);
+});
+
+it('prefers a log line about discarded data to an election and to other errors', () => {
+  const folder = temporaryFolder('telling');
+  mkdirSync(join(folder, 'nodes'));
+  const texts = ['error: refused', 'became leader', '2026-01-01 10:00:00 truncating the log'];
+  const lines = texts.map((text, time) => `${JSON.stringify({ time, event: 'output', text })}\n`);
+  writeFileSync(join(folder, 'nodes/n1.log'), lines.join(''));
+  const anchor = { from: 0, to: 0, window: { from: 0, to: 9 } };
+  expect(readTellingLine(folder, [anchor])?.text).toBe('truncating the log');
+});
+
+it('logs each scenario once, and then only signs of life', () => {
+  const [lines, clock] = [[], steppedClock()];
+  const output = { live: null, progress: (line) => lines.push(plainText(line)) };
+  const { observer } = startSweepView(output, clock);
+  observer.plan('PLAN');
+  observer.levels([
+    { level: 'scenarios', isRequired: true, result: 'invalid', faults: 2, tried: 2 },
+  ]);
+  for (const activity of 'ABABABAB') {
+    observer.progress({ points: 2, tried: 1, total: 2, violations: 0, activity });
+    clock.tick();
+  }
+  expect(lines).toEqual([
+    'plan   PLAN',
+    'level  scenarios: violated, 2 scenarios',
+    'sweep  1 of 2 scenarios: A',
+    'sweep  1 of 2 scenarios: B',
+    'sweep  1 of 2 scenarios: still running after 40 s',
+  ]);
+});
+
+it('describes scenarios without roles if there is no leader', () => {
+  for (const { name } of scenarios)
+    expect(eventText({ ...point(name), hasNoRoles: true })).not.toMatch(
+      /leader|follower|successor|replaced|(new|previous) node/,
+    );
+});
+
+it('gives a known server only its own snapshot remedy', () => {
+  const parts = { scope: {}, snapshots: {} };
+  expect(describeUnmet(['snapshot'], parts).reason).not.toContain('Nomad');
+  expect(describeUnmet(['snapshot'], parts, 'OWN')).toMatchObject({
+    reason: expect.stringMatching(/lagging node; OWN$/),
+    remedy: 'OWN',
+  });
+});
+
+it('reports what a slow start waits for, whenever that changes', () => {
+  const [lines, clock] = [[], steppedClock()];
+  const monitor = { last: new Map(), errors: new Map([['n1', 'refused']]) };
+  const run = { spec: { runtime: 'docker' }, phases: { enter: (_, text) => lines.push(text) } };
+  const live = { cluster: { clock }, monitor, roster: { active: ['n1'] } };
+  const stop = reportSlowStart(run, live, 30_000, () => true);
+  clock.tick();
+  clock.tick();
+  monitor.last.set('n1', { role: 'candidate' });
+  clock.tick();
+  stop();
+  monitor.last.clear();
+  clock.tick();
+  expect(lines).toEqual([
+    'waiting up to 30s for n1 to respond (n1: refused)',
+    'waiting up to 30s for the cluster to become ready (n1: candidate)',
+  ]);
+});

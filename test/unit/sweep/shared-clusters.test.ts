@@ -1,0 +1,149 @@
+// How the gate shares real clusters, and derives their number and its budget, given scripted runs.
+
+import { expect, it } from 'vitest';
+import { scenarios, suits } from '../../../nemeses/scenario/catalog.ts';
+import { sleep } from '../../../src/base/clock.ts';
+import { CapabilityError } from '../../../src/base/errors.ts';
+import { isWorthAStart, unitMs } from '../../../src/sweep/events/pace.ts';
+import { createVirtualClock } from '../../support/virtual-clock.ts';
+import { diagnosed, doubt, LOST, sweepEvents } from './scripted-events.ts';
+
+const ALL = scenarios.filter((each) => suits(each, 'known') && (each.votersMin ?? 0) <= 3);
+const GIB = 2 ** 30;
+
+async function gate({ scenarioMs = 10_000, during = () => undefined, ...settings } = {}) {
+  const clock = createVirtualClock();
+  let [running, most] = [0, 0];
+  const results = await clock.runUntilSettled(
+    sweepEvents({
+      ...{ clock, jobs: 8, startMs: 60_000, runtime: { name: 'docker' } },
+      selection: { levels: ['scenarios'] },
+      events: { scenarios: ALL, faults: ['isolate', 'kill'], watchesFiles: true, rate: 40 },
+      async during(params) {
+        during(params);
+        most = Math.max(most, ++running);
+        await sleep(clock, scenarioMs);
+        running--;
+      },
+      ...settings,
+    }),
+  );
+  const clusters = results.specs.map(({ plan = [] }) => plan.map(({ params }) => params.name));
+  const clusterOf = (name) => clusters.find((each) => each.includes(name));
+  return { ...results, clusters, clusterOf, most };
+}
+
+it('continues on the first cluster, and runs each scenario once and none without faults', async () => {
+  const { verdict, clusters, counts } = await gate();
+  expect([verdict, counts.passed]).toEqual(['valid', ALL.length]);
+  expect(clusters.flat().sort()).toEqual(ALL.map(({ name }) => name).sort());
+  expect(clusters[0].slice(0, 2)).toEqual(['leader-isolated', 'bridge']);
+  expect(clusters).toHaveLength(6);
+});
+
+it.each([1, 8])('with %d jobs, orders the scenarios that need a certain cluster', async (jobs) => {
+  const { clusterOf } = await gate({ jobs });
+  expect(clusterOf('majority-loses-power')[0]).toBe('majority-loses-power');
+  for (const name of ['leader-clock-jumps', 'node-joins-in-failover'])
+    expect(clusterOf(name).at(-1)).toBe(name);
+  for (const name of ['disk-wiped', 'node-leaves-in-failover'])
+    expect(clusterOf(name)).toEqual([name]);
+});
+
+it('starts more clusters if the scenarios are slow', async () => {
+  expect((await gate({ scenarioMs: 100_000, startMs: 5_000 })).most).toBe(8);
+});
+
+it('skips only the clock scenario if its cluster cannot shift clocks', async () => {
+  const during = ({ name }) => {
+    if (name === 'leader-clock-jumps') throw new CapabilityError({ message: 'no clock' });
+  };
+  expect((await gate({ during })).counts).toMatchObject({ skipped: 1, passed: ALL.length - 1 });
+});
+
+it('counts the first scenario only in its own shard', async () => {
+  const shards = [1, 2].map((index) => ({ levels: ['scenarios'], shard: { index, count: 2 } }));
+  const [one, other] = [await gate({ selection: shards[0] }), await gate({ selection: shards[1] })];
+  expect(one.counts.passed + other.counts.passed).toBe(ALL.length);
+});
+
+it('blames no scenario for a violation that needs no fault', async () => {
+  expect(await gate({ result: () => LOST })).toMatchObject({
+    violations: [{ faults: [] }],
+    clusters: [['leader-isolated'], []],
+  });
+});
+
+it('ends after its first cluster if the final reads never work', async () => {
+  const result = () => ({ ...doubt('final-reads-failed'), showsAtEnd: true });
+  const stored = await gate({ jobs: 1, result });
+  for (const { verdict, clusters, counts } of [stored, await gate({ jobs: 1, result, stored })])
+    expect([verdict, clusters.length, counts.passed]).toEqual(['unknown', 2, 0]);
+});
+
+const policy = {
+  ...{ expect: 'valid', today: '2027-01-01' },
+  known: [{ signature: 'lost-write', expires: '2027-01-01' }],
+};
+
+it.each([false, true])(
+  'accepts no loss that needs no fault (only at the end: %s)',
+  async (showsAtEnd) => {
+    const result = () => ({ ...diagnosed('set/lost-element', 'lost-write'), showsAtEnd });
+    expect(await gate({ policy, result })).toMatchObject({
+      violations: [{ faults: [] }],
+      reasons: ['the checks fail without faults, so none was tried'],
+    });
+  },
+);
+
+it('targets the other nodes after an accepted violation, if the leader is hidden', async () => {
+  const result = (plan) => {
+    const turn = plan.find(({ name }) => name === 'leader-killed')?.turn;
+    const id = ['lost-write', undefined, 'stale-read'][turn];
+    return id && diagnosed('set/lost-element', id);
+  };
+  const { violations } = await gate({ policy, result, record: () => ({ hasLeader: false }) });
+  expect(violations.map(({ id }) => id).sort()).toEqual(['lost-write', 'stale-read']);
+});
+
+it('stores the passed scenarios after Ctrl-C, and resumes with the others', async () => {
+  const interruption = new AbortController();
+  const during = ({ name }) => name === 'bridge' && interruption.abort();
+  const stored = await gate({ jobs: 1, during, signal: interruption.signal });
+  expect(stored).toMatchObject({ ending: 'interrupted', counts: { passed: 2 } });
+  const resumed = await gate({ stored });
+  expect([resumed.verdict, resumed.clusters.flat().length]).toEqual(['valid', ALL.length - 2]);
+});
+
+it.each([
+  [0.25, 0.1, 8],
+  [1, 0.1, 3],
+  [4, 0.1, 1],
+  [0.25, 2, 2],
+])('with 7 GiB, runs clusters of %d GiB and %d cores %d at a time', async (gib, cores, most) => {
+  const host = { cores: 2, freeBytes: 7 * GIB };
+  const meter = (end) => end.then(() => ({ size: { memoryBytes: gib * GIB, cores }, host }));
+  expect(await gate({ jobs: 3, startMs: 0, meter })).toMatchObject({ verdict: 'valid', most });
+});
+
+it('keeps the assumed number of clusters without a measurement', async () => {
+  expect((await gate({ jobs: 3, startMs: 0, meter: async () => null })).most).toBe(3);
+});
+
+it.each([
+  [1_000, true, /budget 10m$/],
+  [10_000, true, /budget 18m$/],
+  [60_000, true, /budget 30m, the most without --budget$/],
+  [1_000, false, /budget 30m$/],
+])('with starts of %d ms and derivation %s, announces %s', async (startMs, derivesBudget, text) => {
+  const { announced } = await gate({ startMs, derivesBudget, timeLimitMs: 1_800_000 });
+  expect(announced).toEqual([expect.stringMatching(text)]);
+});
+
+it('raises its estimate while a scenario overruns', () => {
+  const progress = { finishedLength: 4, finishedMs: 4_000, currentLength: 4 };
+  const estimates = [0, 76_000].map((currentMs) => unitMs([{ ...progress, currentMs }], 1));
+  expect(estimates).toEqual([1_000, 10_000]);
+  expect(estimates.map((each) => isWorthAStart(50 * each, 2, 20_000))).toEqual([false, true]);
+});
