@@ -83,6 +83,8 @@ export class LiveRun {
   nodes: NodeBaseline | null = null;
   /** When a poll last found the cluster ready, if the run waits for recovery. */
   readyAt = 0;
+  /** The same for a poll that found it not ready. */
+  unreadyAt = 0;
   readonly #dependencies: RunDependencies;
   readonly #messages: MessageContext;
   /** Null unless the spec asks to stop at the first violation. */
@@ -190,7 +192,8 @@ export class LiveRun {
       const elected = this.reactions.polled(this.topology.view(polled));
       run.scenarios?.feed.polled(polled);
       if (this.nodes !== null) for (const node of elected) this.clients.renewal.recall(node);
-      if (this.recovery !== null && this.monitor.isReady(polled)) this.readyAt = clock.now();
+      if (this.recovery !== null)
+        this[this.monitor.isReady(polled) ? 'readyAt' : 'unreadyAt'] = clock.now();
       for (const [node, status] of polled) {
         if (status !== null)
           cluster.holds?.noteRole(

@@ -21,6 +21,11 @@ describe('the gate of two groups behind a gateway', SLOW, () => {
     expect(output).toContain('not tested: failover of b');
   });
 
+  it('waits for a member that goes offline after the recovery', async () => {
+    const command = `run store ${SIM} --plan two-failovers.json --time-limit 2m`;
+    expect(await project('two-groups')(command, 0, { REPAIRS: 'a' })).toContain('2 scenarios');
+  });
+
   nightlyTest('finds asynchronous replication in the second group', async () => {
     const output = await project('two-groups')(SECOND, 1, { LOSSY: 'b' });
     expect(output).toContain('if the leader is isolated in the group b');

@@ -154,7 +154,7 @@ async function perform(
   if (fault === run.plan[0] && params.settleMs)
     await sleep(live.cluster.clock, params.settleMs, signal);
   // The leader may change during this wait.
-  if (timing.settlingMs > 0) await sleep(live.cluster.clock, timing.settlingMs, signal);
+  if (timing.isSettling) await timing.settle(signal);
   const cast = await castFor(params, context, signal);
   const faults = new ScenarioFaults(fault.id, live, controller, cast, scope);
   const waits = new Waits(run, live, faults, scope);

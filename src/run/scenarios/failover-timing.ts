@@ -1,5 +1,6 @@
 // Whether a cluster has to fail over in its scenarios, and how long that takes.
 
+import { sleep } from '../../base/clock.ts';
 import { formatDuration } from '../../base/duration.ts';
 import { USUAL_FAILOVER_MS } from '../../faults/plan/rehearsal.ts';
 import type { NodeId } from '../../node/types.ts';
@@ -45,6 +46,7 @@ export class FailoverTiming {
   #plannedMs: number | undefined;
   #isExploring = false;
   #hasWaitedInVain = false;
+  #awaitsReadiness = true;
 
   constructor(run: PreparedRun, live: LiveRun, scope: Scope) {
     this.#run = run;
@@ -117,16 +119,33 @@ export class FailoverTiming {
   }
 
   /**
-   * The wait that is left before the next fault. No operation shows that a member without clients has
-   * rejoined, or that an outside elector counts it, so it gets as long as a failover takes.
+   * Waits before the next fault. No operation shows that a member without clients has rejoined, or that
+   * an outside elector counts it, so the cluster must stay ready for as long as a failover takes. A
+   * former primary may answer at first, and then stop to rewind its log.
    */
-  get settlingMs(): number {
-    const { recovery, cluster, topology } = this.#live;
+  async settle(signal: AbortSignal): Promise<void> {
+    const { clock } = this.#live.cluster;
+    const end = clock.now() + (this.of(1) + this.#run.recoverWithinMs) * 1e6;
+    while (this.isSettling && !signal.aborted) {
+      await sleep(clock, this.#settlingMs, signal);
+      // A member that outlasts the limit is left to the recovery check, and must not delay each fault.
+      this.#awaitsReadiness &&= clock.now() < end;
+    }
+  }
+
+  get isSettling(): boolean {
+    return this.#settlingMs > 0;
+  }
+
+  get #settlingMs(): number {
+    const { recovery, cluster, topology, readyAt, unreadyAt } = this.#live;
     const { groups, gateways, bystanders } = topology.map;
     const isVisible =
       gateways.length + bystanders.length === 0 && groups.every(({ electedBy }) => !electedBy);
     if (isVisible || !recovery?.recoveredAt || !this.hasFailedOver) return 0;
-    return Math.ceil(this.of(1) - (cluster.clock.now() - recovery.recoveredAt) / 1e6);
+    if (this.#awaitsReadiness && unreadyAt > readyAt) return this.of(1);
+    const since = Math.max(recovery.recoveredAt, this.#awaitsReadiness ? unreadyAt : 0);
+    return Math.ceil(this.of(1) - (cluster.clock.now() - since) / 1e6);
   }
 
   /** How long a node gets to start and rejoin. */

@@ -94,11 +94,10 @@ export class Steps {
 
   /** Ends with a recovery. After the signal, it only completes the injections and healings in progress. */
   async perform(steps: readonly ScenarioStep[], signal: AbortSignal): Promise<void> {
-    const { waits } = this.#parts;
+    const { waits, timing } = this.#parts;
     try {
       for (const group of grouped([...steps, { heal: 'all' }, { await: 'recovery' }])) {
-        if (this.#settlingMs > 0 && group.some((step) => 'inject' in step))
-          await sleep(this.#parts.live.cluster.clock, this.#settlingMs, signal);
+        if (this.#isSettling && group.some((step) => 'inject' in step)) await timing.settle(signal);
         if (signal.aborted || this.obstacle !== null) return;
         if (!group.some((step) => 'inject' in step)) waits.resumeLoad();
         await allEnded(group.map((step) => this.#perform(step, signal)));
@@ -117,9 +116,9 @@ export class Steps {
     return 'heal' in step ? this.#heal(step) : this.#inject(step);
   }
 
-  get #settlingMs(): number {
+  get #isSettling(): boolean {
     const { faults, timing } = this.#parts;
-    return faults.active.length > 0 || this.obstacle !== null ? 0 : timing.settlingMs;
+    return faults.active.length === 0 && this.obstacle === null && timing.isSettling;
   }
 
   async #race(nodes: readonly NodeId[]): Promise<void> {
@@ -332,7 +331,7 @@ export class Steps {
     const mayGoOn = (): boolean => !signal.aborted && this.obstacle === null && !waits.isFutile();
     for (let attempt = 0; attempt < this.#promotionAttempts && faults.leader !== node; attempt++) {
       if (attempt > 0) await this.perform([], signal);
-      if (this.#settlingMs > 0) await sleep(live.cluster.clock, this.#settlingMs, signal);
+      if (this.#isSettling) await timing.settle(signal);
       // A returning node may start an election only now.
       await waits.writes(1, timing.of(PROMOTION.electionFailovers), signal, true);
       const { leader, remainingVoters } = faults;
