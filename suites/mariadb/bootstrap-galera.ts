@@ -77,7 +77,7 @@ export function positionIn(log: string, node: NodeId): Position {
   const [, history, seqno] = /.*Recovered position: +([\w-]+):(-?\d+)/s.exec(lines.join()) ?? [];
   if (history !== undefined) return { node, history, seqno: Number(seqno) };
   throw new Error(
-    `${node} reported no position for --wsrep-recover; its command must pass further arguments to the server. Its last line: ${lines.at(-1)}`,
+    `${node} reported no position for --wsrep-recover; either its data is damaged, or its command does not pass further arguments to the server. Its last line: ${lines.at(-1)}`,
   );
 }
 

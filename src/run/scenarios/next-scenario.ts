@@ -19,6 +19,8 @@ export async function nextScenario(
   const { observer } = run.dependencies;
   const { signals, topology } = live;
   if (observer.nextScenario === undefined || !isSound(run, live, controller)) return undefined;
+  // An operator may have started the members with other arguments, or replaced their data.
+  if (run.warnings.some(({ code }) => code === 'operator-step')) return undefined;
   if (records.length === 1 && failedWithoutFaults(run, live, controller)) return undefined;
   if ((await showsViolation(run, live)) || signals.work.aborted) return undefined;
   const chosen = observer.nextScenario({
