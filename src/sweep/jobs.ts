@@ -8,8 +8,6 @@ const JOBS_MAX = { steps: 4, scenarios: 8 };
 const ASSUMED = { memoryBytes: 2 ** 31, coresPerNode: 1 / 12 };
 /** A cluster is measured when it is new. Its heaps and data grow, and storage faults add a process. */
 const MEMORY_GROWTH = 2;
-/** It is measured while it warms up under the full load, but it later waits for most of the time. */
-const LATER_CPU_SHARE = 0.5;
 
 export interface Host {
   readonly cores: number;
@@ -40,9 +38,9 @@ export function affordableJobs(
     : fitting({ memoryBytes, cores: 0 }, host, JOBS_MAX.steps);
 }
 
+/** A cluster needs no less processor time under faults, because its nodes restart and clients reconnect. */
 export function measuredJobs({ memoryBytes, cores }: ClusterSize, host: Host): number {
-  const later = { memoryBytes: memoryBytes * MEMORY_GROWTH, cores: cores * LATER_CPU_SHARE };
-  return fitting(later, host, JOBS_MAX.scenarios);
+  return fitting({ memoryBytes: memoryBytes * MEMORY_GROWTH, cores }, host, JOBS_MAX.scenarios);
 }
 
 function fitting({ memoryBytes, cores }: ClusterSize, host: Host, maximum: number): number {

@@ -120,7 +120,7 @@ it.each([
   [0.25, 0.1, 8],
   [1, 0.1, 3],
   [4, 0.1, 1],
-  [0.25, 2, 2],
+  [0.25, 1, 2],
 ])('with 7 GiB, runs clusters of %d GiB and %d cores %d at a time', async (gib, cores, most) => {
   const host = { cores: 2, freeBytes: 7 * GIB };
   const meter = (end) => end.then(() => ({ size: { memoryBytes: gib * GIB, cores }, host }));
