@@ -34,8 +34,6 @@ export interface PlannedSweep
   readonly directory: string;
   readonly selection: PointSelection;
   readonly timeLimitMs: number;
-  /** Whether that is only the upper limit of a budget that follows from measurements. */
-  readonly derivesBudget: boolean;
   readonly jobs: number;
   /** If set, its measurement of the first cluster replaces `jobs`. */
   readonly meter?: ClusterMeter | undefined;
@@ -48,7 +46,7 @@ export interface PlannedSweep
 
 /** Ten minutes: a default that fits into a CI job. `--resume` continues an unfinished sweep. */
 export const TIME_LIMIT_MS = 600_000;
-/** The most that this level gets without `--budget`. It fits into the timeout of the CI recipes. */
+/** This level ends with its last scenario, so its limit can be generous. It fits into the timeout of the CI recipes. */
 const SCENARIOS_LIMIT_MS = 1_800_000;
 
 export async function planSweep(
@@ -83,7 +81,6 @@ export async function planSweep(
   if ('successor' in opened)
     return planSweep({ ...request, settings: { ...settings, resume: opened.successor } }, observer);
   for (const text of events?.notes ?? []) observer.warning?.(text);
-  const derivesBudget = settings.timeLimitMs === undefined && String(levels) === 'scenarios';
   const derivesJobs = events !== undefined && settings.jobs === undefined && runtime.name !== 'sim';
   return {
     chosen: { ...chosen, request: { ...chosen.request, metrics: chosen.request.metrics ?? false } },
@@ -103,8 +100,8 @@ export async function planSweep(
       levels: withStepLevels(levels, { kinds, events }),
     },
     notes: [...planned.notes, ...notes, ...opened.notes],
-    timeLimitMs: settings.timeLimitMs ?? (derivesBudget ? SCENARIOS_LIMIT_MS : TIME_LIMIT_MS),
-    derivesBudget,
+    timeLimitMs:
+      settings.timeLimitMs ?? (String(levels) === 'scenarios' ? SCENARIOS_LIMIT_MS : TIME_LIMIT_MS),
     meter: derivesJobs ? createMeter(runtime) : undefined,
     jobs:
       runtime.name === 'sim'

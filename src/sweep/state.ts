@@ -38,6 +38,7 @@ import type {
   SweepObserver,
   SweepResults,
   SweepViolation,
+  SweepWarning,
 } from './types.ts';
 import { unsweptParts } from './unswept.ts';
 import { Violations } from './violations.ts';
@@ -72,8 +73,6 @@ export class SweepState {
   readonly clock: Clock;
   readonly jobs: number;
   readonly costs: Costs;
-  /** The level `scenarios` may lower it once its first cluster has been measured. */
-  budgetMs: number;
   /** Aborted by the user, by `bail` and by an error. */
   readonly signal: AbortSignal;
   /** Undefined until the search for points is complete. */
@@ -118,7 +117,7 @@ export class SweepState {
     for (const warning of unsweptParts(sweep)) this.warnings.add(warning);
     this.ledger = new Ledger(
       selection,
-      stored ? resumedPoints(stored) : [],
+      stored ? resumedPoints(stored, selection) : [],
       stored?.resume?.suspects,
       stored?.resume?.provisional,
     );
@@ -131,7 +130,6 @@ export class SweepState {
     this.races = races && new RaceLevel(races, sweep, this.ledger, this.warnings);
     const costs = new Costs(jobs, sweep.runtime.name === 'sim');
     this.costs = costs;
-    this.budgetMs = sweep.timeLimitMs;
     this.levels = new LevelPlan(
       this.ledger,
       selection,
@@ -202,7 +200,7 @@ export class SweepState {
   }
 
   get #leftMs(): number {
-    return this.#startedMs + this.budgetMs - hostMonotonicMs();
+    return this.#startedMs + this.sweep.timeLimitMs - hostMonotonicMs();
   }
 
   /** How long a new run may inject faults, if it must also start and end within the time limit. */
@@ -483,7 +481,10 @@ export class SweepState {
       ...this.#scenarios.results({ violations, runs: runs.finished, points: decided.points }),
       ...(footprints && { footprints }),
       ...(this.races && { rareFunctions: this.races.coverage }),
-      warnings: this.warnings.all,
+      warnings: [
+        ...this.warnings.all,
+        ...unmatched.map((text): SweepWarning => ({ code: 'only-unmatched', text })),
+      ],
       levels: this.levels.results,
       opaqueLinks: learned?.opaque ?? [],
       suspects: [...this.#suspects].flatMap(([key, text]) => (ledger.statusOf(key) ? [] : text)),

@@ -250,6 +250,7 @@ export interface SweepWarning extends Omit<RunWarning, 'code'> {
     | 'start-abandoned'
     | 'group-too-small'
     | 'node-restarted'
+    | 'only-unmatched'
     | 'failover-repeated';
 }
 

@@ -75,6 +75,7 @@ export const limitLabels: Readonly<Record<LimitCode, Label | null>> = {
   'retries-exhausted': null,
   'start-abandoned': null,
   'node-restarted': null,
+  'only-unmatched': null,
   'failover-repeated': null,
   'operator-step': null,
   'late-effect': null,

@@ -14,11 +14,11 @@ import { keepGaps } from '../../verdict/assess/replacement.ts';
 import { isScenarioLevel } from '../required-levels.ts';
 import type { SweepState } from '../state.ts';
 import type { FinishedRun } from '../sweep-runs.ts';
+import { announcePlan } from './announce-plan.ts';
 import { hasLeaderIn } from './cluster-groups.ts';
 import { adoptOtherParts, adoptTopology } from './cluster-topology.ts';
 import { type EventTask, runScenarios } from './event-runs.ts';
 import { type FirstCluster, passesWithoutFaults, runFirstScenario } from './first-runs.ts';
-import { planBudget } from './gate-budget.ts';
 import type { PlannedEvents } from './plan-events.ts';
 import { namesOnlyScenarios, scenarioPoint } from './scenario-points.ts';
 
@@ -55,7 +55,6 @@ function adoptRunning(
   events: PlannedEvents,
   first: Scenario,
 ): boolean {
-  state.costs.noteScenarios(1, batch.progress.finishedMs);
   adoptCluster(state, soFar, events, first);
   state.save();
   batch.tasks[0] = taskOf(first, state.cluster?.hasLeader === true);
@@ -114,14 +113,14 @@ function adoptCluster(
   state.announceMap();
   // The other groups and the gateways come early, so that a slow cluster reaches them in time.
   addScenarios(state, applicable.toSpliced(1, 0, ...adoptOtherParts(state, events)));
-  planBudget(state);
+  announcePlan(state);
 }
 
 /** A sweep that continues with `core` has more scenarios for the other groups. */
 export function resumeCluster(state: SweepState, events: PlannedEvents): void {
   state.announceMap();
   addScenarios(state, adoptOtherParts(state, events));
-  planBudget(state);
+  announcePlan(state);
 }
 
 /** Repeats the first scenario if it lacks a promised failover. */

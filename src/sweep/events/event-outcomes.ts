@@ -43,6 +43,8 @@ export class EventOutcomes {
    * run's main findings: once those are confirmed, this fault may share one more run.
    */
   readonly #alone = new Map<string, readonly Finding[]>();
+  /** The scenarios that continue with further turns after an accepted violation. */
+  readonly #violatedTurns = new Set<string>();
 
   constructor(state: SweepState) {
     this.#state = state;
@@ -121,7 +123,8 @@ export class EventOutcomes {
   async settle(run: FinishedRun, tasks: readonly EventTask[]): Promise<void> {
     const state = this.#state;
     const described = this.#describe(run, tasks);
-    const decisions = assess(described, state.decisions.earlier, EVENT_POLICY).map((each) =>
+    const assessed = assess(described, state.decisions.earlier, EVENT_POLICY);
+    const decisions = assessed.map((each) =>
       state.acceptance.endsSweep(run) ? each : withFurtherTurns(each, described),
     );
     state.decisions.apply(decisions, run);
@@ -129,10 +132,16 @@ export class EventOutcomes {
       for (const decision of decisions)
         if ('fault' in decision && decision.fault === keyOf(task))
           this.#schedule(decision, task, run, index);
-    const violated = decisions.flatMap((each) => (each.kind === 'violated' ? each.fault : []));
+    for (const each of decisions)
+      if (each.kind === 'pass' && this.#violatedTurns.has(each.fault))
+        state.ledger.settle(each.fault, 'violated');
+    const violated = assessed.flatMap((each) => (each.kind === 'violated' ? each.fault : []));
     const cause = faultsOf(run).find((fault) => violated.includes(keyOf(fault)));
     if (cause === undefined) return;
-    if (tasks.length > 1 || state.acceptance.endsSweep(run)) state.violations.attribute(run, cause);
+    const goesOn = state.ledger.statusOf(keyOf(cause)) !== 'violated';
+    if (goesOn) this.#violatedTurns.add(keyOf(cause));
+    if (goesOn || tasks.length > 1 || state.acceptance.endsSweep(run))
+      state.violations.attribute(run, cause);
     else await this.#triggers.examine(run, (tasks[0] as EventTask).turn);
   }
 

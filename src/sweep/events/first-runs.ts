@@ -1,6 +1,7 @@
 // The first scenario of a sweep, and the run without faults. A real cluster saves that run: it serves
 // without faults before its first scenario, and continues with the others if all is well.
 
+import { findingsOfRun } from '../../run/findings.ts';
 import type { ScenariosSoFar } from '../../run/types.ts';
 import { wasShownByScenarios } from '../../verdict/assess/attribution.ts';
 import { wasOverloaded } from '../../verdict/assess/causes.ts';
@@ -68,9 +69,12 @@ export class LateControl {
   async explains({ results }: FinishedRun): Promise<boolean> {
     const state = this.#state;
     if (state.runs.finished.some(({ verdict }) => verdict === 'valid')) return false;
+    // An accepted violation is not confirmed, so only this run shows whether it needs a fault.
     const needsFaults =
       results.verdict === 'invalid'
-        ? state.sweep.stored === null && wasShownByScenarios(results)
+        ? state.sweep.stored === null &&
+          wasShownByScenarios(results) &&
+          !state.acceptance.accepts(findingsOfRun(results))
         : lacksFailover(results) || wasOverloaded(results);
     if (needsFaults) return false;
     this.#control ??= runControl(state, 'confirm');

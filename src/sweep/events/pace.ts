@@ -27,7 +27,16 @@ export function unitMs(clusters: readonly Progress[], assumedMs: number): number
   );
 }
 
-/** Whether one more cluster shortens this work by more than its start, which slows down the others. */
-export function isWorthAStart(workMs: number, clusters: number, startMs: number): boolean {
-  return workMs / clusters - (workMs + startMs) / (clusters + 1) >= startMs;
+/**
+ * Whether one more cluster shortens this work. If it would take more than half of the `jobs`, its start
+ * slows down the others, and it must save that time too.
+ */
+export function isWorthAStart(
+  workMs: number,
+  clusters: number,
+  startMs: number,
+  jobs: number,
+): boolean {
+  const savedMs = workMs / clusters - (workMs + startMs) / (clusters + 1);
+  return savedMs >= (clusters + 1 > jobs / 2 ? startMs : 0);
 }

@@ -1,6 +1,7 @@
 // Decides which cluster performs a task, and when another cluster starts.
 
 import { stepFaultRecords } from '../../../nemeses/scenario/step-faults.ts';
+import { splitName } from '../../../nemeses/scenario/targets.ts';
 import type { Need } from '../../faults/vocabulary/nemesis.ts';
 import { keyOf } from '../../run/points/selection.ts';
 import { WARM_UP } from '../../run/scenarios/drive-scenarios.ts';
@@ -38,8 +39,8 @@ export class Placement {
   readonly #state: SweepState;
   readonly #rules: TaskRules;
   readonly #setups = new Map<string, Setup>();
-  /** The key of the power loss that follows a first start. */
-  #firstPowerLoss: string | undefined;
+  /** For each group, the key of the power loss that follows a first start. */
+  readonly #firstPowerLosses = new Map<string | undefined, string>();
 
   constructor(state: SweepState, rules: TaskRules) {
     this.#state = state;
@@ -57,7 +58,8 @@ export class Placement {
       -lengthOf(task.point),
     ]).find((task) => isWorthAStart || this.#takersOf(task) === 0);
     if (first === undefined) return null;
-    if (this.#opensWithPowerLoss(first)) this.#firstPowerLoss = keyOf(first);
+    if (this.#opensWithPowerLoss(first))
+      this.#firstPowerLosses.set(splitName(first.point.scenario).target, keyOf(first));
     if (this.#rules.runsAlone(first)) return { tasks: [first] };
     const others = waiting.filter(
       (task) =>
@@ -127,7 +129,8 @@ export class Placement {
   #opensWithPowerLoss(task: EventTask): boolean {
     const { point } = task;
     if (point.phase !== 'scenario' || !faultsOfScenario(point).includes('power')) return false;
-    return keyOf(task) === (this.#firstPowerLoss ?? keyOf(task));
+    const first = this.#firstPowerLosses.get(splitName(point.scenario).target);
+    return first === undefined || first === keyOf(task);
   }
 
   /** Such a scenario may fail only once, so a thorough sweep makes it the only one of that run. */
@@ -177,7 +180,12 @@ export class Placement {
     // Load lengthens the scenarios. Compared with an unloaded start, each cluster would justify the next.
     const latest = this.batches.findLast(({ startMs }) => startMs > 0) ?? this.#state.cluster;
     const startMs = latest?.startMs ?? 0;
-    return isWorthAStart(workMs, active.length, startMs && startMs + WARM_UP.limitMs);
+    return isWorthAStart(
+      workMs,
+      active.length,
+      startMs && startMs + WARM_UP.limitMs,
+      this.#state.runs.jobs,
+    );
   }
 
   get #unitMs(): number {

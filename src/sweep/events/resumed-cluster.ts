@@ -1,5 +1,6 @@
 // Decides which turns and passes of its scenarios a resumed sweep keeps.
 
+import type { Point, PointFault } from '../../faults/vocabulary/point.ts';
 import type { PointSelection } from '../../run/points/types.ts';
 import { isScenarioLevel } from '../required-levels.ts';
 import type { SweepResults, SweptPoint } from '../types.ts';
@@ -15,13 +16,25 @@ function lacksPremises({ resume }: SweepResults): boolean {
   return cluster?.unreached === undefined && Object.keys(cluster?.turns ?? {}).length > 0;
 }
 
-export function resumedPoints(stored: SweepResults): readonly SweptPoint[] {
+export function resumedPoints(
+  stored: SweepResults,
+  selection: PointSelection,
+): readonly SweptPoint[] {
   // These run again, for the confirmation that `bail` has left out.
   const unconfirmed =
     stored.ending === 'bail' ? stored.violations.flatMap(scenariosOfUnconfirmed) : [];
+  // The level `scenarios` attributes an accepted violation to a scenario without trying that alone. It
+  // may pass, and `core` then needs its events.
+  const learnsEvents = isScenarioLevel(stored.selection) && !isScenarioLevel(selection);
+  const triggers = stored.violations.flatMap(({ isConfirmed, faults }) =>
+    isConfirmed ? faults : [],
+  );
+  const isIn = (faults: readonly PointFault[], { id }: Point): boolean =>
+    faults.some(({ point }) => point.id === id);
   const isRepeated = ({ point, trials: { scenario } }: SweptPoint): boolean =>
     (scenario === 'passed' && lacksPremises(stored)) ||
-    (scenario === 'violated' && unconfirmed.some((each) => each.point.id === point.id));
+    (scenario === 'violated' &&
+      (isIn(unconfirmed, point) || (learnsEvents && !isIn(triggers, point))));
   return stored.points.map((swept) =>
     isRepeated(swept) ? { ...swept, trials: { scenario: 'pending' } } : swept,
   );

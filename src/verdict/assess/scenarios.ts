@@ -78,6 +78,7 @@ function ofSharedViolation(
     !hasEvents &&
     isLocated(results) &&
     wasTested &&
+    hadItsPremises(run, likeliest) &&
     injected[likeliest] === begun[likeliest]?.fault;
   return begun.map((each, index): Decision => {
     const { fault, isPlain } = each;
@@ -90,6 +91,19 @@ function ofSharedViolation(
       ? { kind: 'retry', fault, cause: 'shared' }
       : { kind: 'try-alone', fault, isLikelyCause: false };
   });
+}
+
+/** Otherwise its own gap must still be reported, because the violation may have another cause. */
+function hadItsPremises(run: ScenarioRun, index: number): boolean {
+  const { outcome, unmet } = run.results.scenarios?.[index] ?? {};
+  const wasInjected = outcome === 'performed' || outcome === 'unfinished';
+  return wasInjected && unmet === undefined && !lacksLeader(run, index);
+}
+
+function lacksLeader({ planned, results, topology }: ScenarioRun, index: number): boolean {
+  const hasChanged = topology !== undefined && topology.kind !== results.topology?.kind;
+  const { expectsLeader } = planned[index] as PlannedScenario;
+  return expectsLeader && (!results.scenarios?.[index]?.hasLeader || hasChanged);
 }
 
 /** After a second failed run, the scenario may be the cause itself. */
@@ -141,9 +155,7 @@ function ofScenario(
   const planned = run.planned[index] as PlannedScenario;
   const record = run.results.scenarios?.[index] as ScenarioRecord;
   const { fault } = planned;
-  const hasChanged = run.topology !== undefined && run.topology.kind !== run.results.topology?.kind;
-  if (planned.expectsLeader && (!record.hasLeader || hasChanged))
-    return ofOtherTopology(run, fault, earlier);
+  if (lacksLeader(run, index)) return ofOtherTopology(run, fault, earlier);
   switch (record.outcome) {
     case 'performed':
       return ofPerformed(planned, record, earlier, policy);

@@ -27,6 +27,7 @@ const scopes: Readonly<Partial<Record<SweepWarning['code'], Scope>>> = {
   'race-not-reached': 'attempt',
   'repeats-finding': 'attempt',
   'scenario-skipped': 'attempt',
+  'only-unmatched': 'attempt',
 };
 
 export function scopeInSweep(code: SweepWarning['code']): Scope {

@@ -101,6 +101,46 @@ describe('an accepted id', () => {
   });
 });
 
+describe('an accepted loss that only the final reads show', () => {
+  const policy = policyWith();
+  const runtime = { name: 'docker' };
+  const lossOf = (ops, scenarios) => {
+    const result = diagnosed('set/lost-element', 'lost-write');
+    result.checkers.set.anomalies[0].ops = ops;
+    return { ...result, showsAtEnd: true, ...(scenarios.length > 0 && { scenarios }) };
+  };
+  /** `leader-paused` destroys a write of `leader-killed`, whose record also has these fields. */
+  const destroyingWrite = (fields) => (plan) => {
+    const [victim, cause] = ['leader-killed', 'leader-paused'].map((each) =>
+      plan.findIndex(({ name }) => name === each),
+    );
+    const records = recordsOf(plan).map((each, at) => ({ ...each, ...(at === victim && fields) }));
+    if (cause < 0) return { scenarios: records };
+    return lossOf([100 * (victim >= 0 && victim < cause ? victim : cause) + 1, 9_000], records);
+  };
+
+  it('does not hide the missing premise of the scenario that lost a write', async () => {
+    const unmet = { premise: 'quorum', reason: 'the majority served no write', isPromised: true };
+    const results = await sweepWith({ policy, runtime, result: destroyingWrite({ unmet }) });
+    expect(statusOf(results, policy)).toBe('unknown');
+  });
+
+  it('does not keep a resumed core from running that scenario', async () => {
+    const settings = { policy, runtime, result: destroyingWrite({}) };
+    const stored = await sweepWith(settings);
+    const selection = { levels: ['scenarios', 'core'] };
+    const trialOf = ({ points }) =>
+      points.find(({ point }) => point.scenario === 'leader-killed').trials.scenario;
+    const resumed = await sweepWith({ ...settings, stored, selection });
+    expect([stored, resumed].map(trialOf)).toEqual(['violated', 'passed']);
+  });
+
+  it('needs a fault, even if its anomaly names only the write', async () => {
+    const result = (plan) => lossOf([1], recordsOf(plan));
+    expect(statusOf(await sweepWith({ policy, runtime, result }), policy)).toBe('unknown');
+  });
+});
+
 describe('the earlier scenarios of a run', () => {
   it('pass before a new violation', async () => {
     expect(timesOf(await sweepWith(), 'leader-killed')).toBe(1);

@@ -1,7 +1,7 @@
 // How the gate shares real clusters, and derives their number and its budget, given scripted runs.
 
 import { expect, it } from 'vitest';
-import { scenarios, suits } from '../../../nemeses/scenario/catalog.ts';
+import { besideMain, scenarios, suits } from '../../../nemeses/scenario/catalog.ts';
 import { sleep } from '../../../src/base/clock.ts';
 import { CapabilityError } from '../../../src/base/errors.ts';
 import { isWorthAStart, unitMs } from '../../../src/sweep/events/pace.ts';
@@ -67,6 +67,18 @@ it('counts the first scenario only in its own shard', async () => {
   expect(one.counts.passed + other.counts.passed).toBe(ALL.length);
 });
 
+it('warns of an --only that matches nothing in its shard', async () => {
+  const selection = {
+    levels: ['scenarios'],
+    only: ['bridge', 'typo'],
+    shard: { index: 1, count: 2 },
+  };
+  expect((await gate({ selection })).warnings).toContainEqual({
+    code: 'only-unmatched',
+    text: expect.stringContaining('typo'),
+  });
+});
+
 it('blames no scenario for a violation that needs no fault', async () => {
   expect(await gate({ result: () => LOST })).toMatchObject({
     violations: [{ faults: [] }],
@@ -107,6 +119,15 @@ it('targets the other nodes after an accepted violation, if the leader is hidden
   expect(violations.map(({ id }) => id).sort()).toEqual(['lost-write', 'stale-read']);
 });
 
+it('does not pass a scenario whose first turn had an accepted violation', async () => {
+  const result = (plan) =>
+    plan.some(({ name, turn }) => name === 'leader-killed' && turn === 0) &&
+    diagnosed('set/lost-element', 'lost-write');
+  const { points } = await gate({ policy, result, record: () => ({ hasLeader: false }) });
+  const violated = points.filter(({ trials }) => trials.scenario === 'violated');
+  expect(violated.map(({ point }) => point.scenario)).toEqual(['leader-killed']);
+});
+
 it('stores the passed scenarios after Ctrl-C, and resumes with the others', async () => {
   const interruption = new AbortController();
   const during = ({ name }) => name === 'bridge' && interruption.abort();
@@ -132,18 +153,36 @@ it('keeps the assumed number of clusters without a measurement', async () => {
 });
 
 it.each([
-  [1_000, true, /budget 10m$/],
-  [10_000, true, /budget 18m$/],
-  [60_000, true, /budget 30m, the most without --budget$/],
-  [1_000, false, /budget 30m$/],
-])('with starts of %d ms and derivation %s, announces %s', async (startMs, derivesBudget, text) => {
-  const { announced } = await gate({ startMs, derivesBudget, timeLimitMs: 1_800_000 });
+  [1_000, /budget 10m$/],
+  [200_000, /budget 10m, which is probably too little: raise --budget$/],
+])('with starts of %d ms, announces %s', async (startMs, text) => {
+  const { announced } = await gate({ startMs, jobs: 1, timeLimitMs: 600_000 });
   expect(announced).toEqual([expect.stringMatching(text)]);
+});
+
+it('opens a cluster with a power loss of each group', async () => {
+  const group = (name) => ({ name, nodes: [1, 2, 3].map((n) => name + n), leader: `${name}1` });
+  const cluster = { groups: [group('pg'), group('dcs')], gateways: [], bystanders: [] };
+  const { clusters } = await gate({
+    ...{ jobs: 1, selection: { levels: ['core'] }, record: () => ({ events: [] }) },
+    result: () => ({ cluster: { ...cluster, isDeclared: true } }),
+    events: {
+      ...{ scenarios: ALL, catalog: scenarios, besideMain },
+      ...{ faults: ['isolate', 'kill', 'power'], rate: 40 },
+    },
+  });
+  expect(clusters.map(([first]) => first)).toEqual(
+    expect.arrayContaining(['majority-loses-power', 'majority-loses-power@dcs']),
+  );
 });
 
 it('raises its estimate while a scenario overruns', () => {
   const progress = { finishedLength: 4, finishedMs: 4_000, currentLength: 4 };
   const estimates = [0, 76_000].map((currentMs) => unitMs([{ ...progress, currentMs }], 1));
   expect(estimates).toEqual([1_000, 10_000]);
-  expect(estimates.map((each) => isWorthAStart(50 * each, 2, 20_000))).toEqual([false, true]);
+  expect(estimates.map((each) => isWorthAStart(50 * each, 2, 20_000, 3))).toEqual([false, true]);
+});
+
+it('starts a cluster for a smaller gain if the host has room to spare', () => {
+  expect([3, 8].map((jobs) => isWorthAStart(100_000, 2, 20_000, jobs))).toEqual([false, true]);
 });
