@@ -93,6 +93,7 @@ export interface RuntimeWarning {
     | 'files-outside-volumes'
     | 'sync-assumed'
     | 'syncs-untraced'
+    | 'unsent-data-kept'
     | 'tracer-failed'
     | 'agent-memory-low'
     | 'agent-memory-kill';

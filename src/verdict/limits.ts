@@ -66,6 +66,7 @@ export const limitLabels: Readonly<Record<LimitCode, Label | null>> = {
   'fallback-assumed': { general: 'native add-ons' },
   'files-outside-volumes': { general: 'files outside volumes' },
   'sync-assumed': { general: 'loss of some unsynced data' },
+  'unsent-data-kept': { general: 'loss of unsent data' },
   'opaque-link': {
     general: 'protocol faults on opaque links',
     of: (name) => `protocol faults on ${name}`,

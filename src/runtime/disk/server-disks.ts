@@ -31,6 +31,15 @@ export interface DiskUser {
   onWiped?(): void;
 }
 
+/** What the disks need from their cluster. */
+export interface DiskHost {
+  readonly clock: Clock;
+  /** Ends the run. */
+  fail(error: Error): void;
+  /** Discards what a service that lost power had queued for sending. */
+  discardUnsent(id: NodeId): Promise<void>;
+}
+
 interface Member extends DiskUser {
   /** The labels of its writable volumes, by path. */
   readonly volumes: Map<string, string>;
@@ -52,13 +61,14 @@ export class ServerDisks {
   readonly #client: DiskClient;
   readonly #spec: ClusterSpec;
   readonly #clock: Clock;
+  readonly #discardUnsent: DiskHost['discardUnsent'];
   readonly #random: Random;
   readonly #members = new Map<NodeId, Member>();
   readonly #mounted = new Set<string>();
   #isInMainPhase = false;
 
-  /** `fail` ends the run. */
-  constructor(client: DiskClient, spec: ClusterSpec, clock: Clock, fail: (error: Error) => void) {
+  constructor(client: DiskClient, spec: ClusterSpec, { clock, fail, discardUnsent }: DiskHost) {
+    this.#discardUnsent = discardUnsent;
     this.#client = client;
     this.#spec = spec;
     this.#clock = clock;
@@ -179,6 +189,7 @@ export class ServerDisks {
       const loss = await this.#client.call('cutPower', paths, fate);
       member.losses.push(toDataLoss(loss, time, now));
       for (const warning of lossWarnings(loss)) this.#spec.onWarning?.(warning);
+      await this.#discardUnsent(id);
     });
     return member.crash;
   }

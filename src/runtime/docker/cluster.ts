@@ -193,7 +193,7 @@ export class DockerCluster extends SandboxedCluster<ClusterNode> implements Clus
     const { id, cell, name } = this.#run();
     this.#diskContainer = new DiskContainer(this.#engine, this.#image.id, `${name}${DISK_SUFFIX}`);
     const client = await this.#diskContainer.start(this.#resources, runLabels(id, cell));
-    const disks = new ServerDisks(client, this.#spec, this.clock, (error) => this.fail(error));
+    const disks = new ServerDisks(client, this.#spec, this.diskHost());
     this.disks = disks.ability;
     this.#volumes = new ContainerVolumes(disks);
     await this.#restored;

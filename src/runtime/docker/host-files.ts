@@ -33,6 +33,7 @@ const TOOL_NAMES = [
   'iptables-legacy-save',
   'ip',
   'tc',
+  'ss',
   'mount',
   'umount',
   'cp',

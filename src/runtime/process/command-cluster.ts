@@ -155,7 +155,7 @@ export class CommandCluster extends SandboxedCluster<CommandNode> implements Clu
   async #startStorage(): Promise<void> {
     const { spec } = this.#parts;
     const disk = await startLocalDisk(spec.runId);
-    const disks = new ServerDisks(disk.client, spec, this.clock, (error) => this.fail(error));
+    const disks = new ServerDisks(disk.client, spec, this.diskHost());
     this.#storage = { disk, disks };
     this.disks = disks.ability;
   }

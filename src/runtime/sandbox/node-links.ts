@@ -22,6 +22,7 @@ import type { Link } from '../faults.ts';
 import { ClientLinks } from '../links/client-links.ts';
 import type { LinkGate } from '../links/link-gate.ts';
 import type { Ability, ExtraAbility } from '../types.ts';
+import { abortConnections } from './abort-connections.ts';
 import { ClientForwards } from './client-forwards.ts';
 import { attemptsIn } from './connection-attempts.ts';
 import { diagnoseLinks } from './diagnose-links.ts';
@@ -139,6 +140,27 @@ export class NodeLinks {
       await this.#mirror.move(this.peer(id));
       await this.#apply();
     });
+  }
+
+  /**
+   * Discards what a node without power still has in its send buffers. The sandbox's kernel outlives
+   * the node, and would deliver it when a broken link heals. The receivers' sockets are aborted, not
+   * the sender's: that also covers the sender's relay, and leaves no connection half-open. Returns
+   * why this failed, or null.
+   */
+  async discardUnsent(id: NodeId): Promise<string | null> {
+    const broken = this.#links.filter(({ cut, lossPercent }) => cut || lossPercent > 0);
+    // TCP also stalls if only its acknowledgements are lost.
+    const others = broken.flatMap(({ from, to }) => (from === id ? to : to === id ? from : []));
+    if (others.length === 0) return null;
+    const addresses = [...this.#addressesOf(id), ...(this.peer(id).fixedAddresses ?? [])];
+    const failures = await Promise.all(
+      [...new Set(others)].map((other) => {
+        const { agent } = this.#parts.endOf(other);
+        return abortConnections((argv) => agent.run(argv), addresses);
+      }),
+    );
+    return failures.find((failure) => failure !== null) ?? null;
   }
 
   #addressesOf(id: NodeId): readonly string[] {

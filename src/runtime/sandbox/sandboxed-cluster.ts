@@ -11,6 +11,7 @@ import type { Launches } from '../abilities/launches.ts';
 import type { Links } from '../abilities/links.ts';
 import type { Processes } from '../abilities/processes.ts';
 import { type LaunchSpec, LaunchTable } from '../deployment/launch-table.ts';
+import type { DiskHost } from '../disk/server-disks.ts';
 import { Listeners } from '../lifecycle/listeners.ts';
 import { ServiceControl } from '../lifecycle/service-control.ts';
 import type { Startup } from '../lifecycle/startup.ts';
@@ -48,6 +49,7 @@ export abstract class SandboxedCluster<Member extends SandboxedNode> {
   readonly #directory: string;
   readonly #onAssertion: ClusterSpec['onAssertion'];
   readonly #onOutput: ClusterSpec['onOutput'];
+  readonly #onWarning: ClusterSpec['onWarning'];
   readonly #secrets: ClusterSpec['secrets'];
   readonly #logs = new Map<NodeId, NodeLog>();
   readonly #exits = new Listeners<NodeExit>();
@@ -57,12 +59,16 @@ export abstract class SandboxedCluster<Member extends SandboxedNode> {
 
   constructor(
     spec: LaunchSpec &
-      Pick<ClusterSpec, 'directory' | 'onAssertion' | 'onOutput' | 'secrets' | 'gate'>,
+      Pick<
+        ClusterSpec,
+        'directory' | 'onAssertion' | 'onOutput' | 'onWarning' | 'secrets' | 'gate'
+      >,
   ) {
     this.nodes = spec.nodes;
     this.#directory = spec.directory;
     this.#onAssertion = spec.onAssertion;
     this.#onOutput = spec.onOutput;
+    this.#onWarning = spec.onWarning;
     this.#secrets = spec.secrets;
     this.launchTable = new LaunchTable(spec, (id) => this.nodeState(id));
     this.launches = this.launchTable.ability;
@@ -90,6 +96,19 @@ export abstract class SandboxedCluster<Member extends SandboxedNode> {
     const { ServerFunctions } = await import('./tracing/server-functions.ts');
     this.tracing = new ServerFunctions(await buildTracer(), nodeOf, spec.onWarning);
     this.functions = this.tracing.ability;
+  }
+
+  protected diskHost(): DiskHost {
+    return {
+      clock: this.clock,
+      fail: (error) => this.fail(error),
+      discardUnsent: async (id) => {
+        const failure = await this.#between().discardUnsent(id);
+        if (failure === null || this.isStopping) return;
+        const text = `what a node had queued for sending may have arrived after its power loss: ${failure}`;
+        this.#onWarning?.({ code: 'unsent-data-kept', text });
+      },
+    };
   }
 
   protected member(id: NodeId): Member {
