@@ -3,13 +3,14 @@
 
 import { stepFaultRecords } from '../../../nemeses/scenario/step-faults.ts';
 import { hasTarget } from '../../../nemeses/scenario/targets.ts';
-import { triggerOf } from '../../faults/vocabulary/point.ts';
+import { type PointFault, triggerOf } from '../../faults/vocabulary/point.ts';
 import {
   type ScenarioRecord,
   type StepFault,
   splitEvent,
 } from '../../faults/vocabulary/scenario.ts';
 import { keyOf } from '../../run/points/selection.ts';
+import { unreachedWarning } from '../../run/warnings.ts';
 import { afterImpossible } from '../../verdict/assess/attempts.ts';
 import { EVENT_POLICY } from '../../verdict/assess/policy.ts';
 import type { Decision, ScenarioRun } from '../../verdict/assess/types.ts';
@@ -138,11 +139,21 @@ export class EventOutcomes {
     const violated = assessed.flatMap((each) => (each.kind === 'violated' ? each.fault : []));
     const cause = faultsOf(run).find((fault) => violated.includes(keyOf(fault)));
     if (cause === undefined) return;
+    this.#keepLimit(cause, described);
     const goesOn = state.ledger.statusOf(keyOf(cause)) !== 'violated';
     if (goesOn) this.#violatedTurns.add(keyOf(cause));
     if (goesOn || tasks.length > 1 || state.acceptance.endsSweep(run))
       state.violations.attribute(run, cause);
     else await this.#triggers.examine(run, (tasks[0] as EventTask).turn);
+  }
+
+  /** A violated scenario is still not reached, if it lacked a premise or a target. */
+  #keepLimit(cause: PointFault, { planned, results }: ScenarioRun): void {
+    const index = planned.findIndex(({ fault }) => fault === keyOf(cause));
+    const record = results.scenarios?.[index];
+    const why = record?.outcome === 'impossible' ? record.reason : planned[index]?.unreached;
+    if (why !== undefined && cause.point.phase === 'scenario')
+      this.#state.warnings.add(unreachedWarning(cause.point.scenario, why));
   }
 
   /** For a fault whose cluster could not be started. */

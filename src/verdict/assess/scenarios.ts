@@ -11,9 +11,9 @@ import {
   scenariosBeforeAnomalies,
   wasFullyChecked,
 } from './attribution.ts';
-import { sweepGap } from './gaps.ts';
+import { gapOfRun, sweepGap } from './gaps.ts';
 import type { TrialPolicy } from './policy.ts';
-import { requireRetest } from './replacement.ts';
+import { isReplaceable, requireRetest } from './replacement.ts';
 import type { Decision, FaultHistory, PlannedScenario, ScenarioRun } from './types.ts';
 import { whyInconclusive } from './unanswered.ts';
 
@@ -33,7 +33,10 @@ export function assessScenarios(
   policy: TrialPolicy,
 ): readonly Decision[] {
   const { verdict, scenarios = [] } = run.results;
-  if (verdict === 'invalid') return ofInvalidRun(run, earlier, policy);
+  if (verdict === 'invalid') {
+    const decisions = ofInvalidRun(run, earlier, policy);
+    return [...decisions, ...decisions.flatMap((each) => keepOwnGap(run, each, policy))];
+  }
   if (verdict === 'unknown' || scenarios.length === 0)
     return ofInconclusiveRun(run, earlier, policy);
   return scenarios.map((_, index) => ofScenario(run, index, earlier, policy));
@@ -91,6 +94,36 @@ function ofSharedViolation(
       ? { kind: 'retry', fault, cause: 'shared' }
       : { kind: 'try-alone', fault, isLikelyCause: false };
   });
+}
+
+/**
+ * No later run tests a violated scenario, so accepting its violation must not hide a premise that it
+ * lacked. If the system failed in another way, that explains the lack, and is already kept as a gap.
+ */
+function keepOwnGap(
+  run: ScenarioRun,
+  decision: Decision,
+  policy: TrialPolicy,
+): readonly Decision[] {
+  if (decision.kind !== 'violated') return [];
+  const { name, planned, results, signatures, topology } = run;
+  const index = planned.findIndex(({ fault }) => fault === decision.fault);
+  const record = results.scenarios?.[index];
+  if (record === undefined || results.doubts.some((each) => !isReplaceable(each, results, policy)))
+    return [];
+  const code = 'fault-not-carried-out';
+  const isCutShort =
+    record.outcome === 'unfinished' && results.doubts.some((each) => each.code === code);
+  const isRefused = record.outcome === 'impossible' && run.isRequested && !record.race;
+  const text = [
+    record.unmet?.isPromised && record.unmet.reason,
+    (isCutShort || isRefused) && record.reason,
+    lacksLeader(run, index) && topology?.source !== 'writes' && NO_LEADER,
+  ].find(Boolean);
+  if (!text) return [];
+  return [
+    { kind: 'keep-gaps', gaps: [{ ...gapOfRun(name, { code, text }), signatures, isExtra: true }] },
+  ];
 }
 
 /** Otherwise its own gap must still be reported, because the violation may have another cause. */

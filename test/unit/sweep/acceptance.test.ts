@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { scenarios } from '../../../nemeses/scenario/catalog.ts';
+import { coverageLimits } from '../../../src/sweep/coverage-limits.ts';
 import { outcomeOfSweep } from '../../../src/sweep/outcome.ts';
 import { gate } from '../../../src/verdict/gate.ts';
 import { diagnosed, doubt, sweepEvents } from './scripted-events.ts';
@@ -98,6 +99,44 @@ describe('an accepted id', () => {
     const results = await sweepWith({ policy, ...settings });
     expect(results.specs.at(-1).plan.map(({ params }) => params.name)).toEqual(NAMES.slice(1, 3));
     expect([timesOf(results, 'leader-paused'), statusOf(results, policy)]).toEqual([times, status]);
+  });
+});
+
+describe('an accepted loss in a scenario that was not fully tested', () => {
+  const policy = policyWith();
+  const sweepLacking = (fields, doubts = []) =>
+    sweepWith({
+      policy,
+      result: (plan) => {
+        const index = plan.findIndex(({ name }) => name === 'leader-paused');
+        if (index < 0) return null;
+        const result = diagnosed('set/lost-element', 'lost-write');
+        result.checkers.set.anomalies[0].ops = [100 * index + 1, 100 * index + 2];
+        const records = recordsOf(plan).map((each, at) => ({
+          ...each,
+          ...(at === index && fields),
+        }));
+        return { ...result, doubts, scenarios: records };
+      },
+    });
+
+  it.each([
+    [{ unmet: { premise: 'quorum', reason: 'no write', isPromised: true } }, []],
+    [{ hasLeader: false }, []],
+    [{ outcome: 'unfinished', reason: 'no time' }, doubt('fault-not-carried-out').doubts],
+  ])('is unknown with %j', async (fields, doubts) => {
+    expect(statusOf(await sweepLacking(fields, doubts), policy)).toBe('unknown');
+  });
+
+  it.each([
+    { unmet: { premise: 'failover', reason: 'no failover' } },
+    { outcome: 'impossible', reason: 'no target' },
+  ])('keeps the limit of %j', async (fields) => {
+    const results = await sweepLacking(fields);
+    expect(statusOf(results, policy)).toBe('known');
+    expect(coverageLimits(results)).toContainEqual(
+      expect.objectContaining({ code: 'scenario-not-reached', subject: 'leader-paused' }),
+    );
   });
 });
 
