@@ -20,6 +20,10 @@ require('node:http').createServer((request, response) => {
   peer ??= require('node:net').connect(7000, PEER);
   peer.write(request.url, () => response.end());
 }).listen(8080);`;
+const stall = {
+  ...{ kind: 'packet', targets: 'n1' },
+  params: { direction: 'both', effect: { type: 'stall' } },
+};
 const cut = [
   { from: 'n1', to: 'n2' },
   { from: 'n2', to: 'n1' },
@@ -30,10 +34,11 @@ describeWithEngine('what a server has queued behind a partition', () => {
   afterAll(() => vi.unstubAllEnvs());
 
   it.each([
-    ['docker', 'power', false],
-    ['process', 'power', false],
-    ['process', 'kill', true],
-  ])('in %s, after %s, arrives: %s', async (runtime, kind, arrives) => {
+    ['docker', 'power', 'cut', false],
+    ['process', 'power', 'stall', false],
+    ['process', 'kill', 'cut', true],
+  ])('in %s, after %s and a %s, arrives: %s', async (runtime, kind, link, arrives) => {
+    const fault = link === 'cut' ? { kind: 'partition', params: { shape: 'links', cut } } : stall;
     const { tag } = await ensureNodeImage(engine(), findPayload(), () => undefined);
     const system = defineSystem({
       name: 'sender',
@@ -45,12 +50,12 @@ describeWithEngine('what a server has queued behind a partition', () => {
         ports: { client: 8080, peer: 7000 },
       }),
     });
-    await using stack = await start({ system, runtime, prepare: ['storage'] });
+    await using stack = await start({ system, runtime, prepare: ['storage', fault] });
     const send = (text) => fetch(`${stack.url('n1', 8080)}/${text}`);
     await send('early');
     await expect.poll(() => stack.logs('n2')).toContain('received /early');
 
-    const partition = await stack.inject({ kind: 'partition', params: { shape: 'links', cut } });
+    const partition = await stack.inject(fault);
     await send('queued');
     const params = kind === 'power' ? { params: { unsynced: 'lost' } } : {};
     await stack.inject({ kind, targets: 'n1', ...params });

@@ -8,6 +8,7 @@ import { sanitize } from '../../base/text.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { DataLoss, DiskDamage, DiskStatistics, Disks } from '../abilities/disks.ts';
 import type { CrashModel, PowerFate } from '../faults.ts';
+import type { DiskHost } from '../sandbox/disk-host.ts';
 import type { ClusterSpec } from '../types.ts';
 import type { OperationNotice, Paths, VolumePlace } from './api.ts';
 import type { DiskClient } from './client.ts';
@@ -29,15 +30,6 @@ export interface DiskUser {
   kill(): Promise<void>;
   /** Its volumes were wiped, so its next start must set them up again. */
   onWiped?(): void;
-}
-
-/** What the disks need from their cluster. */
-export interface DiskHost {
-  readonly clock: Clock;
-  /** Ends the run. */
-  fail(error: Error): void;
-  /** Discards what a service that lost power had queued for sending. */
-  discardUnsent(id: NodeId): Promise<void>;
 }
 
 interface Member extends DiskUser {

@@ -22,7 +22,7 @@ import type { Link } from '../faults.ts';
 import { ClientLinks } from '../links/client-links.ts';
 import type { LinkGate } from '../links/link-gate.ts';
 import type { Ability, ExtraAbility } from '../types.ts';
-import { abortConnections } from './abort-connections.ts';
+import { abortConnections, holdsData, retransmittingTo } from './abort-connections.ts';
 import { ClientForwards } from './client-forwards.ts';
 import { attemptsIn } from './connection-attempts.ts';
 import { diagnoseLinks } from './diagnose-links.ts';
@@ -64,6 +64,8 @@ export class NodeLinks {
   /** All addresses so far of the nodes that have moved. Agents keep their counts by address. */
   readonly #addresses = new Map<NodeId, ReadonlySet<string>>();
   #links: readonly LinkState[] = [];
+  /** Whether any link between nodes has held data back. */
+  #wasDisturbed = false;
 
   constructor(parts: NodeLinksParts) {
     this.#parts = parts;
@@ -121,6 +123,7 @@ export class NodeLinks {
   async set(links: readonly LinkState[]): Promise<void> {
     this.#parts.clients?.setLinks(links);
     this.#links = links.filter((link) => !ClientLinks.owns(link));
+    this.#wasDisturbed ||= this.#links.some(holdsData);
     await this.#lock.shared(() => this.#apply());
   }
 
@@ -149,18 +152,32 @@ export class NodeLinks {
    * why this failed, or null.
    */
   async discardUnsent(id: NodeId): Promise<string | null> {
-    const broken = this.#links.filter(({ cut, lossPercent }) => cut || lossPercent > 0);
+    const { peers, endOf } = this.#parts;
+    if (!this.#wasDisturbed || !peers.some((peer) => peer.id === id)) return null;
     // TCP also stalls if only its acknowledgements are lost.
-    const others = broken.flatMap(({ from, to }) => (from === id ? to : to === id ? from : []));
-    if (others.length === 0) return null;
-    const addresses = [...this.#addressesOf(id), ...(this.peer(id).fixedAddresses ?? [])];
+    const blocked = this.#links
+      .filter(holdsData)
+      .flatMap(({ from, to }) => (from === id ? to : to === id ? from : []));
+    // After a heal, the data still waits for the next retransmission.
+    const awaited = await retransmittingTo(endOf(id).agent);
+    const others = peers.filter(
+      (peer) =>
+        peer.id !== id &&
+        (blocked.includes(peer.id) || this.#namesOf(peer).some((each) => awaited.includes(each))),
+    );
+    const addresses = this.#namesOf(this.peer(id));
     const failures = await Promise.all(
-      [...new Set(others)].map((other) => {
-        const { agent } = this.#parts.endOf(other);
+      others.map((other) => {
+        const { agent } = endOf(other.id);
         return abortConnections((argv) => agent.run(argv), addresses);
       }),
     );
     return failures.find((failure) => failure !== null) ?? null;
+  }
+
+  /** With the fixed addresses, by which sockets may know it. */
+  #namesOf({ id, fixedAddresses = [] }: LinkPeer): readonly string[] {
+    return [...this.#addressesOf(id), ...fixedAddresses];
   }
 
   #addressesOf(id: NodeId): readonly string[] {
@@ -186,10 +203,7 @@ export class NodeLinks {
   async activity(): Promise<readonly LinkActivity[]> {
     const { peers, endOf } = this.#parts;
     const ofClients = this.#forwards?.activity() ?? [];
-    const addressesOf = ({ id, fixedAddresses = [] }: LinkPeer): readonly string[] => [
-      ...this.#addressesOf(id),
-      ...fixedAddresses,
-    ];
+    const addressesOf = (peer: LinkPeer): readonly string[] => this.#namesOf(peer);
     const ofNodes = peers.map(async ({ id: from }) => {
       const others = peers.filter(({ id }) => id !== from);
       const sent = await endOf(from).packets.sent.read(others.flatMap(addressesOf));

@@ -6,12 +6,14 @@ export interface SocketRow {
   readonly remoteAddress: string;
   readonly remotePort: number;
   readonly state: string;
+  /** Whether its oldest unacknowledged data has been sent more than once. */
+  readonly isRetransmitting: boolean;
 }
 
 /** A UDP socket that is not connected is `closed`. */
 export const SOCKET_STATES = { synSent: '02', closed: '07', listening: '0A' } as const;
 
-const ROW = /^ *\d+: (\w{8}|\w{32}):(\w{4}) (\w{8}|\w{32}):(\w{4}) (\w\w)\b/gm;
+const ROW = /^ *\d+: (\w{8}|\w{32}):(\w{4}) (\w{8}|\w{32}):(\w{4}) (\w\w)\b(?: \S+ \S+ (\w{8}))?/gm;
 /** Java binds IPv4 addresses through IPv6 sockets, and the IPv6 wildcard includes IPv4. */
 const MAPPED = /^(?:0{16}FFFF0000|0{24}(?=0{8}))/;
 
@@ -25,6 +27,7 @@ export function parseSocketRows(text: string): readonly SocketRow[] {
       remoteAddress: addressOf(remote),
       remotePort: Number.parseInt(remotePort, 16),
       state,
+      isRetransmitting: Number.parseInt(match[6] ?? '0', 16) > 0,
     };
   });
 }

@@ -1,7 +1,10 @@
 // Whether connections were really aborted is read from the kernel's tables.
 
 import { expect, it } from 'vitest';
-import { abortConnections } from '../../../../src/runtime/sandbox/abort-connections.ts';
+import {
+  abortConnections,
+  retransmittingTo,
+} from '../../../../src/runtime/sandbox/abort-connections.ts';
 
 const row = (queued, port) => `0      ${queued}      10.0.0.3:${port}  10.0.0.2:7000   \n`;
 
@@ -19,4 +22,12 @@ it('reports a missing tool', async () => {
   expect(await abortConnections(run, ['10.0.0.2'])).toBe(
     '`ss` of iproute2 failed: spawn ss ENOENT',
   );
+});
+
+it('finds the peers that await a retransmission', async () => {
+  const table = `  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode
+   0: 0200000A:9C40 0300000A:1B58 04 00000008:00000000 01:00000128 00000004     0        0 0 2
+   1: 0200000A:9C41 0400000A:1B58 04 00000001:00000000 01:00000014 00000000     0        0 0 2`;
+  const read = async (path) => (path.endsWith('6') ? Promise.reject(new Error('ENOENT')) : table);
+  expect(await retransmittingTo({ read })).toEqual(['10.0.0.3']);
 });
