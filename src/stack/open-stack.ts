@@ -21,6 +21,7 @@ import { awaitStart } from '../run/stages/readiness.ts';
 import { createRunDirectory } from '../run/stored-run.ts';
 import type { RunObserver } from '../run/types.ts';
 import { disturbsClocks } from '../runtime/clocks/wrong-clocks.ts';
+import { startReaper } from '../runtime/lifecycle/reaper.ts';
 import type { Runtime } from '../runtime/types.ts';
 import type { Chosen } from '../spec/choose-parts.ts';
 import { makeSpec, settingNotes } from '../spec/make-spec.ts';
@@ -28,7 +29,6 @@ import type { DeclaredTarget } from '../system/system.ts';
 import { requireVariables } from '../system/variables.ts';
 import { createHandle, type StackParts } from './handle.ts';
 import { preparationOf } from './preparation.ts';
-import { startReaper } from './reaper.ts';
 import { Services } from './services.ts';
 import { StackFaults, throwProblems } from './stack-faults.ts';
 import type { Stack, StackSettings } from './types.ts';
@@ -60,7 +60,7 @@ async function runStack(launch: StackLaunch, onReady: (parts: StackParts) => voi
   const prepared = await prepareStack(launch);
   const { spec, runId, dependencies } = prepared;
   const folder = mkdtempSync(join(tmpdir(), 'ordeal-stack-'));
-  const dismissReaper = startReaper({ runId, folder, runtime: spec.runtime }, launch.warn);
+  const dismissReaper = startReaper({ run: runId, folder, runtime: spec.runtime }, launch.warn);
   try {
     const directory = createRunDirectory(folder, spec.system, hostTimestamp(), spec.seed);
     await serve({ ...prepared, dependencies: { ...dependencies, directory } }, onReady);

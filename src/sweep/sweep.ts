@@ -4,7 +4,9 @@
 import { readdirSync, rmdirSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { messageOf } from '../base/errors.ts';
+import { ownerName } from '../base/owner.ts';
 import { faultGroups } from '../run/points/types.ts';
+import { startReaper } from '../runtime/lifecycle/reaper.ts';
 import { sweepGap } from '../verdict/assess/gaps.ts';
 import { Confirmer } from './confirmer.ts';
 import { discover, discoverRest } from './discovery.ts';
@@ -30,8 +32,16 @@ export async function runSweep(
   const sweep = await planSweep(request, observer);
   const { directory } = sweep;
   const state = new SweepState(sweep, observer);
-  await runRegressions(state, regressions).catch((error) => state.fail(error));
-  await performRuns(state);
+  const job = { owner: ownerName(), runtime: sweep.runtime.name };
+  // A sweep keeps clusters and snapshots for reuse, which must not outlive a SIGKILL.
+  const dismissReaper =
+    job.runtime === 'docker' ? startReaper(job, (text) => state.notes.add(text)) : undefined;
+  try {
+    await runRegressions(state, regressions).catch((error) => state.fail(error));
+    await performRuns(state);
+  } finally {
+    dismissReaper?.();
+  }
   if (state.failure !== null) {
     const { error } = state.failure;
     if (request.directory === undefined && readdirSync(directory).length === 0)

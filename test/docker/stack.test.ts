@@ -9,20 +9,13 @@ import { startOrdeal } from '../cli/support/ordeal.ts';
 import { projectWith } from '../support/project-files.ts';
 import { nightlyTest } from '../support/tiers.ts';
 import { describeWithEngine, engine } from './support/engine.ts';
+import { resourcesOf } from './support/resources.ts';
 
 const compose = 'examples/vitest/compose.yaml';
 const reset = {
   kind: 'connection',
   params: { links: 'clients', effect: { type: 'reset' }, percent: 100 },
 };
-
-async function resourcesOf(pid: number): Promise<number> {
-  const { docker } = engine();
-  const filters = { label: [`dev.ordeal.pid=${pid}`] };
-  const containers = await docker.listContainers({ all: true, filters });
-  const { Volumes } = await docker.listVolumes({ filters });
-  return [...containers, ...(Volumes ?? []), ...(await docker.listNetworks({ filters }))].length;
-}
 
 describeWithEngine('a stack', () => {
   beforeAll(async () => {

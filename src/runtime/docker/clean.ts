@@ -6,7 +6,15 @@ import { BUILD_REPOSITORY } from './build-tags.ts';
 import { COMMIT_COMMENT } from './commit-image.ts';
 import { DISK_SUFFIX, DiskContainer } from './disk-container.ts';
 import { call, type Engine } from './engine.ts';
-import { BUILDING, IMAGE_LABEL, type Labels, ownerState, RUN_LABEL, TOOL_LABEL } from './labels.ts';
+import {
+  BUILDING,
+  IMAGE_LABEL,
+  type Labels,
+  OWNER_LABEL,
+  ownerState,
+  RUN_LABEL,
+  TOOL_LABEL,
+} from './labels.ts';
 import { ensureNodeImage } from './node-image.ts';
 import { findPayload } from './package-files.ts';
 import { type ResourceKind, type ResourceName, removeAll } from './removal.ts';
@@ -26,7 +34,9 @@ export interface CleanOptions {
   /** Also the images; the next run builds them anew. */
   readonly images: boolean;
   /** Removes only the resources of this run, even if its owner is alive. */
-  readonly run?: string;
+  readonly run?: string | undefined;
+  /** Considers only the resources of this process. See `ownerName`. */
+  readonly owner?: string | undefined;
 }
 
 export interface CleanResult {
@@ -50,9 +60,9 @@ const PAUSE_MS = 200;
  * that somebody made of a node has it too, with a name that we give. Rejects with a `HarnessError`
  * where the engine fails.
  */
-export async function findLeftovers(engine: Engine): Promise<readonly Leftover[]> {
+export async function findLeftovers(engine: Engine, owner?: string): Promise<readonly Leftover[]> {
   const { docker } = engine;
-  const filters = { label: [RUN_LABEL] };
+  const filters = filtersFor(owner);
   const what = 'listing Ordeal’s Docker resources';
   const [containers, networks, volumes] = await Promise.all([
     call(what, docker.listContainers({ all: true, filters })),
@@ -79,10 +89,10 @@ export async function clean(engine: Engine, options: CleanOptions): Promise<Clea
   let failed: readonly string[] = [];
   const isDue = (one: Leftover): boolean =>
     options.run === undefined ? options.all || one.owner === 'dead' : one.run === options.run;
-  await stopFileSystems(engine, isDue);
+  await stopFileSystems(engine, isDue, options.owner);
   for (let pass = 0; pass < PASSES_MAX; pass++) {
     if (pass > 0) await sleep(clock, PAUSE_MS);
-    const found = await findLeftovers(engine);
+    const found = await findLeftovers(engine, options.owner);
     const due = found.filter(isDue);
     kept = found.filter((one) => !due.includes(one));
     // One empty look is not enough: what was being made in the first may be there in the second.
@@ -105,8 +115,12 @@ export async function clean(engine: Engine, options: CleanOptions): Promise<Clea
  * An engine that has tried to remove a volume of a hung file system no longer answers requests about
  * volumes, so this uses containers only. `removeMounts` repeats and reports any failure.
  */
-async function stopFileSystems(engine: Engine, isDue: (one: Leftover) => boolean): Promise<void> {
-  const filters = { label: [RUN_LABEL] };
+async function stopFileSystems(
+  engine: Engine,
+  isDue: (one: Leftover) => boolean,
+  owner: string | undefined,
+): Promise<void> {
+  const filters = filtersFor(owner);
   const running = await call('listing containers', engine.docker.listContainers({ filters }));
   for (const { Id, Names, Labels, Mounts } of running) {
     const name = nameOf(Names, Id);
@@ -155,6 +169,10 @@ async function hasOwnLastLayer({ docker }: Engine, id: string): Promise<boolean>
   const layers = await call('reading the history of an image', history).catch(() => []);
   const comment = layers[0]?.Comment ?? '';
   return comment === COMMIT_COMMENT || (layers.length === 1 && /^imported from/i.test(comment));
+}
+
+function filtersFor(owner: string | undefined): { label: string[] } {
+  return { label: [RUN_LABEL, ...(owner === undefined ? [] : [`${OWNER_LABEL}=${owner}`])] };
 }
 
 function leftover(kind: ResourceKind, name: string, labels: Labels | null): Leftover {

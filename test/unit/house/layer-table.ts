@@ -396,6 +396,7 @@ export const layers: readonly Layer[] = [
       'src/launch/snapshot.ts',
       'src/registry/node-kind.ts',
       'src/run/',
+      'src/runtime/lifecycle/reaper.ts',
       'src/search/call-sites/point-site.ts',
       'src/search/trials/recurrence.ts',
       'src/spec/',

@@ -1,14 +1,16 @@
-// Test runners kill their workers without notice, and a library must not install signal handlers.
-// A separate process therefore cleans up when its pipe from this process or thread closes.
+// Test runners and CI jobs kill processes without notice, and a library must not install signal
+// handlers. A separate process therefore cleans up when its pipe from this process or thread closes.
 
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
-import { packageRoot } from '../base/package-root.ts';
-import type { RuntimeName } from '../runtime/types.ts';
+import { packageRoot } from '../../base/package-root.ts';
+import type { RuntimeName } from '../types.ts';
 
 export interface ReaperJob {
-  readonly runId: string;
-  readonly folder: string;
+  /** Either one run, or all runs of this process. See `CleanOptions`. */
+  readonly run?: string;
+  readonly owner?: string;
+  readonly folder?: string;
   readonly runtime: RuntimeName;
 }
 
@@ -24,7 +26,7 @@ export function startReaper(job: ReaperJob, warn: (text: string) => void): () =>
   });
   const onLost = (): void => {
     if (!child.killed)
-      warn('the clean-up process ended; if this test is killed, run `ordeal clean`');
+      warn('the clean-up process ended; if this process is killed, run `ordeal clean`');
   };
   child.on('error', onLost).on('exit', onLost);
   return () => void child.kill();
