@@ -83,6 +83,7 @@ export type Fault = {
         | {
             readonly type: 'slow';
             readonly syncDelayMs: number;
+            readonly mayExit?: boolean;
             readonly files?: readonly string[];
           }
         | {

@@ -4,11 +4,11 @@ import type { JsonObject } from '../../src/base/json.ts';
 import { nameSchema, percentSchema } from '../parts/schemas.ts';
 import type { DiskTrouble } from './trouble.ts';
 
-const OPTIONAL: readonly string[] = ['lastCopy', 'dropsPages'];
+const OPTIONAL: readonly string[] = ['lastCopy', 'dropsPages', 'mayExit'];
 
 /** The fields of each type, besides `type` and `files`. A wipe takes no `files`. */
 const FIELDS: Readonly<Record<DiskTrouble['type'], readonly string[]>> = {
-  slow: ['syncDelayMs'],
+  slow: ['syncDelayMs', 'mayExit'],
   failing: ['percent', 'dropsPages', 'lastCopy'],
   full: [],
   lying: ['percent', 'lastCopy'],
@@ -27,6 +27,7 @@ export const resolvedTroubleSchema: JsonObject = {
   properties: {
     type: { enum: Object.keys(FIELDS) },
     syncDelayMs: { type: 'integer', minimum: 1 },
+    mayExit: { type: 'boolean' },
     percent: percentSchema,
     lastCopy: { type: 'boolean' },
     dropsPages: { type: 'boolean' },

@@ -15,8 +15,8 @@ export type DiskTrouble = Behaviour & {
 };
 
 type Behaviour =
-  /** Every sync takes so much longer. */
-  | { readonly type: 'slow'; readonly syncDelayMs: number }
+  /** Every sync takes so much longer. With `mayExit`, a node may exit because of that. */
+  | { readonly type: 'slow'; readonly syncDelayMs: number; readonly mayExit?: boolean }
   /** Of every 100 syncs so many reject. With `dropsPages`, no later sync writes their data. */
   | ({
       readonly type: 'failing';
@@ -102,7 +102,7 @@ export function damageOf(trouble: DiskTrouble): DiskDamage | null {
 export function troubleAsk(trouble: DiskTrouble): Omit<DiskAsk, 'node'> | null {
   switch (trouble.type) {
     case 'slow':
-      return { syncDelayMs: trouble.syncDelayMs };
+      return { syncDelayMs: trouble.syncDelayMs, ...(trouble.mayExit && { mayExit: true }) };
     case 'failing':
       return {
         syncFailPercent: trouble.percent,

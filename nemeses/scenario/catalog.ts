@@ -7,28 +7,27 @@ import type {
   StepFault,
   TriggerFault,
 } from '../../src/faults/vocabulary/scenario.ts';
+import { consensusRules } from './consensus-rules.ts';
 import {
   ANY,
+  failover,
   instant,
   isolateLeader,
   type LeaderKind,
+  lag,
+  possibleFailover,
+  reads,
   recovery,
   type Scenario,
   snapshot,
   WITHOUT_LEADER,
   writes,
 } from './entry.ts';
+import { operations } from './operations.ts';
 import { findScenario } from './targets.ts';
 import { transitions } from './transitions.ts';
 
 export type { LeaderKind, Scenario };
-
-const failover: readonly ScenarioStep[] = [{ await: 'failover' }, writes];
-/** A correct cluster may keep its leader. */
-const possibleFailover: readonly ScenarioStep[] = [{ await: 'failover', failovers: 2 }, writes];
-/** Afterwards, only a bare majority has the latest writes. */
-const lag: readonly ScenarioStep[] = [{ inject: 'isolate', on: 'minority' }, writes];
-const reads: ScenarioStep = { await: 'reads' };
 
 /** The next minority leaves before the stale one returns, so that it cannot repair the stale one. */
 function swap(inject: StepFault, stale: CastRole, next: CastRole): readonly ScenarioStep[] {
@@ -356,6 +355,8 @@ export const scenarios: readonly Scenario[] = [
     votersMin: 3,
     leaders: ANY,
   },
+  ...operations,
+  ...consensusRules,
 ];
 
 /** The scenarios that need a gateway, or a group besides the main one. */

@@ -11,6 +11,8 @@ export interface Scenario {
   readonly clause: string;
   /** The clause for a cluster without a known leader, if renaming the roles would garble it. */
   readonly withoutRoles?: string;
+  /** The rule of consensus protocols that it tests. */
+  readonly rule?: string;
   readonly steps: readonly ScenarioStep[];
   /** Default: 2. */
   readonly votersMin?: number;
@@ -22,6 +24,8 @@ export interface Scenario {
   readonly isRehearsal?: true;
   /** It only takes the group's quorum away for a while. */
   readonly losesQuorum?: true;
+  /** Without a known leader it needs `afterOutage`, because Galera, for one, then waits for an operator. */
+  readonly mayNeedOperator?: true;
   /** It only restarts one gateway, or a group with one voter. */
   readonly restarts?: 'gateway' | 'group';
   /** From the target in its name. See `ScenarioParams`. */
@@ -32,8 +36,18 @@ export interface Scenario {
 export const writes: ScenarioStep = { await: 'writes' };
 export const recovery: readonly ScenarioStep[] = [{ heal: 'all' }, { await: 'recovery' }];
 export const instant: ScenarioStep = { await: 'time', failovers: 0.1 };
+export const reads: ScenarioStep = { await: 'reads' };
+export const failover: readonly ScenarioStep[] = [{ await: 'failover' }, writes];
+/** A correct cluster may keep its leader. */
+export const possibleFailover: readonly ScenarioStep[] = [
+  { await: 'failover', failovers: 2 },
+  writes,
+];
+/** Afterwards, only a bare majority has the latest writes. */
+export const lag: readonly ScenarioStep[] = [{ inject: 'isolate', on: 'minority' }, writes];
 export const isolateLeader: ScenarioStep = { inject: 'isolate', on: 'leader' };
 export const snapshot: ScenarioStep = { await: 'snapshot', restart: true };
 
+export const WITH_LEADER: readonly LeaderKind[] = ['known'];
 export const WITHOUT_LEADER: readonly LeaderKind[] = ['hidden', 'none'];
 export const ANY: readonly LeaderKind[] = ['known', ...WITHOUT_LEADER];

@@ -8,15 +8,14 @@ import {
   type ScenarioStep,
   watchesFiles,
 } from '../../src/faults/vocabulary/scenario.ts';
-import { partition } from '../partition/partition.ts';
 import { fewerSteps } from './fewer-steps.ts';
 import { raceProblems } from './race.ts';
 import { scenarioSchema } from './schema.ts';
-import { faultsIn, stepFaultRecords, unaimedFields } from './step-faults.ts';
+import { faultsIn, type StepFaultRecord, stepFaultRecords, unaimedFields } from './step-faults.ts';
 
 /** The further fields of each kind of step. */
 const FIELDS: Readonly<Record<string, readonly string[]>> = {
-  inject: ['on', 'from'],
+  inject: ['on', 'from', 'failovers', 'inTurn'],
   heal: ['only'],
   await: ['failovers', 'restart', 'idle'],
   promote: [],
@@ -83,7 +82,7 @@ function stepProblems(
     const path = `${field}/${name}`;
     if (name !== kind && !FIELDS[kind]?.includes(name))
       return { field: path, message: `cannot be combined with ${kind}` };
-    if (name === 'from' && 'inject' in step && stepFaultRecords[step.inject].nemesis !== partition)
+    if ('inject' in step && !appliesTo(name, stepFaultRecords[step.inject]))
       return { field: path, message: `does not apply to ${step.inject}` };
     if (name === 'failovers' && 'await' in step && !['failover', 'time'].includes(step.await))
       return { field: path, message: `does not apply to ${step.await}` };
@@ -94,4 +93,10 @@ function stepProblems(
     if (value !== 'there' || hasThere) return [];
     return { field: path, message: 'can be "there" only in the steps of a trigger' };
   });
+}
+
+function appliesTo(field: string, { nemesis, hasPeers, hasLength }: StepFaultRecord): boolean {
+  if (field === 'from') return hasPeers === true;
+  if (field === 'failovers') return hasLength === true;
+  return field !== 'inTurn' || nemesis.procedure === undefined;
 }

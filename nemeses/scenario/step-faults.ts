@@ -8,21 +8,31 @@ import { clock } from '../clock/clock.ts';
 import { disk } from '../disk/disk.ts';
 import { kill } from '../kill.ts';
 import { membership } from '../membership/membership.ts';
+import { packet } from '../packet/packet.ts';
 import { cutBetween, cutOneWay } from '../partition/grudges.ts';
 import { partition } from '../partition/partition.ts';
 import { pause } from '../pause.ts';
 import { power } from '../power/power.ts';
+import { restart } from '../restart.ts';
+import { upgrade } from '../upgrade/upgrade.ts';
 
 type Nodes = readonly NodeId[];
 
 export interface StepFaultRecord {
   readonly nemesis: Nemesis;
-  /** `peers` are the other side of a partition. */
-  fields(nodes: Nodes, peers: Nodes): FaultFields;
+  fields(nodes: Nodes, peers: Nodes, lengthMs?: number): FaultFields;
+  /** It acts on the links to `peers`. */
+  readonly hasPeers?: true;
+  /** It slows something down by `lengthMs`. */
+  readonly hasLength?: true;
   /** Whether its targets cannot serve while it is active. */
   readonly disables: boolean;
-  /** It kills its targets. */
+  /** It ends the processes of its targets. */
   readonly stops?: true;
+  /** They get no notice, so a burst of load precedes it. */
+  readonly isCrash?: true;
+  /** It needs Ordeal's file system, and misses a server that does not use it in time. */
+  readonly needsStorage?: true;
   /** A correct cluster may elect no new leader during it. */
   readonly mayPreventFailover?: true;
   /** It changes its cluster for good, or needs a cluster that is set up for it. */
@@ -38,6 +48,7 @@ function cut(links: (nodes: Nodes, peers: Nodes) => readonly Link[]): StepFaultR
   return {
     nemesis: partition,
     fields: (nodes, peers) => ({ params: { shape: 'links', cut: links(nodes, peers) } }),
+    hasPeers: true,
     disables: true,
   };
 }
@@ -56,9 +67,9 @@ export const stepFaultRecords: Readonly<Record<StepFault, StepFaultRecord>> = {
   isolate: cut(cutBetween),
   'cut-outbound': { ...cut(cutOneWay), mayPreventFailover: true },
   'cut-inbound': { ...cut((nodes, peers) => cutOneWay(peers, nodes)), mayPreventFailover: true },
-  kill: { ...aimed(kill), stops: true },
+  kill: { ...aimed(kill), stops: true, isCrash: true },
   pause: aimed(pause),
-  power: { ...aimed(power, { unsynced: 'lost' }), stops: true },
+  power: { ...aimed(power, { unsynced: 'lost' }), stops: true, isCrash: true, needsStorage: true },
   'clock-ahead': { ...aimed(clock, { type: 'jump', offsetMs: CLOCK_JUMP_MS }), ...besideService },
   'clock-back': { ...aimed(clock, { type: 'jump', offsetMs: -CLOCK_JUMP_MS }), ...besideService },
   wipe: {
@@ -77,6 +88,41 @@ export const stepFaultRecords: Readonly<Record<StepFault, StepFaultRecord>> = {
     ...aimed(membership, { change: 'remove' }),
     ...besideService,
     discardsCopy: true,
+    mayPreventFailover: true,
+  },
+  stop: { ...aimed(restart), stops: true },
+  'stall-disk': {
+    nemesis: disk,
+    fields: (nodes, _, syncDelayMs = 1) => ({
+      targets: { select: 'nodes', nodes },
+      params: { type: 'slow', syncDelayMs, mayExit: true },
+    }),
+    hasLength: true,
+    needsStorage: true,
+    disables: false,
+    mayPreventFailover: true,
+  },
+  delay: {
+    nemesis: packet,
+    fields: (nodes, peers, delayMs = 1) => ({
+      targets: { select: 'nodes', nodes },
+      params: {
+        direction: 'out',
+        peers: { select: 'nodes', nodes: peers },
+        effect: { type: 'delay', delayMs, jitterMs: 0 },
+      },
+    }),
+    hasPeers: true,
+    hasLength: true,
+    disables: true,
+    mayPreventFailover: true,
+    // Without netem, all connections of its cluster go through the relay.
+    needsOwnCluster: true,
+  },
+  upgrade: {
+    nemesis: upgrade,
+    fields: () => ({ params: {} }),
+    ...besideService,
     mayPreventFailover: true,
   },
 };

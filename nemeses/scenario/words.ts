@@ -38,6 +38,10 @@ export const INJECTIONS: Readonly<Record<StepFault, (nodes: string, peers: strin
   wipe: (nodes) => `Kill ${nodes}, and wipe the disk`,
   'add-node': () => 'Add a node to the cluster',
   'remove-node': (nodes) => `Remove ${nodes} from the cluster`,
+  stop: (nodes) => `Stop ${nodes} gracefully`,
+  'stall-disk': (nodes) => `Delay each sync of ${nodes}`,
+  delay: (nodes, peers) => `Delay the packets from ${nodes} to ${peers}`,
+  upgrade: () => 'Restart the nodes one by one in the next version',
 };
 
 const SUBJECTS: Readonly<Record<EventRole, readonly [withRoles: string, without: string]>> = {
@@ -86,7 +90,8 @@ function scenarioText(name: string, hasRoles: boolean): string {
 export function eventFaultText(point: EventPoint, effect: PointEffect, isPromoted = false): string {
   const [event, subject] = [eventText(point), subjectText(point)];
   const trigger = triggerOf(effect);
-  const context = `(scenario ${point.scenario})`;
+  const rule = trigger || point.race ? undefined : scenarioNamed(point.scenario)?.rule;
+  const context = `(scenario ${point.scenario}${rule ? `, for the rule "${rule}"` : ''})`;
   if (point.race) return `${event} ${context}`;
   const ending = `${isPromoted ? ', and then becomes leader' : ''} ${context}`;
   if (trigger === undefined) return event + ending;

@@ -283,7 +283,7 @@ export class Disturbance {
   }
 
   async #restart(node: NodeId): Promise<void> {
-    this.#healthOf(node).isDoomed = false;
+    this.#healthOf(node).noteRestart();
     try {
       await this.#processes.restart(node);
       this.#healthOf(node).isCrashed = false;

@@ -22,6 +22,9 @@ export class NodeHealth {
   readonly #isServer: boolean;
   /** In nanoseconds; infinite while its disk returns errors, and null if it never has. */
   #excusedUntil: number | null = null;
+  /** The same for a stalled disk, until the last delayed sync has returned. */
+  #stalledUntil = Number.NEGATIVE_INFINITY;
+  #stallMs: number | undefined;
   #damagedExits = 0;
 
   constructor(isServer: boolean) {
@@ -44,7 +47,16 @@ export class NodeHealth {
     if (fails && this.#isServer) this.restartCheck = 'always';
     if (fails) this.#excusedUntil = Number.POSITIVE_INFINITY;
     else if (this.#isDiskFailing) this.#excusedUntil = now + ERRORS_LINGER_NS;
+    if (state.mayExit) this.#stalledUntil = Number.POSITIVE_INFINITY;
+    else if (this.#stallMs !== undefined) this.#stalledUntil = now + this.#stallMs * 1e6;
+    this.#stallMs = state.mayExit ? state.syncDelayMs : undefined;
     if (state.syncLiePercent !== undefined || state.dropsPages === true) this.isDamaged = true;
+  }
+
+  /** A stall that has ended does not excuse the node's next incarnation. */
+  noteRestart(): void {
+    this.isDoomed = false;
+    if (this.#stallMs === undefined) this.#stalledUntil = Number.NEGATIVE_INFINITY;
   }
 
   noteDoom(): void {
@@ -66,7 +78,7 @@ export class NodeHealth {
 
   /** Whether a disk fault explains a crash, or without `exit` a failed start. */
   mayCrash(now: number, exit?: NodeExit): boolean {
-    if (this.isDamaged) return true;
+    if (this.isDamaged || this.#stalledUntil >= now) return true;
     if (this.#excusedUntil === null) return false;
     // A paused node learns of a failed sync when it resumes, however late that is.
     return this.#excusedUntil >= now || exit?.isRefusedSync === true;

@@ -61,6 +61,7 @@ export function diskOf(node: NodeId, all: readonly Asks[]): DiskState {
     join(disk, 'readFailPercent', ask.readFailPercent, Math.max);
     join(disk, 'writeFailPercent', ask.writeFailPercent, Math.max);
     if (ask.dropsPages === true) disk.dropsPages = true;
+    if (ask.mayExit === true) disk.mayExit = true;
     if (ask.full === true) disk.full = true;
     if (ask.lastCopy === true) disk.lastCopy = true;
   }

@@ -24,17 +24,26 @@ export interface StaggerOptions {
 
 /** Spreads the operations of `generator` over time, at an average of `rate` per second. */
 export function stagger(options: StaggerOptions, generator: Generator): Generator {
+  return staggerAtSpeed(options, generator);
+}
+
+/** As `stagger`, with a factor of the rate that may change at any time. */
+export function staggerAtSpeed(
+  options: StaggerOptions,
+  generator: Generator,
+  speed: () => number = () => 1,
+): Generator {
   const { random, rate, gaps } = options;
   if (rate === null) return generator;
   assert(rate > 0 && Number.isFinite(rate), 'a rate must be a positive number');
-  const mean = 1e9 / rate;
+  const mean = (): number => 1e9 / (rate * speed());
   switch (gaps) {
     case 'uniform':
-      return paced(random, (draws) => Math.floor(draws.float() * 2 * mean), generator);
+      return paced(random, (draws) => Math.floor(draws.float() * 2 * mean()), generator);
     case 'exponential':
-      return paced(random, (draws) => Math.floor(draws.exponential(mean)), generator);
+      return paced(random, (draws) => Math.floor(draws.exponential(mean())), generator);
     case 'bursts':
-      return paced(random, (draws) => Math.floor(drawBurstGap(draws, mean)), generator);
+      return paced(random, (draws) => Math.floor(drawBurstGap(draws, mean())), generator);
   }
 }
 

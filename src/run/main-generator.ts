@@ -5,7 +5,7 @@ import { closedLoop } from '../generator/closed-loop.ts';
 import type { Generator } from '../generator/generator.ts';
 import { roundRobin } from '../generator/round-robin.ts';
 import { script } from '../generator/script.ts';
-import { stagger } from '../generator/stagger.ts';
+import { stagger, staggerAtSpeed } from '../generator/stagger.ts';
 import { pending } from '../generator/step.ts';
 import type { RunSpec } from './types.ts';
 
@@ -13,7 +13,12 @@ import type { RunSpec } from './types.ts';
 const idle: Generator = { next: () => pending(idle), update: () => idle };
 
 /** The operations of a workload at the pace of the spec; its script instead, where it has one. */
-export function mainGenerator(spec: RunSpec, random: Random, operations: Generator): Generator {
+export function mainGenerator(
+  spec: RunSpec,
+  random: Random,
+  operations: Generator,
+  speed?: () => number,
+): Generator {
   const { rate, shape = {} } = spec;
   if (spec.script !== null) return script(spec.script.main);
   if (rate === 0) return idle;
@@ -22,5 +27,5 @@ export function mainGenerator(spec: RunSpec, random: Random, operations: Generat
   }
   if (shape.closedLoop === true && rate !== null) return closedLoop(random, rate, operations);
   const gaps = shape.bursts === true ? 'bursts' : 'exponential';
-  return stagger({ random, rate, gaps }, operations);
+  return staggerAtSpeed({ random, rate, gaps }, operations, speed);
 }

@@ -5,6 +5,7 @@
 import type { CheckResult, Verdict } from '../../checkers/checker.ts';
 import { filesOfFault, kindNamed, OWN, pointOf, scenarioOf } from '../../nemeses/index.ts';
 import { onlyObserves } from '../../nemeses/scenario/race.ts';
+import { stepFaultRecords } from '../../nemeses/scenario/step-faults.ts';
 import { count } from '../base/text.ts';
 import { metNothing, notCarriedOut } from '../faults/punctuality.ts';
 import {
@@ -93,6 +94,11 @@ export function doubtFaults(
     if (tentativeNemeses.includes(kind)) optional.add(id);
   // A system may refuse the operation of a race. Its scenario checks that one attempt succeeds.
   if (plan.some(scenarioOf)) for (const { id, kind } of faults) if (kind === OWN) optional.add(id);
+  // A server may not sync during a stall. Its sweep then names the scenario as not tested.
+  if (plan.some(scenarioOf))
+    for (const fault of faults)
+      if (fault.kind === stepFaultRecords['stall-disk'].nemesis.name && isOptional(fault))
+        optional.add(fault.id);
   const hits = faults.filter(
     (fault) =>
       !(

@@ -11,6 +11,7 @@ import type { RaceParams, RaceRecord } from './race.ts';
  * - `others`: the remaining followers, which form a majority with the leader.
  * - `leader-side`: a minority that consists of the leader and some of the `others`.
  * - `successor`: the latest leader.
+ * - `electors`: the initial followers, without the `successor`.
  * - `there`: the node on which the trigger's event occurred.
  * - `gateways`: the nodes that take requests and are in no group.
  */
@@ -24,6 +25,7 @@ export const castRoles = [
   'successor',
   'there',
   'gateways',
+  'electors',
 ] as const;
 export type CastRole = (typeof castRoles)[number];
 
@@ -39,6 +41,10 @@ export const stepFaults = [
   'wipe',
   'add-node',
   'remove-node',
+  'stop',
+  'stall-disk',
+  'delay',
+  'upgrade',
 ] as const;
 export type StepFault = (typeof stepFaults)[number];
 
@@ -49,6 +55,8 @@ export const stepConditions = [
   'snapshot',
   'recovery',
   'time',
+  'leader',
+  'repair',
 ] as const;
 export type StepCondition = (typeof stepConditions)[number];
 
@@ -56,8 +64,12 @@ export type StepCondition = (typeof stepConditions)[number];
 export interface InjectStep {
   readonly inject: StepFault;
   readonly on: CastRole;
-  /** The other side of a partition. Default: all other nodes except the gateways. */
+  /** The other side of a partition or a delay. Default: all other nodes except the gateways. */
   readonly from?: CastRole;
+  /** The length of a `stall-disk` or a `delay`. Default: longer than a failover and an operation. */
+  readonly failovers?: number;
+  /** Injects and heals it on one node at a time, the leader last, with a recovery after each. */
+  readonly inTurn?: boolean;
 }
 
 /** Heals the faults that were injected on this role, or `all`. */
@@ -155,7 +167,8 @@ export type Premise =
   | 'writes'
   | 'reads'
   | 'snapshot'
-  | 'promotion';
+  | 'promotion'
+  | 'repair';
 
 export interface UnmetPremise {
   readonly premise: Premise;

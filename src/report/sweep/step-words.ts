@@ -31,6 +31,7 @@ const NODES: Readonly<Record<CastRole, readonly [withRoles: string, without?: st
   ],
   all: ['all nodes'],
   successor: ['the new leader', 'the second node'],
+  electors: ['the followers of the new leader', 'the remaining nodes'],
   there: ["the event's node"],
   gateways: ['the gateways'],
 };
@@ -91,17 +92,24 @@ function stepText(step: ScenarioStep, hasRoles: boolean, race: RaceParams): stri
   if ('await' in step) return waitText(step, hasRoles);
   if ('race' in step) return raceStepText(race, nodes(step.race));
   if ('promote' in step) return `Use partitions to try to get ${nodes(step.promote)} elected`;
-  if ('inject' in step)
-    return injectionText(step.inject, nodes(step.on), step.from && nodes(step.from));
+  if ('inject' in step) {
+    const text = injectionText(step.inject, nodes(step.on), step.from && nodes(step.from));
+    if (step.inTurn) return `${text}, one at a time, and heal each one before the next`;
+    return step.failovers === undefined ? text : `${text}, by ${durationText(step.failovers)}`;
+  }
   const faults = step.only === undefined ? 'faults' : `\`${step.only}\` faults`;
   return step.heal === 'all' ? `Heal all ${faults}` : `Heal the ${faults} of ${nodes(step.heal)}`;
+}
+
+function durationText(failovers: number): string {
+  return `${failovers === 1 ? '' : `${failovers} times `}the duration of a failover`;
 }
 
 function waitText(
   { await: condition, failovers, restart, idle }: AwaitStep,
   hasRoles: boolean,
 ): string {
-  const time = `${(failovers ?? 1) === 1 ? '' : `${failovers} times `}the duration of a failover`;
+  const time = durationText(failovers ?? 1);
   switch (condition) {
     case 'time':
       return `Wait for ${time}`;
@@ -113,6 +121,10 @@ function waitText(
       return `Wait for a snapshot${restart ? ', and restart the serving nodes if they log one' : ''}`;
     case 'recovery':
       return 'Wait until the cluster serves again';
+    case 'leader':
+      return 'Wait until a remaining node reports that it leads';
+    case 'repair':
+      return 'Wait until the cluster serves again, without a snapshot for the initial leader';
     case 'failover':
       if (!hasRoles) return 'Wait for the remaining nodes to serve a write';
       return `Wait for a leader to serve a write${failovers === undefined ? '' : `, at most for ${time}`}`;

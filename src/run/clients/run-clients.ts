@@ -67,6 +67,8 @@ export class RunClients {
   isFinal = false;
   /** Set while a scenario limits the load. */
   hold: InterpreterOptions['isHeld'];
+  /** The factor by which a scenario raises the rate. */
+  speed = 1;
   /** Set while a scenario protects a key from being overwritten. */
   replace: InterpreterOptions['replace'];
   readonly #parts: RunClientsParts;

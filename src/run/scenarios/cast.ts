@@ -60,6 +60,8 @@ export class Cast {
     const size = minorityOf(this.#nodes.length);
     const [leader] = this.#leaders;
     const others = this.#followers.slice(size);
+    const successor =
+      this.#leaders.length > 1 ? this.#leaders.slice(-1) : this.#followers.slice(0, 1);
     const byRole: Record<CastRole, readonly NodeId[]> = {
       leader: [leader],
       follower: this.#follower,
@@ -67,7 +69,8 @@ export class Cast {
       others: [...others, ...this.#nonVoters],
       'leader-side': [leader, ...others.slice(0, size - 1)],
       all: [...this.#nodes, ...this.#nonVoters],
-      successor: this.#leaders.length > 1 ? this.#leaders.slice(-1) : this.#followers.slice(0, 1),
+      successor,
+      electors: this.#followers.filter((node) => !successor.includes(node)),
       there: this.there === null ? [] : [this.there],
       gateways: this.#gateways,
     };

@@ -187,8 +187,19 @@ export class FailoverTiming {
 
   /** The length of this many failovers. */
   of(failovers: number): number {
-    const oneMs = this.#plannedMs ?? this.measuredMs ?? this.#declaredMs ?? USUAL_FAILOVER_MS;
-    return Math.round(failovers * Math.max(FAILOVER_MS_MIN, oneMs));
+    return Math.round(failovers * Math.max(FAILOVER_MS_MIN, this.#failoverMs));
+  }
+
+  get #failoverMs(): number {
+    return this.#plannedMs ?? this.measuredMs ?? this.#declaredMs ?? USUAL_FAILOVER_MS;
+  }
+
+  /** The length of a stall or a delay. A part of a failover must be shorter than the real one. */
+  slowdownMs(failovers: number | undefined): number {
+    if (failovers === undefined) return Math.max(this.of(2), this.#run.spec.operationTimeoutMs);
+    return failovers < 1
+      ? Math.max(1, Math.round(failovers * this.#failoverMs))
+      : this.of(failovers);
   }
 
   /** A sweep explores only after its first run has waited for a failover. */

@@ -18,6 +18,8 @@ export interface ScenarioFault {
   readonly on?: CastRole;
   /** Default: all other nodes, except the gateways. */
   readonly peers?: readonly NodeId[] | undefined;
+  /** For a fault that slows something down. */
+  readonly lengthMs?: number;
   /** The event that has just triggered it, and its node. */
   readonly trigger?: { readonly event: string; readonly there: NodeId };
 }
@@ -100,7 +102,7 @@ export class ScenarioFaults {
   /** Does nothing if the cluster is too small for the fault. A procedure continues in the background. */
   async inject(fault: ScenarioFault): Promise<void> {
     const { cluster, roster, signals, failures, topology } = this.#live;
-    const { name, nodes, on, trigger } = fault;
+    const { name, nodes, on, trigger, lengthMs } = fault;
     const { nemesis, fields, disables, mayPreventFailover = false } = stepFaultRecords[name];
     const others = roster.active.filter((node) => !topology.attachedGateways.includes(node));
     const peers = (fault.peers ?? others).filter((node) => !nodes.includes(node));
@@ -119,7 +121,13 @@ export class ScenarioFaults {
     const id = `${this.#id}.${this.#ids.length + 1}`;
     this.#ids.push(id);
     const at = Math.floor(cluster.clock.now() / 1e6);
-    const planned = { id, kind: nemesis.name, at, until: at + 1, ...fields(nodes, peers) };
+    const planned = {
+      id,
+      kind: nemesis.name,
+      at,
+      until: at + 1,
+      ...fields(nodes, peers, lengthMs),
+    };
     this.mayPreventFailover ||= mayPreventFailover;
     if (disables) {
       this.disabledAt = cluster.clock.now();

@@ -95,9 +95,13 @@ export class Steps {
   /** Ends with a recovery. After the signal, it only completes the injections and healings in progress. */
   async perform(steps: readonly ScenarioStep[], signal: AbortSignal): Promise<void> {
     const { waits, timing } = this.#parts;
+    const groups = grouped([...steps, { heal: 'all' }, { await: 'recovery' }]);
     try {
-      for (const group of grouped([...steps, { heal: 'all' }, { await: 'recovery' }])) {
+      for (const [index, group] of groups.entries()) {
         if (this.#isSettling && group.some((step) => 'inject' in step)) await timing.settle(signal);
+        // The crash after an election must not wait.
+        const isUrgent = isElection(groups[index - 1]?.[0]);
+        if (group.some(isCrash) && !isUrgent && !this.#isRacing) await waits.burst(signal);
         if (signal.aborted || this.obstacle !== null) return;
         if (!group.some((step) => 'inject' in step)) waits.resumeLoad();
         await allEnded(group.map((step) => this.#perform(step, signal)));
@@ -113,7 +117,21 @@ export class Steps {
     if ('await' in step) return this.#await(step, signal);
     if ('race' in step) return this.#race(cast.nodesOf(step.race));
     if ('promote' in step) return this.#promote(cast.nodesOf(step.promote)[0], signal);
-    return 'heal' in step ? this.#heal(step) : this.#inject(step);
+    if ('heal' in step) return this.#heal(step);
+    return step.inTurn ? this.#injectInTurn(step, signal) : this.#inject(step);
+  }
+
+  async #injectInTurn(step: InjectStep, signal: AbortSignal): Promise<void> {
+    const { cast, faults, timing } = this.#parts;
+    const { leader } = faults;
+    const nodes = cast.nodesOf(step.on);
+    for (const node of nodes.toSorted((a, b) => Number(a === leader) - Number(b === leader))) {
+      if (this.#isSettling) await timing.settle(signal);
+      if (signal.aborted || this.obstacle !== null) return;
+      await this.#inject(step, [node]);
+      await this.#heal({ heal: step.on, only: step.inject });
+      await this.#awaitRecovery(signal);
+    }
   }
 
   get #isSettling(): boolean {
@@ -132,9 +150,12 @@ export class Steps {
     return this.#parts.race?.isOpen === true;
   }
 
-  #inject({ inject: name, on, from }: InjectStep): Promise<void> {
-    const { scope, cast, faults, snapshots, race } = this.#parts;
-    const nodes = cast.nodesOf(on);
+  #inject(
+    { inject: name, on, from, failovers }: InjectStep,
+    nodes = this.#parts.cast.nodesOf(on),
+  ): Promise<void> {
+    const { scope, cast, faults, snapshots, race, timing } = this.#parts;
+    const lengthMs = timing.slowdownMs(failovers);
     this.#change = 'left';
     if (scope.hasLeader && !this.#hasTargetedLeader && ['leader', 'leader-side'].includes(on)) {
       this.#hasTargetedLeader = true;
@@ -145,7 +166,7 @@ export class Steps {
     const { stops } = stepFaultRecords[name];
     if (stops) snapshots.noteStopped(nodes);
     const inject = (): Promise<void> =>
-      faults.inject({ name, on, nodes, peers: from && cast.nodesOf(from) });
+      faults.inject({ name, on, nodes, lengthMs, peers: from && cast.nodesOf(from) });
     return race?.isOpen && stops && on === 'all' ? race.endWith(inject) : inject();
   }
 
@@ -178,7 +199,29 @@ export class Steps {
         return this.#awaitRecovery(signal);
       case 'failover':
         return this.#awaitFailover(failovers, signal);
+      case 'leader':
+        return this.#awaitElection(signal);
+      case 'repair':
+        return this.#awaitRepair(signal);
     }
+  }
+
+  /** Unlike a failover, it needs no write, so the next step can precede the leader's first commit. */
+  async #awaitElection(signal: AbortSignal): Promise<void> {
+    const { cast, faults, waits, timing } = this.#parts;
+    await waits.election(faults.hasQuorum ? timing.patienceMs : 0, signal);
+    if (faults.leader === null) this.#unmet.add('failover');
+    // The role `successor` must still name the node whose faults a later step heals.
+    else if (!this.#hasHealed) cast.noteLeader(faults.leader);
+  }
+
+  /** A recovery in which the returning leader corrects its log, and gets no snapshot. */
+  async #awaitRepair(signal: AbortSignal): Promise<void> {
+    const { cast, snapshots } = this.#parts;
+    snapshots.noteAway(cast.nodesOf('leader'));
+    snapshots.noteAvailable(cast.nodesOf('leader'));
+    await this.#awaitRecovery(signal);
+    if (snapshots.install !== undefined) this.#unmet.add('repair');
   }
 
   async #awaitOperations(
@@ -349,6 +392,14 @@ export class Steps {
     if (!this.isPromoted && !this.#hasRaced) this.#unmet.add('promotion');
     await waits.writes(OPERATIONS, timing.writesMs, signal);
   }
+}
+
+function isElection(step: ScenarioStep | undefined): boolean {
+  return step !== undefined && 'await' in step && step.await === 'leader';
+}
+
+function isCrash(step: ScenarioStep): boolean {
+  return 'inject' in step && stepFaultRecords[step.inject].isCrash === true;
 }
 
 /** Consecutive injections form a group, and so do consecutive healings. */

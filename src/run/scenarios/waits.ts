@@ -1,7 +1,7 @@
 // Waits for the reactions of a cluster during a scenario.
 
 import { findWorkload } from '../../../workloads/index.ts';
-import { nextPoll, OVER, within } from '../../base/clock.ts';
+import { nextPoll, OVER, sleep, within } from '../../base/clock.ts';
 import { messageOf } from '../../base/errors.ts';
 import { hook } from '../../base/hook.ts';
 import type { Op } from '../../history/types.ts';
@@ -26,10 +26,13 @@ const TICK_MS = 20;
 const LAG = { writes: 60, snapshots: 2, limitMs: 15_000 };
 /** A generous bound, so that a maintenance command that hangs does not stall its scenario. */
 export const MAINTENANCE_MS = 10_000;
-/** A generous bound on a procedure in progress, which may have to restart several nodes. */
+/** A generous bound on a procedure in progress, besides a recovery for each node that it restarts. */
 const PROCEDURE_MS = 60_000;
 /** A single write can succeed between two elections, so a recovery needs a short series. */
 const RECOVERY_WRITES = 10;
+
+/** At a gate's default load, that is some 40 operations, so several are in progress at the crash. */
+const BURST = { speed: 10, lengthMs: 100 };
 
 export class Waits {
   /** It does not count toward any limit. */
@@ -130,6 +133,25 @@ export class Waits {
 
   resumeLoad(): void {
     this.#live.clients.hold = undefined;
+    this.#live.clients.speed = 1;
+  }
+
+  /** Raises the rate until `resumeLoad`. An application's actions keep theirs. */
+  async burst(signal: AbortSignal): Promise<void> {
+    const { clients, cluster } = this.#live;
+    if (clients.hold !== undefined || this.#run.work.probes !== undefined) return;
+    clients.speed = BURST.speed;
+    await sleep(cluster.clock, BURST.lengthMs, signal);
+  }
+
+  /** Waits until an available node reports that it leads. It polls far more often than the monitor. */
+  async election(limitMs: number, signal: AbortSignal): Promise<void> {
+    const { monitor, failures } = this.#live;
+    const holds = (): boolean => {
+      if (this.#faults.leader === null) monitor.poll().catch((error) => failures.fail(error));
+      return this.#faults.leader !== null;
+    };
+    await this.until(holds, limitMs, signal);
   }
 
   /** Waits for new reads on available nodes. In a workload without reads, any operation counts. */
@@ -204,7 +226,8 @@ export class Waits {
   async recovery(signal: AbortSignal): Promise<boolean> {
     const { recovery, monitor } = this.#live;
     const { recoverWithinMs } = this.#run;
-    if (!(await this.until(() => !this.#faults.hasProcedure, PROCEDURE_MS, signal))) return false;
+    const procedureMs = PROCEDURE_MS + this.#scope.nodes.length * recoverWithinMs;
+    if (!(await this.until(() => !this.#faults.hasProcedure, procedureMs, signal))) return false;
     if (recovery === null) {
       const isReady = await monitor.untilReady(recoverWithinMs, signal);
       return isReady && this.writes(RECOVERY_WRITES, recoverWithinMs, signal);

@@ -115,7 +115,7 @@ export async function mainPhase(
 }
 
 export function mainLoad({ spec, work, random }: PreparedRun, live: LiveRun): Generator {
-  const load = mainGenerator(spec, random.fork('pace'), work.generator);
+  const load = mainGenerator(spec, random.fork('pace'), work.generator, () => live.clients.speed);
   work.probes?.useHistory(() => live.recording.recorder.history);
   // A script already contains its rounds.
   return work.probes && spec.script === null ? work.probes.inRounds(load) : load;

@@ -45,6 +45,8 @@ export interface Disks {
 export interface DiskState {
   /** Added to the time of every sync. */
   readonly syncDelayMs?: number;
+  /** That delay is so long that the node may deliberately exit. */
+  readonly mayExit?: boolean;
   /** Of every 100 syncs, how many reject; what they should have kept may be gone. */
   readonly syncFailPercent?: number;
   /** Every sync rejects, because nothing more fits. */

@@ -1,6 +1,7 @@
 // Reports the map of a sweep's first cluster, and chooses the scenarios for its groups and gateways.
 
 import { type Scenario, suits } from '../../../nemeses/scenario/catalog.ts';
+import { WITHOUT_LEADER } from '../../../nemeses/scenario/entry.ts';
 import { joinName } from '../../../nemeses/scenario/targets.ts';
 import { count, sentenceList } from '../../base/text.ts';
 import type { ScenariosSoFar } from '../../run/types.ts';
@@ -36,7 +37,11 @@ export function adoptTopology(
     if (warning.code === 'topology-unknown') state.warnings.add(warning);
   if (!cluster.hasLeader && !isLeaderless(cluster)) state.notes.add(TURNS);
   const group = mainGroup(map, state.sweep.planned.spec);
-  const suited = scenarios.filter((scenario) => !cluster.hasLeader || suits(scenario, 'known'));
+  const suited = scenarios.filter((scenario) =>
+    cluster.hasLeader
+      ? suits(scenario, 'known')
+      : WITHOUT_LEADER.some((kind) => suits(scenario, kind)),
+  );
   const omitted = suited.filter(
     (scenario) => map !== undefined && !fitsGroup(scenario, group, map),
   );

@@ -243,7 +243,9 @@ export class EventOutcomes {
       point.phase === 'scenario' &&
       !hasTarget(point.scenario) &&
       !needsOwnCluster(point) &&
-      faultsOfScenario(point).includes('power');
+      faultsOfScenario(point).includes('power') &&
+      // A stall misses a server that writes, but does not sync in time.
+      !faultsOfScenario(point).includes('stall-disk');
     if (isOfPower && state.cluster) state.cluster = { ...state.cluster, storesNothing: true };
   }
 

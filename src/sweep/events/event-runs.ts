@@ -147,7 +147,9 @@ export function needsOfTasks(tasks: readonly EventTask[], state: SweepState): re
 /** Whether the task's cluster needs Ordeal's file system, which slows down all of its tasks. */
 export function needsFileSystem(task: EventTask, state: SweepState): boolean {
   const params = paramsOf(task, state);
-  return watchesFiles(params) || faultsIn(params).includes('power');
+  return (
+    watchesFiles(params) || faultsIn(params).some((name) => stepFaultRecords[name].needsStorage)
+  );
 }
 
 function paramsOf(task: EventTask, { sweep, cluster, ledger }: SweepState): ScenarioParams {

@@ -2,6 +2,7 @@
 
 import { OBSERVE_PROGRESS } from '../../../checkers/rules/rule.ts';
 import { besideMain, type Scenario, scenarios, suits } from '../../../nemeses/scenario/catalog.ts';
+import { WITH_LEADER } from '../../../nemeses/scenario/entry.ts';
 import {
   faultsIn,
   stepFaultRecords,
@@ -12,7 +13,7 @@ import { UsageError } from '../../base/errors.ts';
 import { borne } from '../../faults/assumptions.ts';
 import { missingFor } from '../../faults/capabilities.ts';
 import { changeProblems } from '../../faults/plan/changes.ts';
-import { type Nemesis, NO_TOLERANCE } from '../../faults/vocabulary/nemesis.ts';
+import { NO_TOLERANCE } from '../../faults/vocabulary/nemesis.ts';
 import { type ScenarioStep, type StepFault, stepFaults } from '../../faults/vocabulary/scenario.ts';
 import { hasServers } from '../../registry/node-kind.ts';
 import type { SweepLevel } from '../../run/points/types.ts';
@@ -68,7 +69,7 @@ export function planEvents(
     const [lack] = nemesis
       .needs(unaimedFields(name))
       .flatMap((need) => missingFor(need, capabilities) ?? []);
-    const exclusion = exclusionOf(nemesis, chosen);
+    const exclusion = exclusionOf(name, chosen);
     const reason = exclusion ?? lack?.reason;
     if (reason === undefined) return true;
     const text = `no scenario uses the nemesis ${nemesis.name}: ${reason}`;
@@ -90,10 +91,16 @@ export function planEvents(
       .map((scenario) =>
         mayRestart ? scenario : { ...scenario, steps: scenario.steps.map(withoutRestart) },
       )
+      .map((scenario) =>
+        scenario.mayNeedOperator && system.afterOutage === undefined
+          ? { ...scenario, leaders: WITH_LEADER }
+          : scenario,
+      )
       .map((scenario) => ({ ...scenario, steps: withPossiblePromotions(scenario.steps, faults) }))
       .filter((scenario) => faultsIn(scenario).every((name) => faults.includes(name)));
   const suitsMain = (scenario: Scenario): boolean =>
-    suits(scenario, kind) && fitsGroup(scenario, main, map);
+    (suits(scenario, kind) || (kind === 'hidden' && suits(scenario, 'known'))) &&
+    fitsGroup(scenario, main, map);
   const catalog = adapt(scenarios);
   const possible = catalog.filter(suitsMain);
   const races = levels.includes('races')
@@ -157,15 +164,16 @@ function isDeclared(name: StepFault, { system }: Chosen, spec: RunSpec): boolean
   return untolerated.length === 0 && changeProblems([fault], { system, nodes }).length === 0;
 }
 
-function exclusionOf(nemesis: Nemesis, chosen: Chosen): string | undefined {
+function exclusionOf(fault: StepFault, chosen: Chosen): string | undefined {
   const { system, request, options } = chosen;
-  const { name, includes = [], procedure, unbearable } = nemesis;
+  const { nemesis, discardsCopy } = stepFaultRecords[fault];
+  const { name, includes = [], procedure } = nemesis;
   if (request.nemesis !== undefined)
     return request.nemesis.includes(name) ? undefined : '--nemesis does not list it';
   if (borne([name], system, options).length === 0)
     return 'the system assumes that such faults do not occur';
   // A declared tolerance is a request in itself.
-  if ((procedure ?? unbearable) !== undefined) return undefined;
+  if ((procedure ?? discardsCopy) !== undefined) return undefined;
   const isIn = (list: readonly string[] = []): boolean =>
     [name].concat(includes).some((each) => list.includes(each));
   if (hasCustomNemeses(system))
@@ -189,6 +197,6 @@ function refuseUnused(
     message: `--nemesis: no scenario for this system uses ${unused ?? 'only these nemeses'}`,
     hint:
       notes.find((note) => note.includes(`nemesis ${unused}:`)) ??
-      `scenarios use partition, kill and pause, and combine partition with power, clock, disk and membership${races ? '; races use partition, kill and one-shot custom nemeses' : ''}`,
+      `scenarios use partition, kill, pause, restart, packet and upgrade, and combine partition with power, clock, disk and membership${races ? '; races use partition, kill and one-shot custom nemeses' : ''}`,
   });
 }

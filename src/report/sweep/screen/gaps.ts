@@ -24,6 +24,7 @@ const PREMISES: Readonly<Record<Premise, readonly [cause: string, remedy: string
   writes: ['the other nodes served no write', MORE_TIME],
   reads: ['the other nodes served no read', MORE_TIME],
   snapshot: ['no snapshot install', 'see "Snapshots" in docs/gate.md'],
+  repair: ['a snapshot replaced the log', 'keep a longer log, such as 50 entries'],
   promotion: ['the node was not elected', 'retry, with equal election priorities'],
 };
 

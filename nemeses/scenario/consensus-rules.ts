@@ -1,0 +1,162 @@
+// One scenario for each rule that every consensus protocol must keep. A stalled disk or a delayed
+// link widens a window that is otherwise as short as one sync or one message.
+
+import type { CastRole, ScenarioStep } from '../../src/faults/vocabulary/scenario.ts';
+import {
+  ANY,
+  failover,
+  instant,
+  isolateLeader,
+  lag,
+  reads,
+  type Scenario,
+  WITH_LEADER,
+  writes,
+} from './entry.ts';
+
+/** An election needs a few syncs in a row, which must still fit into its timeout. */
+const BRIEF_STALL_FAILOVERS = 0.15;
+const withLeader = { votersMin: 3, leaders: WITH_LEADER } as const;
+
+function stallBriefly(on: CastRole): ScenarioStep {
+  return { inject: 'stall-disk', on, failovers: BRIEF_STALL_FAILOVERS };
+}
+
+/** Only a bare majority has the latest writes, and the part of it that returns first was stalled. */
+function losesStalledSyncs(stalled: 'leader' | 'others'): readonly ScenarioStep[] {
+  return [
+    ...lag,
+    { inject: 'stall-disk', on: stalled },
+    { await: 'time', failovers: 0.3 },
+    { inject: 'power', on: 'leader' },
+    { inject: 'power', on: 'others' },
+    instant,
+    { heal: 'minority' },
+    { heal: stalled },
+    ...failover,
+  ];
+}
+
+/** Afterwards, the successor has won a term, but its electors have stored none of its entries. */
+const unreplicatedTerm: readonly ScenarioStep[] = [
+  stallBriefly('minority'),
+  stallBriefly('others'),
+  isolateLeader,
+  { await: 'leader' },
+  { inject: 'isolate', on: 'successor' },
+  { inject: 'power', on: 'electors' },
+];
+
+export const consensusRules: readonly Scenario[] = [
+  {
+    name: 'voters-lose-power',
+    clause: 'the voters of a new leader lose power at once, and then meet the previous leader',
+    rule: 'one vote in a term, also across a restart',
+    steps: [
+      ...unreplicatedTerm,
+      { heal: 'all', only: 'stall-disk' },
+      { heal: 'leader' },
+      { heal: 'electors' },
+      ...failover,
+    ],
+    ...withLeader,
+  },
+  {
+    // The leader still reaches the stalled followers, so it piles up entries that they then lose.
+    name: 'long-tail-returns',
+    clause: 'a former leader with many uncommitted entries meets a shorter, newer log',
+    rule: 'the newer log wins, not the longer',
+    steps: [
+      { inject: 'kill', on: 'minority' },
+      { inject: 'stall-disk', on: 'others', failovers: 4 },
+      { await: 'time', failovers: 2.5 },
+      { inject: 'kill', on: 'leader' },
+      { inject: 'power', on: 'others' },
+      instant,
+      { heal: 'minority' },
+      { heal: 'others' },
+      { await: 'failover' },
+      { inject: 'kill', on: 'successor' },
+      { heal: 'leader' },
+      ...failover,
+    ],
+    ...withLeader,
+  },
+  {
+    name: 'follower-sync-stalls',
+    clause: 'a majority loses power while its followers wait for their disks',
+    withoutRoles: 'a majority loses power while a part of it waits for its disks',
+    rule: 'no reply before the sync',
+    steps: losesStalledSyncs('others'),
+    votersMin: 3,
+    leaders: ANY,
+  },
+  {
+    name: 'leader-sync-stalls',
+    clause: 'a majority loses power while the leader waits for its disk',
+    rule: 'no reply before the sync',
+    steps: losesStalledSyncs('leader'),
+    ...withLeader,
+  },
+  {
+    // Figure 8 of the Raft paper.
+    name: 'old-entries-return',
+    clause: 'a former leader leads again, and is replaced by a node that missed its old entries',
+    rule: "no commit of an old term's entry by count",
+    steps: [
+      ...unreplicatedTerm,
+      { heal: 'leader' },
+      { heal: 'electors' },
+      { await: 'leader' },
+      instant,
+      isolateLeader,
+      { inject: 'power', on: 'electors' },
+      { heal: 'all', only: 'stall-disk' },
+      { heal: 'successor', only: 'isolate' },
+      { heal: 'electors' },
+      ...failover,
+    ],
+    ...withLeader,
+  },
+  {
+    // A leader that waits for its disk may not get to step down.
+    name: 'leader-disk-stalls',
+    clause: 'the leader is isolated while it waits for its disk',
+    rule: 'no read without a quorum',
+    steps: [
+      { inject: 'stall-disk', on: 'leader' },
+      instant,
+      isolateLeader,
+      ...failover,
+      { await: 'time', failovers: 1.5 },
+    ],
+    ...withLeader,
+  },
+  {
+    name: 'late-messages',
+    clause: 'the messages of a leader arrive after its successor was elected',
+    rule: 'no message of an older term is obeyed',
+    steps: [
+      { inject: 'delay', on: 'leader', failovers: 2 },
+      { await: 'failover', failovers: 3 },
+      writes,
+      { await: 'time' },
+      reads,
+    ],
+    ...withLeader,
+  },
+  {
+    // It returns before a snapshot could replace its log.
+    name: 'tail-conflicts',
+    clause: 'an isolated leader with uncommitted entries returns just after its replacement',
+    rule: 'a conflicting tail is repaired',
+    steps: [
+      isolateLeader,
+      { await: 'failover' },
+      { heal: 'all' },
+      { await: 'repair' },
+      { promote: 'leader' },
+    ],
+    ...withLeader,
+  },
+];

@@ -1,0 +1,69 @@
+// The scenarios for what happens to every deployment, even without a failure.
+
+import {
+  ANY,
+  failover,
+  instant,
+  reads,
+  recovery,
+  type Scenario,
+  WITH_LEADER,
+  WITHOUT_LEADER,
+  writes,
+} from './entry.ts';
+
+export const operations: readonly Scenario[] = [
+  {
+    name: 'leader-stops',
+    clause: 'the leader is stopped gracefully',
+    steps: [{ inject: 'stop', on: 'leader' }, ...failover],
+    leaders: WITH_LEADER,
+  },
+  {
+    name: 'all-stop',
+    clause: 'all nodes are stopped gracefully, and started again',
+    steps: [writes, { inject: 'stop', on: 'all' }, instant],
+    votersMin: 1,
+    leaders: ANY,
+    mayNeedOperator: true,
+  },
+  {
+    name: 'rolling-restart',
+    clause: 'the nodes restart one after another',
+    steps: [{ inject: 'stop', on: 'all', inTurn: true }],
+    leaders: ANY,
+  },
+  {
+    name: 'leader-bounces',
+    clause: 'the leader is killed, and restarts at once',
+    steps: [writes, { inject: 'kill', on: 'leader' }],
+    leaders: WITH_LEADER,
+  },
+  {
+    // The second minority leaves after the recovery, so that each read needs a node that caught up.
+    name: 'minority-catches-up',
+    clause: 'a minority misses many writes, catches up, and then completes a quorum',
+    steps: [
+      { inject: 'kill', on: 'minority' },
+      ...[writes, writes, writes, writes],
+      ...recovery,
+      { inject: 'isolate', on: 'leader-side' },
+      reads,
+    ],
+    votersMin: 3,
+    leaders: WITHOUT_LEADER,
+  },
+  {
+    name: 'follower-clock-jumps',
+    clause: 'the clock of a follower jumps ahead, and then back',
+    steps: [{ inject: 'clock-ahead', on: 'follower' }, { await: 'time' }, { heal: 'all' }, writes],
+    leaders: WITH_LEADER,
+  },
+  {
+    name: 'rolling-upgrade',
+    clause: 'the nodes are upgraded one after another',
+    steps: [writes, { inject: 'upgrade', on: 'all' }, ...recovery, writes],
+    votersMin: 1,
+    leaders: ANY,
+  },
+];
