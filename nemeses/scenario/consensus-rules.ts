@@ -1,7 +1,7 @@
 // One scenario for each rule that every consensus protocol must keep. A stalled disk or a delayed
 // link widens a window that is otherwise as short as one sync or one message.
 
-import type { CastRole, ScenarioStep } from '../../src/faults/vocabulary/scenario.ts';
+import type { ScenarioStep } from '../../src/faults/vocabulary/scenario.ts';
 import {
   ANY,
   failover,
@@ -18,10 +18,6 @@ import {
 const BRIEF_STALL_FAILOVERS = 0.15;
 const withLeader = { votersMin: 3, leaders: WITH_LEADER } as const;
 
-function stallBriefly(on: CastRole): ScenarioStep {
-  return { inject: 'stall-disk', on, failovers: BRIEF_STALL_FAILOVERS };
-}
-
 /** Only a bare majority has the latest writes, and the part of it that returns first was stalled. */
 function losesStalledSyncs(stalled: 'leader' | 'others'): readonly ScenarioStep[] {
   return [
@@ -37,11 +33,15 @@ function losesStalledSyncs(stalled: 'leader' | 'others'): readonly ScenarioStep[
   ];
 }
 
-/** Afterwards, the successor has won a term, but its electors have stored none of its entries. */
+/**
+ * Afterwards, the successor has won a term, but its electors have stored none of its entries. They are
+ * stale, so that they cannot win themselves: stalled candidates would keep splitting the vote.
+ */
 const unreplicatedTerm: readonly ScenarioStep[] = [
-  stallBriefly('minority'),
-  stallBriefly('others'),
-  isolateLeader,
+  ...lag,
+  { inject: 'stall-disk', on: 'minority', failovers: BRIEF_STALL_FAILOVERS },
+  { inject: 'isolate', on: 'leader-side' },
+  { heal: 'minority', only: 'isolate' },
   { await: 'leader' },
   { inject: 'isolate', on: 'successor' },
   { inject: 'power', on: 'electors' },
@@ -55,7 +55,7 @@ export const consensusRules: readonly Scenario[] = [
     steps: [
       ...unreplicatedTerm,
       { heal: 'all', only: 'stall-disk' },
-      { heal: 'leader' },
+      { heal: 'leader-side' },
       { heal: 'electors' },
       ...failover,
     ],
@@ -105,7 +105,7 @@ export const consensusRules: readonly Scenario[] = [
     rule: "no commit of an old term's entry by count",
     steps: [
       ...unreplicatedTerm,
-      { heal: 'leader' },
+      { heal: 'leader-side' },
       { heal: 'electors' },
       { await: 'leader' },
       instant,

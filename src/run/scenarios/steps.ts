@@ -211,8 +211,8 @@ export class Steps {
     const { cast, faults, waits, timing } = this.#parts;
     await waits.election(faults.hasQuorum ? timing.patienceMs : 0, signal);
     if (faults.leader === null) this.#unmet.add('failover');
-    // The role `successor` must still name the node whose faults a later step heals.
-    else if (!this.#hasHealed) cast.noteLeader(faults.leader);
+    // If the first leader is elected again, `successor` still names the one in between.
+    else if (!cast.nodesOf('leader').includes(faults.leader)) cast.noteLeader(faults.leader);
   }
 
   /** A recovery in which the returning leader corrects its log, and gets no snapshot. */
