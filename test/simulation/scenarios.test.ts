@@ -1,6 +1,7 @@
 // Scenarios that test less than their steps say.
 
 import { expect, test } from 'vitest';
+import { scenarioNamed } from '../../nemeses/scenario/catalog.ts';
 import { scenario } from '../../nemeses/scenario/scenario.ts';
 import { limit } from '../../src/generator/limit.ts';
 import { bundled } from '../../src/registry/registry.ts';
@@ -168,3 +169,64 @@ test.each([
     expect([results.verdict, results.scenarios[0].unmet?.premise]).toEqual([verdict, premise]);
   },
 );
+
+test('`inTurn` stops one node at a time, and the leader last', async () => {
+  const { verdict, faults } = await run([{ inject: 'stop', on: 'all', inTurn: true }]);
+  const nodes = faults.map(({ evidence }) => evidence.summary.match(/n\d/)[0]);
+  const { faults: lone } = await run([{ inject: 'stop', on: 'leader' }, writes]);
+  expect([verdict, nodes.toSorted()]).toEqual(['valid', ['n1', 'n2', 'n3']]);
+  expect(lone[0].evidence.summary).toContain(nodes.at(-1));
+  for (const [index, { injectedAt }] of faults.slice(1).entries())
+    expect(injectedAt).toBeGreaterThan(faults[index].healedAt);
+});
+
+test('a crash follows a burst of load, and a graceful stop does not', async () => {
+  const rateBefore = async (inject) => {
+    const { history, faults } = await run([{ inject, on: 'leader' }, writes], { rate: 100 });
+    const [{ injectedAt }] = faults;
+    const isRecent = ({ time }) => time <= injectedAt && time > injectedAt - 100e6;
+    return history.filter((op) => op.type === 'invoke' && isRecent(op)).length;
+  };
+  expect(await rateBefore('kill')).toBeGreaterThan(50);
+  expect(await rateBefore('stop')).toBeLessThan(25);
+});
+
+test.each([
+  ['stall-disk', /[1-9]\d* of \d+ syncs slowed/],
+  ['delay', /probes took 200\d ms/],
+])('%s lasts for its failovers, with evidence', async (inject, summary) => {
+  const steps = [
+    { inject, on: 'leader', failovers: 2 },
+    { await: 'time', failovers: 3 },
+  ];
+  const plan = [
+    { id: 's1', kind: 'scenario', at: 0, until: 60_000, params: { steps, failoverMs: 1_000 } },
+  ];
+  const { verdict, faults } = await run(steps, { plan });
+  expect([verdict, faults[0].evidence.summary]).toEqual(['valid', expect.stringMatching(summary)]);
+});
+
+test('a snapshot in place of a repair is a missing premise', async () => {
+  const { steps } = scenarioNamed('tail-conflicts');
+  const unmetAfter = async (...more) =>
+    (await run(steps.toSpliced(2, 0, ...more), { rate: 200 })).scenarios[0].unmet?.premise;
+  expect(await unmetAfter()).toBeUndefined();
+  expect(await unmetAfter({ await: 'time', failovers: 20 })).toBe('repair');
+});
+
+test.each([
+  ['volatile-vote', 'voters-lose-power'],
+  ['unsynced-log', 'follower-sync-stalls'],
+  ['stale-read', 'leader-disk-stalls'],
+  ['skip-log-match', 'long-tail-returns'],
+])('the bug %s fails %s, which a correct cluster passes', async (bug, name) => {
+  const { steps } = scenarioNamed(name);
+  const verdictsWith = async (bugs) => {
+    const verdicts = [];
+    for (const seed of [1, 2, 3])
+      verdicts.push((await run(steps, { seed, bugs, rate: 100, invariants: false })).verdict);
+    return verdicts;
+  };
+  expect(await verdictsWith([bug])).toContain('invalid');
+  expect(await verdictsWith([])).toEqual(['valid', 'valid', 'valid']);
+});

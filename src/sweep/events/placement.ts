@@ -128,7 +128,10 @@ export class Placement {
   /** A restart may sync the files that a first start did not, so one power loss precedes all others. */
   #opensWithPowerLoss(task: EventTask): boolean {
     const { point } = task;
-    if (point.phase !== 'scenario' || !faultsOfScenario(point).includes('power')) return false;
+    const faults = faultsOfScenario(point);
+    // The scenarios with a stall may restart nodes first, or cut the power of only one.
+    if (point.phase !== 'scenario' || !faults.includes('power') || faults.includes('stall-disk'))
+      return false;
     const first = this.#firstPowerLosses.get(splitName(point.scenario).target);
     return first === undefined || first === keyOf(task);
   }

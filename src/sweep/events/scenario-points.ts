@@ -9,8 +9,8 @@ import { pointId } from '../../run/points/selection.ts';
 import { hasHolds } from '../races/race-points.ts';
 
 /**
- * Rough weights that only divide the trials among runs. A promotion or a snapshot consists of
- * several waits, and a trial at an event includes its scenario's steps and a recovery.
+ * Rough weights that only divide the trials among runs. A promotion, a snapshot or a rolling
+ * restart consists of several waits, and a trial at an event includes its scenario's steps and a recovery.
  */
 const LENGTHS = { event: 6, long: 3, recovery: 2 };
 
@@ -40,7 +40,7 @@ export function lengthOf({ phase, scenario }: EventPoint): number {
   return (scenarioNamed(scenario)?.steps ?? []).reduce(
     (sum, step) =>
       sum +
-      ('promote' in step || ('await' in step && step.await === 'snapshot')
+      ('promote' in step || 'inTurn' in step || ('await' in step && step.await === 'snapshot')
         ? LENGTHS.long
         : Number('await' in step)),
     LENGTHS.recovery,

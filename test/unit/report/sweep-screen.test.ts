@@ -4,7 +4,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { summaryOf } from '../../../checkers/diagnosis/summary.ts';
-import { scenarios } from '../../../nemeses/scenario/catalog.ts';
+import { scenarios, suits } from '../../../nemeses/scenario/catalog.ts';
 import { eventText } from '../../../nemeses/scenario/words.ts';
 import { applyKnown } from '../../../src/campaign/applied-known.ts';
 import { startSweepView } from '../../../src/cli/sweep/view.ts';
@@ -151,7 +151,7 @@ it('logs each scenario once, and then only signs of life', () => {
 });
 
 it('describes scenarios without roles if there is no leader', () => {
-  for (const { name } of scenarios)
+  for (const { name } of scenarios.filter((each) => suits(each, 'hidden') || suits(each, 'none')))
     expect(eventText({ ...point(name), hasNoRoles: true })).not.toMatch(
       /leader|follower|successor|replaced|(new|previous) node/,
     );

@@ -38,7 +38,7 @@ it('continues on the first cluster, and runs each scenario once and none without
   expect([verdict, counts.passed]).toEqual(['valid', ALL.length]);
   expect(clusters.flat().sort()).toEqual(ALL.map(({ name }) => name).sort());
   expect(clusters[0].slice(0, 2)).toEqual(['leader-isolated', 'bridge']);
-  expect(clusters).toHaveLength(6);
+  expect(clusters).toHaveLength(10);
 });
 
 it.each([1, 8])('with %d jobs, orders the scenarios that need a certain cluster', async (jobs) => {
