@@ -4,6 +4,7 @@ import type { Workload } from '../../workloads/workload.ts';
 import { InputError } from '../base/errors.ts';
 import type { ClientLinks, HookLinks, StatusAnswer } from '../config/definition.ts';
 import type { UsedVariable } from '../config/variables.ts';
+import type { CopyReads } from '../system/copies.ts';
 
 /**
  * A client factory with metadata, as returned by `httpClient`, `processClient` and `readyClient`.
@@ -37,6 +38,8 @@ export interface ClientMaker {
   readonly status?: (node: HookLinks, signal: AbortSignal) => Promise<StatusAnswer | null>;
   /** The default of the system's `statusTimeoutMs`. */
   readonly statusTimeoutMs?: number;
+  /** The default of the system's `copies`. */
+  readonly copies?: CopyReads;
   readonly roles?: readonly string[];
   /** Used as the system's `clock` if the system does not define one. */
   readonly clock?: (node: HookLinks, signal: AbortSignal) => Promise<number>;

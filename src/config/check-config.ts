@@ -13,6 +13,7 @@ import { planSchema } from '../faults/plan/schema.ts';
 import { shown } from '../schema/messages.ts';
 import { keysOf, problemIn, withDottedPath } from '../schema/problem.ts';
 import { checkChanges } from './changes/check-changes.ts';
+import { checkCopies } from './check-copies.ts';
 import type { NodeDefinition, ProcessDefinition, SystemDefinition } from './definition.ts';
 import {
   describedNodeSchema,
@@ -224,7 +225,7 @@ function checkNemeses(file: FoundFile, { name, nemeses = [] }: SystemDefinition)
 /** Without workloads and client it is tested for whether it recovers: that takes neither. */
 function checkServed(
   file: FoundFile,
-  { name, workloads: listed, client, options = [] }: SystemDefinition,
+  { name, workloads: listed, client, options = [], copies }: SystemDefinition,
   workloads: ReadonlyMap<string, Workload>,
 ): void {
   const served = listed ?? (client as ClientMaker | undefined)?.workloads;
@@ -253,6 +254,9 @@ function checkServed(
       hint,
     );
   }
+  const wrongCopies = copies && checkCopies(copies, client as ClientMaker, workloads);
+  if (wrongCopies)
+    throw problem(file, [name, 'copies'], `${name}: ${wrongCopies.message}`, wrongCopies.hint);
   for (const workload of served) {
     const maker = client as ClientMaker;
     const wrong =

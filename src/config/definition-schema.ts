@@ -183,6 +183,7 @@ export const systemSchema = object(
     roles: names,
     packages: names,
     status: hookOrRequest,
+    copies: object({}, { read: names, digest: { type: 'boolean' } }),
     statusTimeoutMs: { type: 'integer', minimum: 1, maximum: 60_000 },
     ready: hookOrRequest,
     clock: hookOrRequest,

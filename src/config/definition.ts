@@ -17,6 +17,8 @@ import type {
 import type { Address } from '../runtime/types.ts';
 import type { Members } from '../system/changes.ts';
 import type { ClientRun } from '../system/client-run.ts';
+import type { CopyReads } from '../system/copies.ts';
+import type { Answer, Call } from '../system/outcome.ts';
 import type {
   Alert,
   Finding,
@@ -93,6 +95,8 @@ export interface ClusterDefinition extends GuaranteeDefinition, LifecycleDefinit
   readonly groups?: Readonly<Record<string, GroupDefinition>>;
   /** With `groups`: the services or nodes that clients use. Default: the main group's data nodes. */
   readonly clientServices?: readonly string[];
+  /** How the client reads each node's own copy, so that a run can compare them. Default: the client's. */
+  readonly copies?: CopyReads;
   /** The time limit of `status`, in milliseconds; 400 by default. A slower node counts as down. */
   readonly statusTimeoutMs?: number;
   /**
@@ -386,6 +390,8 @@ export type ClientDefinition<W extends WorkloadName> = {
     ? WorkloadClients[Name]
     : Readonly<Record<string, (...words: never[]) => unknown>>;
 } & {
+  /** Returns a digest of the data on the home node. It needs `copies: { digest: true }`. */
+  readonly copyDigest?: (call: Call) => Answer<Json>;
   /** Closes the client's connections. */
   readonly close?: () => void;
 };

@@ -40,6 +40,7 @@ export function systemOf(own: OwnSystem): System {
   const { metrics, alerts, usualNemeses, application, client, [CLUSTER]: cluster } = own.definition;
   const { statusTimeoutMs = (client as ClientMaker | undefined)?.statusTimeoutMs } = own.definition;
   const { faultSchedule = application === true ? 'sequential' : undefined } = own.definition;
+  const { copies = (client as ClientMaker | undefined)?.copies } = own.definition;
   const setup = setupOf(own);
   const notes = notesOf(own);
   const changes = membership && membershipOf(own, membership);
@@ -85,6 +86,7 @@ export function systemOf(own: OwnSystem): System {
     findings: own.definition.findings ?? [],
     faults: faultsOf(own),
     clientNodes: (members, values) => clientNodesOf(own, members, values),
+    ...(copies && { copies }),
     openClient: (context) => openClient(own, context),
     explainStart: async (failure) =>
       (await statusMistake(own, failure)) ?? explainStart(own, failure),

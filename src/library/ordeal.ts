@@ -200,6 +200,7 @@ export type {
 export type { Advice, LiveAdvice } from '../system/advice.ts';
 export type { Members } from '../system/changes.ts';
 export type { ClientRun } from '../system/client-run.ts';
+export type { CopyReads } from '../system/copies.ts';
 export type {
   FollowLife,
   InspectedNode,

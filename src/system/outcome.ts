@@ -13,8 +13,8 @@ export interface Call {
   /** The client's process number, unique within a run. */
   readonly process: number;
   /**
-   * Set for the last reads of a client that has routed its final reads to another node. If possible,
-   * read the copy on `home`, even if it lags.
+   * Set for the reads that compare a system's `copies`, and for the last reads of a client that has
+   * routed its final reads to another node. If possible, read the copy on `home`, even if it lags.
    */
   readonly onHome?: true;
   /** Set from the final reads on. A client can then afford a costlier read, such as of every object. */

@@ -16,6 +16,7 @@ import type { LiveAdvice } from './advice.ts';
 import type { Membership, Versions } from './changes.ts';
 import type { ClientRun } from './client-run.ts';
 import type { Group } from './cluster-map.ts';
+import type { CopyReads } from './copies.ts';
 import type { HuntScope } from './hunt-scope.ts';
 import type { FollowLife, Objection, WatchLife } from './invariant.ts';
 import type { Lifecycle } from './lifecycle.ts';
@@ -465,6 +466,8 @@ export interface System extends Lifecycle {
   readonly groups?: (nodes: readonly NodeId[]) => readonly Group[];
   /** The members that take clients. Absent for bundled systems. */
   readonly clientNodes?: (members: readonly NodeId[], options: JsonObject) => readonly NodeId[];
+  /** Absent if its client cannot read the copy on a single node. */
+  readonly copies?: CopyReads;
   /** The client for this system. Rejects when no node can be reached. */
   openClient(context: ClientContext): Promise<Client>;
   /**
