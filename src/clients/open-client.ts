@@ -14,6 +14,7 @@ import type { JsonObject } from '../base/json.ts';
 import type { HookLinks } from '../config/definition.ts';
 import type { OwnSystem } from '../config/own.ts';
 import type { NodeId } from '../node/types.ts';
+import { COPY_DIGEST } from '../system/copies.ts';
 import type { Client, ClientContext } from '../system/system.ts';
 import { ClientDefinitionError } from './client-maker.ts';
 import { hookLinksOf } from './hook-links.ts';
@@ -95,8 +96,14 @@ export async function openClient(own: OwnSystem, context: ClientContext): Promis
     ([f, { optional }]) => optional !== true && typeof functions[f] !== 'function',
   );
   if (missing !== undefined) context.giveUp(lackOf(own, workload, missing));
+  const client = (made ?? {}) as Functions;
+  if (definition.copies?.digest && typeof client[COPY_DIGEST] !== 'function') {
+    const message = `${own.placeOfField('client')}: the client of ${definition.name} has no ${COPY_DIGEST}`;
+    const hint = 'add this function beside the workloads, or remove digest from copies';
+    context.giveUp(new HookError({ message, hint }));
+  }
   return new OwnClient({
-    ...{ workload, functions, asked, route, blame },
+    ...{ workload, functions, client, asked, route, blame },
     context: {
       ...context,
       // It changes after the rehearsal.

@@ -5,6 +5,7 @@ import type { OperationShape, Workload } from '../../workloads/workload.ts';
 import { InputError, messageOf } from '../base/errors.ts';
 import type { Json } from '../base/json.ts';
 import type { NodeId } from '../node/types.ts';
+import { COPY_DIGEST, digestShape } from '../system/copies.ts';
 import { type Call, isOutcome } from '../system/outcome.ts';
 import type { Client, ClientContext, Completion, Invocation } from '../system/system.ts';
 import { refusalOf } from './own-links.ts';
@@ -20,6 +21,8 @@ export interface OwnClientParts {
   readonly workload: Workload;
   /** By operation. */
   readonly functions: Readonly<Record<string, unknown>>;
+  /** Has the function `copyDigest`, if the client offers it. */
+  readonly client?: Readonly<Record<string, unknown>>;
   /** The nodes that the client has turned to so far. */
   readonly asked: ReadonlySet<NodeId>;
   /** The node to which the client has routed its current operation, if it reported one. */
@@ -52,9 +55,11 @@ export class OwnClient implements Client {
   }
 
   async invoke(invocation: Invocation): Promise<Completion> {
-    const { context, workload, functions, asked, route } = this.#parts;
+    const { context, workload, asked, route, client = {} } = this.#parts;
     const { f } = invocation;
-    const shape = workload.operations[f];
+    const isDigest = f === COPY_DIGEST && invocation.onHome === true;
+    const functions = isDigest ? client : this.#parts.functions;
+    const shape = isDigest ? digestShape : workload.operations[f];
     const perform = functions[f];
     if (shape === undefined || typeof perform !== 'function') {
       return { type: 'fail', error: { code: 'not-offered', text: `the client has no ${f}` } };

@@ -23,6 +23,8 @@ export interface HttpSettings {
   readonly headers?: Readonly<Record<string, string>>;
   /** Status codes that mean the request definitely had no effect. */
   readonly definite?: number | readonly number[];
+  /** The request for a digest of one node's data. Nodes with equal data must return equal digests. */
+  readonly copyDigest?: Omit<HttpRequest, 'copy'>;
 }
 
 /** The HTTP method and path of one operation, and how to interpret the response. */
@@ -51,10 +53,15 @@ export interface HttpRequest {
    * with a status below 500, unless the condition has a `status`.
    */
   readonly fail?: number | JsonObject | readonly (number | JsonObject)[];
+  /**
+   * For a read: the request that returns the node's own copy, even if that lags. Except for the
+   * method, the path and the body, its fields default to those of the read.
+   */
+  readonly copy?: Omit<HttpRequest, 'copy'>;
 }
 
 export const METHODS = ['get', 'put', 'post', 'patch', 'delete'] as const;
-export const SETTINGS: readonly string[] = ['port', 'headers', 'definite'];
+export const SETTINGS: readonly string[] = ['port', 'headers', 'definite', 'copyDigest'];
 
 /** The method and the path of a request that was found to be right. */
 export function targetOf(request: Pick<HttpRequest, (typeof METHODS)[number]>): {
@@ -63,6 +70,12 @@ export function targetOf(request: Pick<HttpRequest, (typeof METHODS)[number]>): 
 } {
   const method = METHODS.find((each) => request[each] !== undefined) ?? 'get';
   return { method: method.toUpperCase(), path: request[method] ?? '/' };
+}
+
+/** The complete request for a node's own copy; undefined if the operation has none. */
+export function copyRequestOf({ copy, ...request }: HttpRequest): HttpRequest | undefined {
+  const { get, put, post, patch, delete: _, body, ...inherited } = request;
+  return copy && { ...inherited, ...copy };
 }
 
 /** By workload and operation, without what they have in common. */

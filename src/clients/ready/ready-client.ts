@@ -89,6 +89,7 @@ export function readyClientWith(
     workloads,
     packages,
     drivers: () => packages,
+    ...(known?.copies && { copies: known.copies }),
     ...(statusMs > 0 && { statusTimeoutMs: statusMs }),
     ...(options['tls'] ? { usesTls: true } : {}),
     variables: (folder: string) => tlsVariables(options['tls'] as TlsSetting | undefined, folder),

@@ -3,6 +3,7 @@
 import type { JsonObject } from '../../base/json.ts';
 import type { Links } from '../../config/definition.ts';
 import type { Advice } from '../../system/advice.ts';
+import type { CopyReads } from '../../system/copies.ts';
 import type { Invariant, UncheckedBehaviour } from '../../system/system.ts';
 import type { ServiceFacts, ServiceView } from './service-facts.ts';
 
@@ -71,6 +72,8 @@ export interface ClientFacts extends ReadyClient {
   readonly draft?: (members: readonly ServiceView[], all: readonly ServiceView[]) => ServerDraft;
   /** Whether some deployments report no leader. `topology: leaderless` then removes the leader's roles. */
   readonly hasLeaderlessMode?: boolean;
+  /** How the driver reads the copy on its home node. */
+  readonly copies?: CopyReads;
   /** Workloads that keep one key by default, because each key has its own leader. */
   readonly singleKeyWorkloads?: readonly string[];
   /**

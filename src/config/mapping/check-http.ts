@@ -9,6 +9,7 @@ import type { ClientProblem } from '../../clients/client-maker.ts';
 import { requestTemplates } from '../../clients/http/request.ts';
 import { parsePath } from '../../clients/json-path.ts';
 import {
+  copyRequestOf,
   type HttpMapping,
   type HttpRequest,
   METHODS,
@@ -17,6 +18,7 @@ import {
 } from '../../clients/mapping/http-mapping.ts';
 import { isOnePlaceholder, namesIn, rootOf } from '../../clients/template.ts';
 import { keysOf, problemIn, withDottedPath } from '../../schema/problem.ts';
+import { COPY_DIGEST, copyOperationOf, digestShape } from '../../system/copies.ts';
 import { httpClientSchema } from './http-schema.ts';
 
 /** A request of a workload that is looked at. */
@@ -35,11 +37,16 @@ export function checkMapping(mapping: HttpMapping): ClientProblem | null {
   }
   for (const [workload, requests] of requestsIn(mapping)) {
     for (const [f, request] of Object.entries(requests)) {
-      const wrong = checkForm({ where: `${workload}.${f}`, f }, request);
-      if (wrong !== null) return wrong;
+      const wrong =
+        checkForm({ where: `${workload}.${f}`, f }, request) ??
+        (request.copy && checkForm({ where: `${workload}.${f}.copy`, f: 'copy' }, request.copy));
+      if (wrong) return wrong;
     }
   }
-  return null;
+  const { copyDigest } = mapping;
+  if (copyDigest === undefined) return null;
+  const place = { where: COPY_DIGEST, f: COPY_DIGEST };
+  return checkForm(place, copyDigest) ?? checkNames(place, digestShape, copyDigest);
 }
 
 function checkForm({ where, f }: Place, request: HttpRequest): ClientProblem | null {
@@ -107,6 +114,14 @@ export function checkRequests(
     }
     const problem = checkNames({ where, f }, shape, request);
     if (problem !== null) return problem;
+    const copy = copyRequestOf(request);
+    if (copy === undefined) continue;
+    if (f !== copyOperationOf(operations)) {
+      const hint = `move copy to the workload's read, or use ${COPY_DIGEST}`;
+      return { field: 'copy', message: `${where} cannot read a node's copy`, hint };
+    }
+    const wrong = checkNames({ where: `${where}.copy`, f: 'copy' }, shape, copy);
+    if (wrong !== null) return wrong;
   }
   return null;
 }

@@ -3,9 +3,17 @@
 import type { OperationShape, Workload } from '../../../workloads/workload.ts';
 import type { Json } from '../../base/json.ts';
 import type { ClientMaker } from '../../clients/client-maker.ts';
-import { type HttpMapping, partsOf, requestsIn } from '../../clients/mapping/http-mapping.ts';
+import {
+  copyRequestOf,
+  type HttpMapping,
+  type HttpRequest,
+  partsOf,
+  requestsIn,
+} from '../../clients/mapping/http-mapping.ts';
 import { compileOperation } from '../../clients/mapping/operation.ts';
 import { undeclaredOption } from '../../clients/template.ts';
+import { COPY_DIGEST, digestShape } from '../../system/copies.ts';
+import type { Call } from '../../system/outcome.ts';
 import type { ClientLinks } from '../definition.ts';
 import { ConfigVariables } from '../variables.ts';
 import { checkMapping, checkRequests, checkSharedHeaders } from './check-http.ts';
@@ -23,14 +31,31 @@ export function httpClient(mapping: HttpMapping): ClientMaker {
   const open = (links: ClientLinks) => {
     const { scope: variables } = variablesIn(links.folder);
     const { name, operations } = links.workload;
+    const compile = (
+      request: HttpRequest,
+      shape: OperationShape,
+    ): ReturnType<typeof compileOperation> =>
+      compileOperation({ mapping, links, request, shape, variables });
     const served = Object.entries(requests.get(name) ?? {}).map(([f, request]) => {
       const shape = operations[f] as OperationShape;
-      return [f, compileOperation({ mapping, links, request, shape, variables })];
+      const [usual, copy] = [compile(request, shape), copyRequestOf(request)];
+      if (copy === undefined) return [f, usual];
+      const own = compile(copy, shape);
+      return [f, (...words: unknown[]) => ((words.at(-1) as Call).onHome ? own : usual)(...words)];
     });
-    return { [name]: Object.fromEntries(served) };
+    return {
+      [name]: Object.fromEntries(served),
+      ...(mapping.copyDigest && { [COPY_DIGEST]: compile(mapping.copyDigest, digestShape) }),
+    };
   };
+  // `check` has not yet validated the mapping.
+  const read = [...requests].flatMap(([name, own]) =>
+    Object.values(own ?? {}).some((request) => request?.copy) ? name : [],
+  );
+  const digest = mapping?.copyDigest !== undefined;
   return Object.assign(open, {
     workloads: [...requests.keys()],
+    ...((read.length > 0 || digest) && { copies: { read, digest } }),
     variables: (folder: string) => variablesIn(folder).used,
     check(workload: Workload) {
       placeholders.push(

@@ -15,7 +15,7 @@ const headers: JsonObject = {
   additionalProperties: { type: 'string' },
 };
 
-const request: JsonObject = {
+const plainRequest = {
   type: 'object',
   description: 'one operation: its HTTP method and path, and how to read the response',
   additionalProperties: false,
@@ -43,6 +43,17 @@ const request: JsonObject = {
       'statuses or response fields that mean the operation was rejected, such as { $.succeeded: false }',
     ),
   },
+} satisfies JsonObject;
+
+const request: JsonObject = {
+  ...plainRequest,
+  properties: {
+    ...plainRequest.properties,
+    copy: {
+      ...plainRequest,
+      description: "for a read: the request for the node's own copy, with the read's other fields",
+    },
+  },
 };
 
 /** The JSON Schema for the argument of `httpClient`. The client's `check` validates the rest. */
@@ -53,6 +64,7 @@ export const httpClientSchema = {
     port: { type: 'string', minLength: 1, description: 'port name; default: the first port' },
     headers,
     definite: oneOrMore(status, 'statuses that guarantee that the request had no effect'),
+    copyDigest: { ...plainRequest, description: "the request for a digest of one node's data" },
   },
   additionalProperties: {
     type: 'object',
