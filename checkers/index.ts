@@ -36,6 +36,7 @@ import { PANIC, panicPromise } from './panic.ts';
 import { permitsChecker } from './permits.ts';
 import { queueChecker } from './queue.ts';
 import { recoveryChecker } from './recovery.ts';
+import { REPLICAS, replicasPromise } from './replicas.ts';
 import { RESTART, restartPromise } from './restart.ts';
 import { sagaChecker } from './saga.ts';
 import { searchChecker } from './search.ts';
@@ -64,6 +65,7 @@ export const checkers: readonly ListedChecker[] = [
   { name: PANIC, promise: panicPromise },
   { name: RESTART, promise: restartPromise },
   { name: NODE_READS, promise: nodeReadsPromise },
+  { name: REPLICAS, promise: replicasPromise },
   mutexChecker,
   leaseExclusionChecker,
   lockAnswersChecker,

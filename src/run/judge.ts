@@ -8,6 +8,7 @@ import { NODE_READS } from '../../checkers/node-reads.ts';
 import { PANIC } from '../../checkers/panic.ts';
 import { isProven } from '../../checkers/proven-anomalies.ts';
 import { RECOVERY, recoveryChecker } from '../../checkers/recovery.ts';
+import { REPLICAS } from '../../checkers/replicas.ts';
 import { RESTART } from '../../checkers/restart.ts';
 import { claimName } from '../../checkers/result-names.ts';
 import { cutShortResult } from '../../checkers/rules/lateness.ts';
@@ -54,7 +55,7 @@ import {
  * node that cannot start explains any lack of progress.
  */
 const CAUSES = [PANIC, RESTART, RECOVERY] as const;
-const OTHERS = [NODE_READS, INSIDE] as const;
+const OTHERS = [NODE_READS, REPLICAS, INSIDE] as const;
 
 type LiveName = (typeof CAUSES | typeof OTHERS)[number];
 type NamedResult = readonly [name: string, result: CheckResult];

@@ -34,6 +34,7 @@ import { Monitor } from './monitor.ts';
 import type { NodeBaseline } from './nodes/node-baseline.ts';
 import { coreOf } from './parts.ts';
 import type { RecoveryWatch } from './recovery/watch.ts';
+import type { ReplicaCheck } from './replicas/replica-check.ts';
 import type { PreparedRun } from './stages/prepare.ts';
 import { TopologyWatch } from './topology/watch.ts';
 import type { Doubt, EarlyStop, RunResults, RunWarning } from './types.ts';
@@ -81,6 +82,8 @@ export class LiveRun {
   recovery: RecoveryWatch | null = null;
   /** Set before the main phase, if the run checks each node. */
   nodes: NodeBaseline | null = null;
+  /** Set before the main phase, for a user's system under concurrent load. */
+  replicas: ReplicaCheck | null = null;
   /** When a poll last found the cluster ready, if the run waits for recovery. */
   readyAt = 0;
   /** The same for a poll that found it not ready. */

@@ -288,6 +288,7 @@ export interface RunWarning {
     | 'full-restart-untested'
     | 'node-untested'
     | 'node-behind'
+    | 'copies-unread'
     | 'rule-untested'
     | 'guarantee-unchecked'
     | 'late-effect'

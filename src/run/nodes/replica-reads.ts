@@ -105,7 +105,7 @@ function summarize(value: Json): Value {
 }
 
 /** Sets have no order, and an empty one may be null. The checkers of lists compare the order. */
-function unordered(value: Json): string {
+export function unordered(value: Json): string {
   if (value === null) return '[]';
   return Array.isArray(value) ? `[${value.map(unordered).sort()}]` : canonicalJson(value);
 }

@@ -127,6 +127,7 @@ export async function driveScenarios(
     aimAt(live, {});
     records.push(record);
     if (record.outcome === 'unfinished') return;
+    if (live.replicas !== null) await live.replicas.afterScenario();
   }
 }
 

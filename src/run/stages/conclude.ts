@@ -4,6 +4,7 @@ import { AVAILABILITY } from '../../../checkers/availability.ts';
 import type { CheckBudget, CheckResult } from '../../../checkers/checker.ts';
 import { NODE_READS } from '../../../checkers/node-reads.ts';
 import { RECOVERY } from '../../../checkers/recovery.ts';
+import { REPLICAS } from '../../../checkers/replicas.ts';
 import { hostMonotonicMs } from '../../base/clock.ts';
 import { messageOf } from '../../base/errors.ts';
 import { redactRecord } from '../../base/secrets/redact-json.ts';
@@ -101,6 +102,7 @@ function judgedRun(run: PreparedRun, live: LiveRun | null): JudgedRun {
     live: {
       ...ofNodes,
       [NODE_READS]: run.nodeReads ?? null,
+      [REPLICAS]: live?.replicas?.result ?? null,
       [INSIDE]: run.assertions.addTo(run.invariants.result),
     },
     measured: { ...measured, liveness },

@@ -15,6 +15,7 @@ import { leaveCoreAlone } from '../liveness-phase.ts';
 import { wipeWarnings } from '../nodes/wiped-nodes.ts';
 import { coreOf } from '../parts.ts';
 import type { PointRun } from '../points/point-run.ts';
+import { watchReplicas } from '../replicas/replica-watch.ts';
 import { findMembers } from '../topology/find-members.ts';
 import { watchTopology } from '../topology/learn.ts';
 import { awaitAnswers } from './await-answers.ts';
@@ -75,6 +76,7 @@ export async function drive(run: PreparedRun, live: LiveRun): Promise<void> {
   live.nodes = watchNodes(run, live);
   hook(live.lateEffects, 'findViolation', () => isKnownInvalid(run, live));
   live.recovery = watchRecovery(run, live, faults);
+  live.replicas = watchReplicas(run, live, faults);
   watchTopology(run, live);
   try {
     if (run.points !== null && run.spec.script === null)
@@ -97,6 +99,7 @@ export async function drive(run: PreparedRun, live: LiveRun): Promise<void> {
     await finalPhase(run, live);
     if (live.overdue !== null) live.unanswered = await awaitAnswers(run, live);
     if (live.nodes !== null) await checkEachNode(run, live, faults, live.nodes);
+    if (live.replicas !== null) await live.replicas.atEnd();
     if (run.spec.nodeReads && run.nodeReads?.verdict !== 'invalid')
       run.nodeReads = await readFromEachNode(run, live, faults.undamaged());
     if (asksForLiveness(run.spec) && !run.isUnready)

@@ -35,7 +35,7 @@ export function isKnownInvalid(run: PreparedRun, live: LiveRun): boolean {
   });
   const results = [recovery, run.panics?.result(), run.assertions.addTo(run.invariants.result)];
   return (
-    results.some((result) => result?.verdict === 'invalid') ||
+    [...results, live.replicas?.result].some((result) => result?.verdict === 'invalid') ||
     run.work.probes?.hasViolation() === true
   );
 }

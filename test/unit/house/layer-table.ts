@@ -647,6 +647,7 @@ export const layers: readonly Layer[] = [
       'workloads/rules/latency.ts',
       'checkers/liveness.ts',
       'checkers/node-reads.ts',
+      'checkers/replicas.ts',
       'checkers/proven-anomalies.ts',
       'checkers/panic.ts',
       'checkers/recovery.ts',

@@ -195,7 +195,7 @@ describe('a leader that is never replaced', () => {
   });
 
   it.each([
-    [{}, 'valid', 'warnings', ['no-failover', 'scenario-not-reached']],
+    [{}, 'valid', 'warnings', ['no-failover', 'scenario-not-reached', 'copies-unread']],
     [{ automaticFailover: true }, 'unknown', 'doubts', ['no-failover']],
   ])('in a scenario, with %j, is %s', async (fields, verdict, list, expected) => {
     const set = [];

@@ -1,0 +1,202 @@
+// Checks after each scenario, and at the end of a run, that each group of a user's cluster has at
+// most one leader, and that the copies of its members converge.
+
+import type { Anomaly, CheckResult } from '../../../checkers/checker.ts';
+import { groupBy } from '../../../checkers/group-by.ts';
+import { type Difference, divergedCopy, twoLeaders } from '../../../checkers/replicas.ts';
+import { hook } from '../../base/hook.ts';
+import type { FaultController } from '../../faults/controller.ts';
+import { nemesisNameOf } from '../../faults/plan/opening.ts';
+import { eventsBetween, positionAt } from '../../history/recorded-history.ts';
+import type { NodeId } from '../../node/types.ts';
+import type { Group } from '../../system/cluster-map.ts';
+import type { LiveRun } from '../live-run.ts';
+import type { PreparedRun } from '../stages/prepare.ts';
+import type { Doubt } from '../types.ts';
+import { CopyComparison } from './copy-comparison.ts';
+import { CopyReader } from './copy-reader.ts';
+import { type CopyRequest, CopyRequests } from './copy-requests.ts';
+import type { ReplicaCheck } from './replica-check.ts';
+import { dataGroups, hasEqualCopies, intactMembers, ledGroups } from './replica-groups.ts';
+import { type Overdue, retryWithinLimit } from './retry.ts';
+import { claimants, findRivals } from './rival-leaders.ts';
+import {
+  warnOfMembersWithoutClient,
+  warnOfUndeclaredCopies,
+  warnOfUnknownGroup,
+  warnOfUnreadCopy,
+} from './unread-copies.ts';
+
+/** Above the process numbers of the workload's clients. */
+const FIRST_PROCESS = 1_000_000_000;
+
+/** Null for a bundled system, and for a run that performs one operation at a time. */
+export function watchReplicas(
+  run: PreparedRun,
+  live: LiveRun,
+  faults: FaultController,
+): ReplicaCheck | null {
+  if (run.dependencies.system.recovery === undefined || run.points !== null) return null;
+  return new ReplicaWatch(run, live, faults);
+}
+
+class ReplicaWatch implements ReplicaCheck {
+  readonly #run: PreparedRun;
+  readonly #live: LiveRun;
+  readonly #faults: FaultController;
+  readonly #requests: CopyRequests;
+  readonly #anomalies: Anomaly[] = [];
+  /** The nodes whose copy has been compared, and those whose copy could never be read. */
+  readonly #compared = new Set<NodeId>();
+  readonly #unreadable = new Set<NodeId>();
+  #comparisons = 0;
+  /** Set once a wait has ended in a violation, or in a reason for `unknown`. */
+  #hasFailed = false;
+  /** The length of the history at the last comparison. */
+  #position = 0;
+  #process = FIRST_PROCESS;
+
+  constructor(run: PreparedRun, live: LiveRun, faults: FaultController) {
+    const { system, workload } = run.dependencies;
+    this.#run = run;
+    this.#live = live;
+    this.#faults = faults;
+    this.#requests = new CopyRequests(workload, workload.needsNoClient ? {} : system.copies);
+  }
+
+  get result(): CheckResult | null {
+    const statistics = { comparisons: this.#comparisons };
+    if (this.#anomalies.length > 0)
+      return { verdict: 'invalid', anomalies: this.#anomalies, statistics };
+    return this.#comparisons > 0 && !this.#hasFailed ? { verdict: 'valid', statistics } : null;
+  }
+
+  async afterScenario(): Promise<void> {
+    const [run, live] = [this.#run, this.#live];
+    const { recovery, clients } = live;
+    if (!this.#mayCheck()) return;
+    if (!this.#requests.isDeclared) warnOfUndeclaredCopies(run, live);
+    const hasRivals = ledGroups(live).some(
+      (group) => claimants(group, live, this.#faults).length > 1,
+    );
+    if (recovery === null || (!hasRivals && !this.#requests.isDeclared)) return;
+    // The limit counts only from a recovery, and a recovery needs the load.
+    if (!(await recovery.awaitService(run.spec.timeLimitMs))) return;
+    await this.#checkLeaders();
+    // A further write could overwrite a difference, or keep a slow copy behind.
+    hook(clients, 'hold', () => true);
+    try {
+      await recovery.postponeDuring(() => this.#compareCopies(this.#position));
+    } finally {
+      clients.hold = undefined;
+    }
+  }
+
+  async atEnd(): Promise<void> {
+    const { isUnready, finalReads = {}, phases, plan, dependencies } = this.#run;
+    if (isUnready || !this.#mayCheck()) return;
+    // A custom fault may promote a second leader on purpose.
+    const custom = dependencies.system.faults?.map(({ name }) => name) ?? [];
+    if (!plan.some((fault) => custom.includes(nemesisNameOf(fault)))) await this.#checkLeaders();
+    // The final reads have then waited for the same node, and reported it.
+    const outcomes = Object.values(finalReads).map(({ outcome }) => outcome);
+    if (outcomes.includes('behind') || outcomes.includes('failed')) return;
+    // The final reads name every key.
+    const { history } = this.#live.recording.recorder;
+    await this.#compareCopies(positionAt(history, phases.startsNs.final ?? 0));
+  }
+
+  #mayCheck(): boolean {
+    const { topology, recovery, exits, signals } = this.#live;
+    if (topology.found === null || topology.contradictions.length > 0) return false;
+    return !(
+      this.#hasFailed ||
+      signals.work.aborted ||
+      recovery?.failure ||
+      exits.hasAbandonedNode
+    );
+  }
+
+  async #checkLeaders(): Promise<void> {
+    for (const group of ledGroups(this.#live)) {
+      const rivals = await findRivals(this.#run, this.#live, this.#faults, group);
+      if (rivals !== null)
+        this.#report(twoLeaders(rivals.nodes, rivals), rivals, { code: 'no-recovery' });
+    }
+  }
+
+  /** Compares the keys that the history names from this position on. */
+  async #compareCopies(from: number): Promise<void> {
+    const [run, live] = [this.#run, this.#live];
+    if (!this.#requests.isDeclared || !this.#mayCheck()) return;
+    const { history } = live.recording.recorder;
+    const requests = this.#requests.next(eventsBetween(history, from));
+    this.#position = history.length;
+    const { clientNodes } = live.clients.renewal;
+    const isScenario = run.scenarios !== null;
+    for (const group of dataGroups(live)) {
+      if (!hasEqualCopies(group, live)) {
+        if (isScenario) warnOfUnknownGroup(run);
+        continue;
+      }
+      const intact = intactMembers(group, live, this.#faults);
+      const nodes = intact.filter((node) => clientNodes.includes(node));
+      if (isScenario && nodes.length < intact.length) warnOfMembersWithoutClient(run);
+      if (nodes.length > 1 && requests.length > 0 && this.#mayCheck())
+        await this.#compare({ ...group, nodes }, requests);
+    }
+  }
+
+  async #compare({ nodes }: Group, requests: readonly CopyRequest[]): Promise<void> {
+    const [run, live] = [this.#run, this.#live];
+    const readers = new Map(
+      nodes.map((node) => [node, new CopyReader(run, live, node, () => this.#process++)]),
+    );
+    const { hasShards } = live.topology;
+    const comparison = new CopyComparison({
+      ...{ nodes, requests, hasShards, signal: live.signals.work },
+      read: (node, invocation) => (readers.get(node) as CopyReader).read(invocation),
+      isAwaited: (node) => this.#compared.has(node) || !this.#unreadable.has(node),
+      hasServed: (node) => this.#compared.has(node),
+    });
+    const overdue = await retryWithinLimit(run, live, this.#faults, () => comparison.pass());
+    for (const reader of readers.values()) reader.close();
+    if (live.signals.work.aborted) return;
+    if (comparison.compared.size > 0) this.#comparisons++;
+    for (const node of comparison.compared) this.#compared.add(node);
+    for (const [node, problem] of comparison.problems) {
+      // A shard may own none of the keys.
+      const isExpected = hasShards && comparison.compared.size === 0;
+      if (this.#compared.has(node) || this.#unreadable.has(node) || isExpected) continue;
+      this.#unreadable.add(node);
+      warnOfUnreadCopy(run, node, problem);
+    }
+    if (overdue !== null) this.#reportOverdue(comparison, overdue);
+  }
+
+  #reportOverdue({ differences, failing, problems }: CopyComparison, overdue: Overdue): void {
+    for (const [node, own] of groupBy(differences, ([node]) => node)) {
+      const found = own.map(([, difference]) => difference) as [Difference, ...Difference[]];
+      this.#report(divergedCopy(node, found, overdue), overdue, { code: 'node-behind' });
+    }
+    for (const node of failing.filter((each) => this.#compared.has(each))) {
+      const text = `the copy on ${node} could no longer be read, for ${overdue.limitMs / 1000} s: ${problems.get(node)}`;
+      this.#doubt({ code: 'node-untested', text }, overdue);
+    }
+  }
+
+  #report(anomaly: Anomaly, overdue: Overdue, { code }: Pick<Doubt, 'code'>): void {
+    this.#hasFailed = true;
+    if (overdue.excuse === null) this.#anomalies.push(anomaly);
+    else this.#doubt({ code, text: anomaly.summary }, overdue);
+  }
+
+  #doubt({ code, text }: Doubt, { excuse }: Overdue): void {
+    this.#hasFailed = true;
+    this.#run.doubts.push(
+      excuse === null
+        ? { code, text }
+        : { code, text: `${text} (${excuse.text})`, causes: excuse.causes },
+    );
+  }
+}

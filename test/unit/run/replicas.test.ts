@@ -1,0 +1,162 @@
+// The comparison of a cluster's members, on nodes that exist only in the client. n1 leads, and each
+// regular read returns its data, as if the followers forwarded it.
+
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { registryOf } from '../../../src/config/load-config.ts';
+import { checkMapping, checkRequests } from '../../../src/config/mapping/check-http.ts';
+import { defineSystem, fail, httpClient, image } from '../../../src/library/ordeal.ts';
+import { idsOfRun } from '../../../src/run/findings.ts';
+import { Starvation } from '../../../src/run/recovery/starvation.ts';
+import { append } from '../../../workloads/append.ts';
+import { FakeServers } from './support/fake-servers.ts';
+
+// These runs are in virtual time, so a busy host must not excuse their failures.
+beforeEach(() => void vi.spyOn(Starvation.prototype, 'paused').mockReturnValue());
+afterEach(() => void vi.restoreAllMocks());
+
+const codes = (reasons = []) => reasons.map(({ code }) => code);
+const steps = [{ inject: 'kill', on: 'follower' }, { await: 'writes' }];
+const scenario = (id) => ({ id, kind: 'scenario', at: 0, until: 100_000, params: { steps } });
+const SCENARIOS = { plan: [scenario('s1'), scenario('s2')], timeLimitMs: 100_000 };
+
+/** `copyOf` gives the copy on n3, and `roleOf` the role of n3. Both get the time in seconds. */
+function run(
+  { copyOf = (list, _now) => list, roleOf = (_now) => 'follower', ...fields },
+  spec = {},
+) {
+  const servers = new FakeServers();
+  const now = () => servers.clock.now() / 1e9;
+  const list = [];
+  const system = defineSystem({
+    name: 'store',
+    node: () => ({ run: image('store'), ports: { client: 80 } }),
+    status: ({ home }) => ({ role: { n1: 'leader', n2: 'follower', n3: roleOf(now()) }[home] }),
+    workloads: ['append'],
+    recoverWithin: '10s',
+    copies: { read: ['append'] },
+    client({ url, home }) {
+      url('client');
+      const own = () => (home === 'n3' ? copyOf([...list], now()) : [...list]);
+      return {
+        append: {
+          append: (_, element) => void list.push(element),
+          read: (_, { onHome }) => (onHome ? own() : [...list]),
+        },
+        copyDigest: () => own().length,
+      };
+    },
+    ...fields,
+  });
+  const registry = registryOf({ systems: [system] }, { path: '/ordeal.config.ts', text: '' });
+  const defaults = {
+    workload: 'append',
+    nemesis: [],
+    plan: [],
+    rate: 20,
+    operationsPerKeyMax: 1e6,
+  };
+  return Object.assign(servers, { registry }).run({ ...defaults, ...spec });
+}
+
+describe('at the end of a run, a copy', () => {
+  it.each([
+    ['that lags is valid', { copyOf: (list, now) => (now < 14 ? [] : list) }, []],
+    ['that lacks an element has diverged', { copyOf: (list) => list.slice(1) }, ['diverged-copy']],
+    ['in another order has diverged', { copyOf: (list) => list.reverse() }, ['diverged-copy']],
+    [
+      'with another digest has diverged',
+      { copyOf: () => [], copies: { digest: true } },
+      ['diverged-copy'],
+    ],
+    ['on a witness is not read', { copyOf: () => [], roleOf: () => 'witness' }, []],
+  ])('%s', async (_, fields, kinds) => {
+    const results = await run(fields);
+    expect(idsOfRun(results)).toEqual(kinds.map((kind) => `replicas/${kind}`));
+    expect(results.checkers['replicas']?.verdict).toBe(kinds.length > 0 ? 'invalid' : 'valid');
+    expect(results.doubts).toEqual([]);
+  });
+
+  it('that differs on a starved host is inconclusive', async () => {
+    vi.spyOn(Starvation.prototype, 'evidence', 'get').mockReturnValue('a process got 1 %');
+    expect(await run({ copyOf: () => [] })).toMatchObject({
+      verdict: 'unknown',
+      doubts: [{ code: 'node-behind', causes: ['overloaded'] }],
+    });
+  });
+
+  it('that could never be read is a limit', async () => {
+    const { verdict, warnings } = await run({ copyOf: () => fail('unsupported') });
+    expect(verdict).toBe('valid');
+    expect(warnings).toContainEqual(
+      expect.objectContaining({ code: 'copies-unread', subject: 'n3' }),
+    );
+  });
+});
+
+describe('after a scenario', () => {
+  it('a difference ends the run, and names the node', async () => {
+    const { scenarios, checkers } = await run({ copyOf: () => [] }, SCENARIOS);
+    expect(scenarios).toHaveLength(1);
+    expect(checkers['replicas']).toMatchObject({ anomalies: [{ details: { node: 'n3' } }] });
+  });
+
+  it('a copy that can no longer be read makes the run inconclusive', async () => {
+    let reads = 0;
+    const copyOf = (list) => (reads++ === 0 ? list : fail('corrupt'));
+    const { verdict, doubts } = await run({ copyOf }, SCENARIOS);
+    expect([verdict, codes(doubts)]).toEqual(['unknown', ['node-untested']]);
+  });
+
+  it('the wait for a slow copy is not an outage', async () => {
+    let first: number | undefined;
+    const copyOf = (list, now) => {
+      first ??= now;
+      return now < first + 9 ? [] : list;
+    };
+    const { verdict, doubts, checkers } = await run({ copyOf }, SCENARIOS);
+    expect([verdict, doubts]).toEqual(['valid', []]);
+    expect(checkers['replicas']?.statistics).toEqual({ comparisons: 3 });
+  });
+
+  it('a client without copy reads gives one limit', async () => {
+    const { verdict, warnings } = await run({ copies: undefined }, SCENARIOS);
+    expect(verdict).toBe('valid');
+    expect(codes(warnings).filter((code) => code === 'copies-unread')).toHaveLength(1);
+  });
+});
+
+it.each([
+  ['until the end', (now) => now > 5, ['replicas/two-leaders']],
+  ['for less than the limit', (now) => now > 5 && now < 14, []],
+  ['from the start', () => true, []],
+])('a second node that leads %s', async (_, leads, ids) => {
+  const roleOf = (now) => (leads(now) ? 'leader' : 'follower');
+  expect(idsOfRun(await run({ roleOf }))).toEqual(ids);
+});
+
+describe('a wrong declaration is refused', () => {
+  const requests = { append: { post: '/{key}/{value}' }, read: { get: '/{key}' } };
+
+  it.each([
+    [{ copies: { read: ['apend'] } }, "unknown workload 'apend'"],
+    [{ copies: { read: ['lock'] } }, 'workload lock has no read'],
+    [{ client: httpClient({ append: requests }) }, 'cannot read a copy in workload append'],
+  ])('in a system: %#', (fields, message) => {
+    expect(() => run(fields)).toThrow(message);
+  });
+
+  it.each([
+    [{ read: { get: '/{key}', copy: { get: '/local' } } }, 'append.read.copy does not send {key}'],
+    [
+      { append: { ...requests.append, copy: { get: '/{key}' } } },
+      "append.append cannot read a node's copy",
+    ],
+  ])('in a mapping: %#', (changed, message) => {
+    expect(checkRequests(append, { ...requests, ...changed })?.message).toBe(message);
+  });
+
+  it('in a digest', () => {
+    const problem = checkMapping({ append: requests, copyDigest: { get: '/{key}' } });
+    expect(problem?.message).toBe('copyDigest: unknown placeholder {key}');
+  });
+});
