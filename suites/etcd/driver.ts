@@ -31,15 +31,19 @@ export const driver = {
       attempt(async () => {
         await post(links, 'kv/put', put(own(key), value), signal);
       });
-    const pairsIn = async (directory: string, { signal, isFinal }: Call): Promise<Pair[]> => {
+    const pairsIn = async (
+      directory: string,
+      { signal, isFinal, onHome }: Call,
+    ): Promise<Pair[]> => {
       // An element that a lagging member omits from a final read would count as lost.
-      const request = { ...rangeOf(links, directory), serializable: serializable && !isFinal };
+      const isLocal = onHome ?? (serializable && !isFinal);
+      const request = { ...rangeOf(links, directory), serializable: isLocal };
       return [...((await post(links, 'kv/range', request, signal)).kvs ?? [])];
     };
     return {
       register: {
-        async read(key, { signal }) {
-          const request = { key: base64(own(key)), serializable };
+        async read(key, { signal, onHome }) {
+          const request = { key: base64(own(key)), serializable: onHome ?? serializable };
           const { kvs } = await post(links, 'kv/range', request, signal);
           return kvs === undefined ? null : valueIn<number>(kvs[0]);
         },
@@ -54,7 +58,8 @@ export const driver = {
           }),
       },
       'list-append': {
-        txn: (operations, { signal }) => attempt(() => appendTo(links, operations, signal)),
+        txn: (operations, { signal, onHome }) =>
+          attempt(() => appendTo(links, operations, signal, onHome)),
       },
       lock: locks,
       lease: leased,
@@ -68,8 +73,8 @@ export const driver = {
             const { succeeded } = await post(links, 'kv/txn', { compare, success }, signal);
             return succeeded ? ok() : fail('not-held');
           }),
-        async read(key, { signal }) {
-          const request = { key: base64(own(`stores/${key}`)) };
+        async read(key, { signal, onHome }) {
+          const request = { key: base64(own(`stores/${key}`)), serializable: onHome };
           const { kvs } = await post(links, 'kv/range', request, signal);
           return kvs === undefined ? null : valueIn<{ token: number; value: string }>(kvs[0]);
         },

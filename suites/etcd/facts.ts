@@ -6,6 +6,8 @@ import { draft } from './draft.ts';
 import { equalHashes } from './equal-hashes.ts';
 import { services } from './services.ts';
 
+export const copies = { read: ['register', 'list-append', 'fenced-register', 'set', 'append'] };
+
 export const facts: ServerFacts = {
   name: 'etcd',
   title: 'etcd',
@@ -23,6 +25,7 @@ export const facts: ServerFacts = {
     otherOptions: { 'txn-reads': 'retained' },
     roles: ['leader', 'follower'],
     failsOver: true,
+    copies,
     tlsPort: 'client',
     advice,
     draft,

@@ -9,9 +9,12 @@ export async function appendTo(
   links: MemberLinks,
   operations: readonly (Read | Append)[],
   signal: AbortSignal,
+  serializable?: boolean,
 ) {
   const keys = [...new Set(operations.map(([, key]) => key))];
-  const reads = keys.map((key) => ({ request_range: { key: base64(prefixed(links, key)) } }));
+  const reads = keys.map((key) => ({
+    request_range: { key: base64(prefixed(links, key)), serializable },
+  }));
   const { responses = [] } = await post(links, 'kv/txn', { success: reads }, signal);
   const found = responses.map(({ response_range }) => response_range?.kvs?.[0]);
   const lists = new Map(

@@ -4,7 +4,7 @@ import { command, debian, defineConfig, defineSystem, maintenanceCommands } from
 import { driver } from './driver.ts';
 import { electionFlags, electionOptions } from './elections.ts';
 import { equalHashes } from './equal-hashes.ts';
-import { facts } from './facts.ts';
+import { copies, facts } from './facts.ts';
 import { findings } from './findings.ts';
 import { membership } from './membership.ts';
 import { revisions } from './revisions/workload.ts';
@@ -134,6 +134,7 @@ const etcd = defineSystem({
     'set',
     'revisions',
   ],
+  copies,
   client: driver.client,
 });
 

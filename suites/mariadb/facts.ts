@@ -14,6 +14,7 @@ export const facts: ServerFacts = {
   logs: { snapshotInstalled: /WSREP: Installed new state from SST/ },
   client: {
     workloads: ['append', 'set', 'register', 'list-append', 'rw-register'],
+    copies: { read: ['append', 'set', 'register', 'list-append', 'rw-register'] },
     hasLeaderlessMode: true,
     packages: ['mysql2'],
     roles: ['synced', 'primary', 'secondary', 'replica', 'recovering', 'apart'],

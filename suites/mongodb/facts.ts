@@ -36,6 +36,7 @@ export const facts: ServerFacts = {
   snapshotRemedy: 'expected, as MongoDB replays its oplog',
   client: {
     workloads: ['set', 'register', 'append', 'list-append'],
+    copies: { read: ['set', 'register', 'append', 'list-append'] },
     packages: ['mongodb'],
     roles: ['primary', 'secondary', 'recovering', 'arbiter', 'router'],
     tellsTime: true,

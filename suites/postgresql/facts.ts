@@ -31,6 +31,7 @@ export const facts: ServerFacts = {
   snapshotRemedy: 'expected, as a standby replays the WAL',
   client: {
     workloads: ['list-append', 'rw-register', 'set', 'register', 'append'],
+    copies: { read: ['list-append', 'rw-register', 'set', 'register', 'append'] },
     packages: ['pg'],
     roles: ['leader', 'follower'],
     tellsTime: true,

@@ -21,6 +21,7 @@ export const facts: ServerFacts = {
   client: {
     // Not `lock`, because Redlock needs independent servers.
     workloads: ['set', 'register'],
+    copies: { read: ['set', 'register'] },
     packages: ['ioredis'],
     // A system's own options of these names must not change the client.
     options: { primary: 'asked', deployment: '', keyPrefix: '' },

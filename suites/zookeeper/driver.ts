@@ -13,8 +13,8 @@ import { status, whyNotReady } from './status.ts';
  * A session outlives a read's timeout, except in the final reads. A new one needs a quorum, so only
  * an existing session gets stale replies from a paused leader that resumes.
  */
-function readSignal({ signal, isFinal }: Call): AbortSignal | null {
-  return isFinal ? signal : null;
+function readSignal({ signal, isFinal, onHome }: Call): AbortSignal | null {
+  return isFinal || onHome ? signal : null;
 }
 
 export const driver = {
@@ -53,7 +53,7 @@ export const driver = {
       register: {
         read: (key, call) =>
           run(key, readSignal(call), async (session, path) => {
-            await catchUp(session);
+            if (!call.onHome) await catchUp(session);
             const found = await session.find(path);
             return found && Number(found.data);
           }),
@@ -73,6 +73,7 @@ export const driver = {
           run(set, signal, (session, path) => session.addChild(path, String(element))),
         read: (set, call) =>
           run(set, readSignal(call), async (session, path) => {
+            if (call.onHome) return (await session.children(path)).map(Number);
             await catchUp(session);
             // An element that a lagging node omits from a final read would count as lost.
             if (reads === 'local' && call?.isFinal) await session.sync(prefix);

@@ -5,6 +5,8 @@ import { advice } from './advice.ts';
 import { draft } from './draft.ts';
 import { services } from './services.ts';
 
+export const copies = { read: ['set', 'register'] };
+
 export const facts: ServerFacts = {
   name: 'zookeeper',
   title: 'ZooKeeper',
@@ -18,6 +20,7 @@ export const facts: ServerFacts = {
     packages: [],
     roles: ['leader', 'follower', 'observer', 'looking'],
     failsOver: true,
+    copies,
     tlsPort: 'zookeeper',
     // A JVM on a busy machine often misses the default.
     statusTimeoutMs: 2_000,

@@ -11,6 +11,7 @@ import {
   type PlannedFault,
 } from 'ordeal';
 import { driver } from './driver.ts';
+import { copies } from './facts.ts';
 
 const GUARANTEES =
   'https://zookeeper.apache.org/doc/r3.8.0/zookeeperProgrammers.html#ch_zkGuarantees';
@@ -124,6 +125,7 @@ const zookeeper = defineSystem({
   ],
   findings,
   workloads: ['register', 'set'],
+  copies,
   client: (links) => driver.client(adapt(links)),
 });
 
