@@ -14,6 +14,7 @@ import {
   NARROW_FLAWS,
   NARROW_QUORUM_FLAWS,
   QUORUM_FLAWS,
+  REPLICA_FLAWS,
   VARIANTS,
   WRONG_STATUSES,
 } from './switches.ts';
@@ -46,6 +47,22 @@ const clients = {
   }),
   functions,
   program: processClient({ command: ['node', 'client.js'], per: 'run' }),
+};
+
+const addRequest = { post: '/lists/{key}/{value}' };
+const readRequest = { get: '/lists/{key}' };
+
+/** These also read each node's own data. */
+const comparing = {
+  copies: httpClient({
+    definite,
+    ...workloadsOf(addRequest, { ...readRequest, copy: { get: '/copies/{key}' } }),
+  }),
+  digests: httpClient({
+    definite,
+    copyDigest: { get: '/digest', value: '$.hash' },
+    ...workloadsOf(addRequest, readRequest),
+  }),
 };
 
 const SWITCHES = { ...VARIANTS, ...WRONG_STATUSES };
@@ -84,7 +101,7 @@ const raft = {
   client: clients.mapping,
   workloads: ['append', 'set'],
   options: [
-    ...flawOptions({ ...FLAWS, ...NARROW_FLAWS }),
+    ...flawOptions({ ...FLAWS, ...NARROW_FLAWS, ...REPLICA_FLAWS }),
     ...Object.entries(SWITCHES).map(([name, summary]) => ({ name, summary, default: 0 })),
   ],
   node: nodeOf('./server.js'),
@@ -127,6 +144,18 @@ export default defineConfig({
       // For the variant `primary-role`: roles cannot depend on an option.
       withRoles(`${name}-primary`, client, ['Primary', 'Secondary']),
     ]),
+    ...Object.entries(comparing).map(([name, client]) =>
+      defineSystem({
+        ...withRoles(name, client, ['leader', 'follower', 'witness']),
+        recoverWithin: '10s',
+      }),
+    ),
+    defineSystem({
+      ...sharded,
+      name: 'sharded-copies',
+      status: shardStatus,
+      client: comparing.copies,
+    }),
     // A node that cannot start would boot hundreds of times, which is expensive to simulate.
     defineSystem({
       ...withRoles('unsupervised', clients.mapping, ['leader', 'follower']),

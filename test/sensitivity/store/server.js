@@ -1,6 +1,8 @@
 // Linearizable lists over HTTP: `POST /lists/KEY/VALUE`, `GET /lists/KEY` and `GET /status`.
+// `GET /copies/KEY` and `GET /digest` return the node's own data, even if that lags.
 // The statuses 405, 421 and 503 guarantee that a request had no effect.
 
+import { createHash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { serveClients, urlOf } from './http.js';
 import { hasRestarted } from './journal.js';
@@ -48,7 +50,24 @@ async function write(key, value) {
   return ERRORS[result] ?? [200, 'stored'];
 }
 
+/** The node's own copy. Regular reads do not show it, because they use the log. */
+function readCopy(key) {
+  if (flaws.has('stuck-after-restart') && hasRestarted && !isLeader()) return listAt(0, key);
+  return listAt(isReplica ? replicaPosition : state.committed, key);
+}
+
+function digest() {
+  const writes = log.slice(0, state.committed).filter((entry) => 'value' in entry);
+  const keys = [...new Set(writes.map(({ key }) => key))].sort();
+  const lists = JSON.stringify(keys.map((key) => readCopy(key)));
+  return [200, { hash: createHash('sha1').update(lists).digest('hex') }];
+}
+
+let hasLed = false;
+
 function role() {
+  hasLed ||= isLeader();
+  if (flaws.has('keeps-leader-role') && hasLed) return 'leader';
   if (isWitness) return 'witness';
   if (variants.has('all-claim-to-lead')) return 'leader';
   if (variants.has('random-role')) return Math.random() < 0.5 ? 'leader' : 'follower';
@@ -71,9 +90,11 @@ function respond({ method, url }) {
   if (url === '/status') {
     return [200, { role: role(), shard: shards.length > 1 ? shard.join('-') : undefined }];
   }
-  const [, , key = '', value] = url.split('/');
+  if (url === '/digest') return digest();
+  const [, resource, key = '', value] = url.split('/');
   if (shardOf(key) !== shard) return referTo(shardOf(key), url);
   if (isWitness) return [421, 'a witness has no data'];
+  if (resource === 'copies') return readCopy(key);
   if (!isLeader()) {
     if (flaws.has('wedged-after-restart') && hasRestarted) return [500, 'log mismatch'];
     if (variants.has('refuses')) return [421, 'not the leader'];

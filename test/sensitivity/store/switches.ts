@@ -22,6 +22,13 @@ export const NARROW_FLAWS = {
   'unsynced-id': 'a node never syncs its id, so it cannot start after a power loss',
 };
 
+/** No history shows these. Only a comparison of the nodes does. */
+export const REPLICA_FLAWS = {
+  'stuck-after-restart':
+    'a restarted follower applies nothing to its copy, but serves from the log',
+  'keeps-leader-role': 'a deposed leader follows the new one, but keeps reporting that it leads',
+};
+
 /** None of these violates a guarantee. By default, followers forward requests to the leader. */
 export const VARIANTS = {
   redirects: 'followers redirect clients with status 307',
