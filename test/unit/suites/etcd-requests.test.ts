@@ -178,3 +178,21 @@ it.each([
 ])('%j on %d nodes gives the flags "%s"', (options, nodes, flags) => {
   expect(electionFlags(options, nodes).join(' ')).toBe(flags);
 });
+
+it.each([
+  ['register', 'read', 'k'],
+  ['fenced-register', 'read', 'k'],
+  ['set', 'read', 'k'],
+  ['append', 'read', 'k'],
+  ['list-append', 'txn', [['r', 'k', null]]],
+])("reads only a member's copy serializably in %s", async (workload, f, argument) => {
+  const bodies = [];
+  const listener = async (request, response) => {
+    bodies.push(JSON.stringify(await json(request)));
+    response.end('{}');
+  };
+  const client = await clientOf(listener, {}, workload);
+  await client[f](argument, call);
+  await client[f](argument, { ...call, onHome: true });
+  expect(bodies.map((body) => body.includes('"serializable":true'))).toEqual([false, true]);
+});

@@ -56,6 +56,15 @@ it.each([
   expect([await set.read('k', { ...call, isFinal }), replies]).toEqual([[], []]);
 });
 
+it.each([
+  ['set', []],
+  ['register', null],
+])("reads a node's copy of a %s without a write or a sync", async (workload, empty) => {
+  const replies = [0, -101];
+  const { read } = (await clientOf(replies))[workload];
+  expect([await read('k', { ...call, onHome: true }), replies]).toEqual([empty, []]);
+});
+
 it('reads an empty set if the prefix is lost', async () => {
   const { set } = await clientOf([0, -101, -101]);
   expect(await set.read('k', call)).toEqual([]);
