@@ -215,6 +215,7 @@ export const systemSchema = object(
     usualNemeses: names,
     nemeses: listOf(nemesis),
     workloads: names,
+    gateWorkloads: names,
   },
 );
 

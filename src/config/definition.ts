@@ -371,6 +371,8 @@ export interface DisksDefinition {
 export interface ServedDefinition<W extends WorkloadName> {
   /** The supported workloads. The first is the default. */
   readonly workloads: readonly W[];
+  /** Those of `workloads` that share the scenarios of `--level scenarios`. Default: the first. */
+  readonly gateWorkloads?: readonly NoInfer<W>[];
   /**
    * Creates one client, with the functions that perform each workload's operations. Called again to
    * replace a client whose operation had an indeterminate result.
@@ -381,6 +383,7 @@ export interface ServedDefinition<W extends WorkloadName> {
 /** A system without a client. The `recovery` workload tests whether it recovers from faults. */
 export interface UnservedDefinition {
   readonly workloads?: never;
+  readonly gateWorkloads?: never;
   readonly client?: never;
 }
 

@@ -15,6 +15,7 @@ import { withVersions } from './changes/versions.ts';
 import { composedNodes } from './compose/composed-nodes.ts';
 import type { NodeDefinition, NodePlace, SystemDefinition } from './definition.ts';
 import { withDriverParts } from './driver-parts.ts';
+import { withGateWorkloads } from './gate-workloads.ts';
 import { CLUSTER, groupStatuses, isMember, type ReadDefinition } from './groups/declared.ts';
 import { withHttpAccess } from './http-access.ts';
 import { checkMaintenance } from './maintenance.ts';
@@ -63,7 +64,7 @@ export function systemIn(
   });
   checkMaintenance(file, own);
   const { node } = definition;
-  const system = withDriverParts(systemOf(own), own);
+  const system = withGateWorkloads(withDriverParts(systemOf(own), own), definition, file);
   return 'attach' in node ? attachedSystem(system, node, own.folder) : system;
 }
 

@@ -85,6 +85,38 @@ export function chooseParts(
   };
   const [defaultWorkload = ''] = keptWorkloads(system, { options, nodes });
   const workloadName = request.workload ?? inherited.workload ?? defaultWorkload;
+  const { workload, settings, consistency } = chooseWorkload(
+    workloadName,
+    { request, inherited, registry, system, options, nodes },
+    experiment,
+  );
+
+  const names = system.nodes.names?.(nodes) ?? nodeNames({ nodes });
+  const zones = request.zones === undefined ? undefined : readZones(request.zones, names);
+  return {
+    request,
+    inherited: { ...inherited, consistency },
+    registry,
+    system,
+    workload,
+    settings,
+    bugs,
+    finding,
+    program,
+    nemeses,
+    nodes,
+    zones,
+    options,
+  };
+}
+
+/** The workload with its settings, and the models that it inherits. Throws like `chooseParts`. */
+export function chooseWorkload(
+  workloadName: string,
+  parts: Pick<Chosen, 'request' | 'inherited' | 'registry' | 'system' | 'options' | 'nodes'>,
+  experiment: Experiment | null = null,
+): Pick<Chosen, 'workload' | 'settings'> & Pick<SpecSettings, 'consistency'> {
+  const { request, inherited, registry, system, options, nodes } = parts;
   const workload = workloadNamed(workloadName, system, registry);
   requirePackages(system, workloadName);
   const promised = promisedSettings(system, workload, { options, nodes });
@@ -114,24 +146,7 @@ export function chooseParts(
     [...registry.workloads.values()],
     promised,
   );
-
-  const names = system.nodes.names?.(nodes) ?? nodeNames({ nodes });
-  const zones = request.zones === undefined ? undefined : readZones(request.zones, names);
-  return {
-    request,
-    inherited: { ...inherited, consistency },
-    registry,
-    system,
-    workload,
-    settings,
-    bugs,
-    finding,
-    program,
-    nemeses,
-    nodes,
-    zones,
-    options,
-  };
+  return { workload, settings, consistency };
 }
 
 function programOf({ image, binary }: SpecSettings): GivenProgram | undefined {

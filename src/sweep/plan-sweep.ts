@@ -10,19 +10,22 @@ import type { PointSelection } from '../run/points/types.ts';
 import type { Runtime } from '../runtime/types.ts';
 import type { Software } from '../software/types.ts';
 import type { Chosen } from '../spec/choose-parts.ts';
+import { gateWorkloadsOf } from '../spec/gate-workloads.ts';
 import { makeSpec, type PlannedRun, settingNotes } from '../spec/make-spec.ts';
 import { requireVariables } from '../system/variables.ts';
 import { chooseKinds, type SweptKinds, withStepLevels } from './choose-kinds.ts';
 import { type ClusterMeter, createMeter } from './cluster-meter.ts';
 import { affordableJobs } from './jobs.ts';
 import type { SweepRequest } from './request.ts';
-import { resumedLevels } from './required-levels.ts';
-import { openSweep, requireSameSettings } from './resume.ts';
+import { isScenarioLevel, resumedLevels } from './required-levels.ts';
+import { openSweep, requireSameSettings, requireSameWorkloads } from './resume.ts';
 import { readSweep } from './stored-sweep.ts';
 import type { SweepObserver, SweepResults } from './types.ts';
+import type { PlannedWorkload, WithWorkloads } from './workloads.ts';
 
 export interface PlannedSweep
   extends SweptKinds,
+    Pick<WithWorkloads, 'workloads'>,
     Pick<SweepRequest, 'chosen' | 'runtime' | 'signal' | 'untested' | 'skipped' | 'policy'> {
   readonly execute: typeof executeRun;
   /** Absent if this system cannot start from a snapshot. */
@@ -53,8 +56,8 @@ export async function planSweep(
   request: SweepRequest,
   observer: SweepObserver = {},
 ): Promise<PlannedSweep> {
-  const { chosen, runtime, settings, signal } = request;
-  const { system } = chosen;
+  const { runtime, settings, signal } = request;
+  const { system } = request.chosen;
   requireVariables(system.variables?.());
   const earlier =
     settings.resume === undefined
@@ -64,10 +67,16 @@ export async function planSweep(
   const { points, only, shard } = stored?.selection ?? settings;
   const isApplication = system.recovery?.isApplication === true;
   const levels = stored ? resumedLevels(stored, settings.levels, isApplication) : settings.levels;
-  const capabilities = await runtime.capabilities(nodeKindOf(system, chosen));
-  const seed = stored?.seed ?? chosen.request.seed ?? randomSeed();
-  const planned = baseRun(chosen, runtime, seed);
-  if (earlier !== null) requireSameSettings(request, planned.spec, earlier);
+  const capabilities = await runtime.capabilities(nodeKindOf(system, request.chosen));
+  const seed = stored?.seed ?? request.chosen.request.seed ?? randomSeed();
+  // The default workload identifies the sweep, because a gate can be resumed with `core`.
+  const usual = planWorkload(request.chosen, runtime, seed);
+  if (earlier !== null) requireSameSettings(request, usual.planned.spec, earlier);
+  const usesList = isScenarioLevel({ levels }) && (stored === null || 'workloads' in stored);
+  const listed = usesList ? gateWorkloadsOf(request.chosen) : [];
+  if (earlier !== null && usesList) requireSameWorkloads(listed, earlier);
+  const workloads = listed.map((each) => planWorkload(each, runtime, seed));
+  const [{ chosen, planned } = usual] = workloads;
   const { kinds, events, unavailable, notes } = chooseKinds({
     chosen,
     spec: planned.spec,
@@ -76,15 +85,15 @@ export async function planSweep(
     selection: { points, only, levels },
     namedLevels: settings.levels,
   });
-  const opened = await openSweep(request, planned.spec, earlier);
+  const opened = await openSweep(request, usual.planned.spec, earlier);
   for (const text of opened.notes) observer.warning?.(text);
   if ('successor' in opened)
     return planSweep({ ...request, settings: { ...settings, resume: opened.successor } }, observer);
   for (const text of events?.notes ?? []) observer.warning?.(text);
   const derivesJobs = events !== undefined && settings.jobs === undefined && runtime.name !== 'sim';
   return {
-    chosen: { ...chosen, request: { ...chosen.request, metrics: chosen.request.metrics ?? false } },
-    ...{ runtime, signal, planned, kinds, events, unavailable, isApplication },
+    ...{ chosen, runtime, signal, planned, kinds, events, unavailable, isApplication },
+    ...(workloads.length > 0 && { workloads }),
     ...opened,
     prepare: snapshotSource(request, planned),
     execute: executeRun,
@@ -99,7 +108,12 @@ export async function planSweep(
       shard,
       levels: withStepLevels(levels, { kinds, events }),
     },
-    notes: [...planned.notes, ...notes, ...opened.notes],
+    notes: [
+      ...planned.notes,
+      ...workloads.flatMap((each) => each.planned.notes),
+      ...notes,
+      ...opened.notes,
+    ],
     timeLimitMs:
       settings.timeLimitMs ?? (String(levels) === 'scenarios' ? SCENARIOS_LIMIT_MS : TIME_LIMIT_MS),
     meter: derivesJobs ? createMeter(runtime) : undefined,
@@ -118,6 +132,13 @@ function snapshotSource(
 ): PlannedSweep['prepare'] {
   if (snapshot !== undefined) return () => Promise.resolve(snapshot);
   return canSnapshot({ chosen, planned, runtime }) ? prepareSnapshot : undefined;
+}
+
+function planWorkload(chosen: Chosen, runtime: Runtime, seed: number): PlannedWorkload {
+  return {
+    chosen: { ...chosen, request: { ...chosen.request, metrics: chosen.request.metrics ?? false } },
+    planned: baseRun(chosen, runtime, seed),
+  };
 }
 
 function baseRun(chosen: Chosen, { name }: Runtime, seed: number): PlannedRun {

@@ -15,6 +15,7 @@ import { createRunDirectory, RunFile, readStoredTest, writeWholeFile } from '../
 import type { RunSpec } from '../run/types.ts';
 import { compareSoftware } from '../software/compare.ts';
 import type { Software } from '../software/types.ts';
+import type { Chosen } from '../spec/choose-parts.ts';
 import { isSweep } from './find-sweep.ts';
 import type { SweepRequest } from './request.ts';
 import type { SweepOutcome, SweepResults } from './types.ts';
@@ -58,6 +59,19 @@ export function requireSameSettings(
   throw new UsageError({
     message: `--resume: the sweep in ${directory} had another config or other settings`,
     hint: 'use the command that it printed, or start a new sweep',
+  });
+}
+
+/** Throws a `UsageError` if other workloads shared the scenarios of the stored sweep. */
+export function requireSameWorkloads(
+  listed: readonly Chosen[],
+  { directory, results }: SweepOutcome,
+): void {
+  const stored = (results.workloads ?? []).map(({ name }) => name).join(', ');
+  if (stored === listed.map(({ workload }) => workload.name).join(', ')) return;
+  throw new UsageError({
+    message: `--resume: the sweep in ${directory} had other workloads: ${stored}`,
+    hint: 'use the command that it printed and the same `gateWorkloads`, or start a new sweep',
   });
 }
 

@@ -43,6 +43,7 @@ import type {
 import { unsweptParts } from './unswept.ts';
 import { Violations } from './violations.ts';
 import { Warnings } from './warnings.ts';
+import { sweptWorkloads, untestedWorkloads, withoutCheckedGuarantees } from './workloads.ts';
 import { ScenarioRuns } from './write-gaps/scenario-runs.ts';
 
 /** The time limit applies only between simulated runs, so they are kept short. */
@@ -470,10 +471,16 @@ export class SweepState {
       (flag) => `this shard saw no point that matches ${flag}; check its spelling`,
     );
     const unsafe = violations.length === 0 ? this.warnings.unsafeSettings : [];
+    const workloads = sweptWorkloads(this.sweep, runs.finished);
+    const warnings = withoutCheckedGuarantees(this.warnings.all, this.sweep, runs.finished);
+    const dropped = this.warnings.all.flatMap((each) => (warnings.includes(each) ? [] : each.text));
+    const isChecked = Object.keys(this.checkers.all).length > 0 && workloads?.[0]?.runs !== 0;
     return {
       verdict: violations.length > 0 ? 'invalid' : gaps.length > 0 ? 'unknown' : 'valid',
       ...{ system, runtime, seed, selection, ending, reasons, gaps, violations },
-      notes: [...new Set([...this.notes, ...unmatched, ...unsafe])],
+      notes: [...new Set([...this.notes, ...unmatched, ...unsafe])].filter(
+        (text) => !dropped.includes(text),
+      ),
       ...(others.length > 0 && { otherViolations: others }),
       ...(this.regressions.size > 0 && { regressions: [...this.regressions.values()] }),
       ...(nemesis && { nemesis }),
@@ -482,14 +489,15 @@ export class SweepState {
       ...(footprints && { footprints }),
       ...(this.races && { rareFunctions: this.races.coverage }),
       warnings: [
-        ...this.warnings.all,
+        ...warnings,
         ...unmatched.map((text): SweepWarning => ({ code: 'only-unmatched', text })),
       ],
       levels: this.levels.results,
       opaqueLinks: learned?.opaque ?? [],
       suspects: [...this.#suspects].flatMap(([key, text]) => (ledger.statusOf(key) ? [] : text)),
       checkers: this.checkers.all,
-      ...(Object.keys(this.checkers.all).length > 0 && checkedGuarantee(planned.spec)),
+      ...(isChecked && checkedGuarantee(planned.spec)),
+      ...(workloads && { workloads }),
       runs: [...runs.finished],
       durationMs: this.#elapsedMs,
       ...decided,
@@ -564,6 +572,7 @@ export class SweepState {
         ...this.ledger.untestedFlags.map((flag) => `no fault that matches ${flag} was injected`),
         ...this.levels.gaps,
         ...untestedFailovers(this),
+        ...untestedWorkloads(this.sweep, this.runs.finished),
         ...(this.races?.gaps ?? []),
       ];
     if (this.ledger.points.length === 0) return ['no point was seen, so nothing was tested'];

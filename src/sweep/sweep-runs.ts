@@ -21,8 +21,6 @@ import { violationsOf } from '../run/signature.ts';
 import type { RunObserver, RunPhase, RunResults, RunSpec } from '../run/types.ts';
 import type { Runtime } from '../runtime/types.ts';
 import { siteOfPoint } from '../search/call-sites/point-site.ts';
-import type { Chosen } from '../spec/choose-parts.ts';
-import type { PlannedRun } from '../spec/make-spec.ts';
 import { wasOverloaded } from '../verdict/assess/causes.ts';
 import type { NamedRun } from '../verdict/assess/types.ts';
 import { type ClusterMeter, type MeasuredRun, measureRun } from './cluster-meter.ts';
@@ -31,6 +29,7 @@ import { type ClusterSize, measuredJobs } from './jobs.ts';
 import { type Ending, RunLimit } from './run-limit.ts';
 import { StartQueue } from './start-queue.ts';
 import type { SweepResults, SweepRun } from './types.ts';
+import { plannedWorkload, type WithWorkloads } from './workloads.ts';
 
 /**
  * A start without faults keeps its turn for up to this many usual starts. A slow one means that the
@@ -46,13 +45,11 @@ const START_MS_GUESS = 5_000;
 /** Other clusters can slow a start down several times. A start that takes longer is probably stuck. */
 const STUCK_START = { minimumMs: 90_000, starts: 6 };
 
-export interface SweepRunsParts extends Ending {
+export interface SweepRunsParts extends Ending, WithWorkloads {
   /** Absent if this system cannot start from a snapshot. */
   readonly prepare?: typeof prepareSnapshot | undefined;
   readonly costs: Costs;
   readonly execute: typeof executeRun;
-  readonly chosen: Chosen;
-  readonly planned: PlannedRun;
   readonly runtime: Runtime;
   readonly directory: string;
   readonly jobs: number;
@@ -70,10 +67,14 @@ export interface SweepRunsParts extends Ending {
 export interface FinishedRun extends NamedRun {
   /** Set if the run consists of scenarios. */
   readonly faults?: readonly PointFault[] | undefined;
+  /** Set if the sweep has `workloads`. */
+  readonly workload?: string | undefined;
 }
 
 export interface RunOptions {
   readonly observer?: RunObserver;
+  /** Default: the sweep's first or only one. */
+  readonly workload?: string | undefined;
   /** Starts a run with a written plan from the snapshot. */
   readonly isRestored?: boolean;
   /** The run counts only if it is valid. */
@@ -256,11 +257,14 @@ export class SweepRuns {
       discard,
       faultsIn,
       reserve,
+      workload,
       isRestored = changes.exploration?.isRestored === true,
     }: RunOptions,
     isReplacement: boolean,
   ): Promise<FinishedRun | 'stuck' | null> {
-    const { execute, chosen, planned, runtime, costs, onWarning, onFinished } = this.#parts;
+    const { execute, runtime, costs, workloads, onWarning, onFinished } = this.#parts;
+    const { chosen, planned } = plannedWorkload(this.#parts, workload);
+    const named = workloads && { workload: planned.spec.workload };
     do this.#number++;
     while (existsSync(join(this.#parts.directory, `run-${this.#number}`)));
     const directory = createNewFolder(this.#parts.directory, `run-${this.#number}`);
@@ -290,11 +294,11 @@ export class SweepRuns {
       if (discard?.aborted) return null;
       const name = basename(directory);
       const { verdict, faults } = results;
-      this.finished.push({ directory: name, purpose, verdict, faults: faults.length });
+      this.finished.push({ directory: name, purpose, verdict, faults: faults.length, ...named });
       if (wasOverloaded(results)) this.#halveJobs();
       costs.noteScenarios(results.scenarios?.length ?? 0, hostMonotonicMs() - startedMs);
       const signatures = violationsOf(results).map(({ signature }) => signature);
-      const run = { name, results, signatures, faults: faultsIn?.(results) };
+      const run = { name, results, signatures, faults: faultsIn?.(results), ...named };
       if (!isTentative || verdict === 'valid') onFinished(run, purpose);
       return run;
     } catch (error) {

@@ -105,6 +105,7 @@ const violation = object(
     damage,
     recurrence: object({ failed: positive, clusters: positive }),
     regression: text,
+    workload: text,
     isSimplest: flag,
     anyFault: object({ kind: { enum: triggerFaults }, preventsRestart: flag }),
     untested: list(fault),
@@ -175,8 +176,21 @@ const cluster = object(
     topology: object({ kind: text, source: text }),
     unreached: record(text),
     storesNothing: flag,
+    workloads: record(list(text)),
     isLearned: flag,
     sightings: record(list(list(sighting))),
+  },
+);
+
+const guarantee = object(
+  { text },
+  {
+    consistency: list(text),
+    bufferedWrites: flag,
+    negativeBalances: flag,
+    atLeastOnce: flag,
+    maxStaleness: time,
+    maxVersionsBehind: whole,
   },
 );
 
@@ -242,12 +256,15 @@ export const sweepSchema: JsonObject = {
       ),
       counts: object(counts, { review: whole }),
       runs: list(
-        object({
-          directory: run,
-          purpose: { enum: ['explore', 'confirm', 'control'] },
-          verdict,
-          faults: whole,
-        }),
+        object(
+          {
+            directory: run,
+            purpose: { enum: ['explore', 'confirm', 'control'] },
+            verdict,
+            faults: whole,
+          },
+          { workload: text },
+        ),
       ),
       durationMs: time,
     },
@@ -265,21 +282,12 @@ export const sweepSchema: JsonObject = {
       cluster: map,
       scenarios: list(object({ name: text, run, id: text, isReached: flag }, { writeGap })),
       writeOperations: list(text),
-      guarantee: object(
-        { text },
-        {
-          consistency: list(text),
-          bufferedWrites: flag,
-          negativeBalances: flag,
-          atLeastOnce: flag,
-          maxStaleness: time,
-          maxVersionsBehind: whole,
-        },
-      ),
+      guarantee,
+      workloads: list(object({ name: text, runs: whole }, { guarantee })),
       nemesis: list(text),
       gaps: list(gap),
       otherViolations: list(object({ signature: text, text }, occurrences)),
-      warnings: list(object({ code: text, text }, { subject: text })),
+      warnings: list(object({ code: text, text }, { subject: text, workload: text })),
       footprints,
       rareFunctions: object({ learned: whole, delayed: whole }),
       regressions: list(

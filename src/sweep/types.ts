@@ -137,6 +137,8 @@ export interface SweepViolation extends Occurrences {
   readonly site?: CallSite;
   /** The run that shows it, relative to the sweep's directory. */
   readonly run: string;
+  /** That of `run`, if the sweep has `workloads`. */
+  readonly workload?: string;
   /** The name of the regression test that found it. `faults` is then empty. */
   readonly regression?: string;
   /** Since the start of the sweep. */
@@ -170,6 +172,17 @@ export interface SweepRun {
   readonly purpose: 'explore' | 'confirm' | 'control';
   readonly verdict: Verdict;
   readonly faults: number;
+  /** Set if the sweep has `workloads`. */
+  readonly workload?: string;
+}
+
+/** One of the workloads that share the scenarios of a gate. */
+export interface SweptWorkload {
+  readonly name: string;
+  /** Its runs that had faults, and were `valid` or `invalid`. With none, it was not tested. */
+  readonly runs: number;
+  /** Absent if its checks have no settings, or it was not tested. */
+  readonly guarantee?: CheckedGuarantee;
 }
 
 /** The longest time for which clients tried to write, and no write was acknowledged. */
@@ -252,6 +265,8 @@ export interface SweepWarning extends Omit<RunWarning, 'code'> {
     | 'node-restarted'
     | 'only-unmatched'
     | 'failover-repeated';
+  /** Set if it concerns only this one of the sweep's `workloads`. */
+  readonly workload?: string;
 }
 
 export interface SweepResults {
@@ -285,6 +300,8 @@ export interface SweepResults {
   readonly notes: readonly string[];
   /** One for each code and subject. Absent in sweeps before version 0.5. */
   readonly warnings?: readonly SweepWarning[];
+  /** Set if the sweep used the system's `gateWorkloads`. `guarantee` is then that of the first. */
+  readonly workloads?: readonly SweptWorkload[];
   /** The worst verdict of each checker. */
   readonly checkers: Readonly<Record<string, Verdict>>;
   /** Absent if the checks have no settings, if nothing was checked, and before version 0.6. */

@@ -288,7 +288,7 @@ export class Violations {
   }
 
   #describe(
-    { name, results }: FinishedRun,
+    { name, results, workload }: FinishedRun,
     faults: readonly PointFault[],
     condition: string,
     findings: readonly Finding[] = results.scenarios
@@ -318,6 +318,7 @@ export class Violations {
           similar: [],
           calls: faults.length <= FAULTS_LISTED_MAX ? (calls as unknown as TracedCall[]) : [],
           run: name,
+          ...(workload !== undefined && { workload }),
           foundAfterMs: this.#elapsedMs(),
           ...damageOf(results, signature, condition),
         };

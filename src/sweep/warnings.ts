@@ -10,11 +10,13 @@ export class Warnings {
   readonly unsafeSettings: Set<string> = new Set();
   readonly #warnings = new Map<string, SweepWarning>();
   readonly #notes: Set<string>;
-  #hasRunWorkload: boolean;
+  /** The workloads that have had a valid run. Undefined stands for a sweep's only one. */
+  readonly #passed: Set<string | undefined>;
 
   constructor(stored: SweepResults | null, notes: Set<string>) {
     this.#notes = notes;
-    this.#hasRunWorkload = stored?.runs.some(({ verdict }) => verdict === 'valid') ?? false;
+    const valid = stored?.runs.filter(({ verdict }) => verdict === 'valid');
+    this.#passed = new Set(valid?.map(({ workload }) => workload));
     for (const warning of stored?.warnings ?? [])
       if (scopeInSweep(warning.code) !== 'attempt') this.add(warning);
   }
@@ -34,28 +36,32 @@ export class Warnings {
     this.add(warning);
   }
 
-  observe({ results }: FinishedRun, purpose: SweepRun['purpose']): void {
+  observe({ results, workload }: FinishedRun, purpose: SweepRun['purpose']): void {
     const { warnings = [], verdict, scenarios, advice = [] } = results;
     for (const each of advice) {
       const id = permittedId(each);
       if (id !== undefined) this.unsafeSettings.add(`a setting permits ${id}: ${each.text}`);
     }
     // A sweep of a real cluster may have no run without faults.
-    const isFirst = !this.#hasRunWorkload && scenarios !== undefined;
-    this.#hasRunWorkload ||= verdict === 'valid';
+    const isFirst = !this.#passed.has(workload) && scenarios !== undefined;
+    if (verdict === 'valid') this.#passed.add(workload);
+    const named = workload === undefined ? {} : { workload };
     for (const warning of warnings) {
       const scope = scopeInSweep(warning.code);
       if (scope === 'sweep') this.note(warning);
-      if (scope === 'workload' && (purpose === 'control' || isFirst)) this.add(warning);
+      if (scope === 'workload' && (purpose === 'control' || isFirst))
+        this.add({ ...warning, ...named });
     }
     if (verdict !== 'valid' || scenarios === undefined) return;
     // Scenarios run the whole workload, for longer than the control.
-    const repeated = new Set(warnings.map(keyOf));
-    for (const [key, { code }] of this.#warnings)
-      if (scopeInSweep(code) === 'workload' && !repeated.has(key)) this.#warnings.delete(key);
+    const repeated = new Set(warnings.map((each) => keyOf({ ...each, ...named })));
+    for (const [key, each] of this.#warnings) {
+      const isOwn = scopeInSweep(each.code) === 'workload' && each.workload === workload;
+      if (isOwn && !repeated.has(key)) this.#warnings.delete(key);
+    }
   }
 }
 
-function keyOf({ code, subject = '' }: SweepWarning): string {
-  return `${code} ${subject}`;
+function keyOf({ code, subject = '', workload = '' }: SweepWarning): string {
+  return `${code} ${subject} ${workload}`;
 }

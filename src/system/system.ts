@@ -396,6 +396,8 @@ export interface System extends Lifecycle {
   readonly implementation: Implementation;
   /** Names of the workloads it can serve; the first is the default. */
   readonly workloads: readonly string[];
+  /** The workloads that share the scenarios of the level `scenarios`. Default: the default workload. */
+  readonly gateWorkloads?: readonly string[];
   /** The workloads that a bundled suite defines itself. They run only if they are named. */
   readonly optInWorkloads?: readonly { readonly name: string }[];
   /** What must hold for it to be obliged to make progress. */

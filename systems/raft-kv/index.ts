@@ -22,6 +22,7 @@ export const raftKv: System = {
   nodes: { default: 5, minimum: 1 },
   implementation: { kind: 'program', create: createRaftKv, lateRequests: true },
   workloads: ['register', 'append', 'json-kv'],
+  gateWorkloads: ['register', 'append'],
   hunts: {
     variantWorkloads: ['json-kv'],
     variants: [{ options: { sessionsMax: 6 } }, { workload: 'json-kv' }],

@@ -18,6 +18,7 @@ export const twoPhaseCommit: System = {
   nodes: { default: 5, minimum: 1 },
   implementation: { kind: 'program', create: createTwoPhaseCommit },
   workloads: ['list-append', 'rw-register', 'bank', 'atomic-commit', 'write-skew'],
+  gateWorkloads: ['atomic-commit', 'list-append'],
   hunts: {
     variants: [
       { options: { clientsMax: 1, compactCharacters: 500 } },

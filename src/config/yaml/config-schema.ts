@@ -300,6 +300,9 @@ const system: JsonObject = {
     http: httpAccessSchema,
     ...rulesSchemas,
     workloads: texts('supported workloads; the first is the default'),
+    gateWorkloads: texts(
+      'the workloads that share the scenarios of `--level scenarios`; default: the first',
+    ),
     options: { type: 'array', items: option, description: 'options that are passed to clients' },
     nemesis: texts('default fault kinds, used without --nemesis'),
     moments: {

@@ -320,6 +320,7 @@ interface YamlSystem {
     | ProcessClientSettings
     | ClientMaker;
   readonly workloads?: readonly string[];
+  readonly gateWorkloads?: readonly string[];
   readonly options?: readonly (Omit<SystemOption, 'summary'> & { readonly summary?: string })[];
   readonly moments?: readonly (Omit<Moment, 'summary'> & { readonly summary?: string })[];
   readonly nemesis?: readonly string[];
@@ -387,6 +388,7 @@ function definitionOf(
     ...(system.http === undefined ? {} : { http: system.http }),
     ...(system.panics === undefined ? {} : { panics: system.panics }),
     ...(system.stubs === undefined ? {} : { stubs: system.stubs }),
+    ...(system.gateWorkloads && { gateWorkloads: system.gateWorkloads }),
     ...(nemesis === undefined ? {} : { usualNemeses: nemesis }),
     ...(metrics === undefined ? {} : { metrics: { ...metrics, port: portOf(metrics.port) } }),
     options: options.map((option) => ({ summary: 'for clients', ...option })),

@@ -10,7 +10,6 @@ import type { SweepViolation } from '../../sweep/types.ts';
 import { describeMap } from '../../system/cluster-map.ts';
 import { idOf } from '../../verdict/outcome.ts';
 import { siteText } from '../call-sites.ts';
-import { guaranteeTexts } from '../check-notes.ts';
 import { limitsSuffix, suggestedEntries } from '../gate.ts';
 import { codeSpans } from '../html/code-spans.ts';
 import { sequenceDiagram } from '../html/drawings/sequence.ts';
@@ -47,6 +46,7 @@ import {
   type ScenarioPlan,
   SUSPECTS_TITLE,
 } from './words.ts';
+import { sharedGuaranteeTexts, workloadsText } from './workload-words.ts';
 
 /** More would push the findings and the scenarios off the first screen. */
 const LIMITS_SHOWN_MAX = 4;
@@ -108,12 +108,14 @@ function summarySection(sweep: LinkedSweep): Markup {
     resumeCommand
       ? markup`<code>${[resumeCommand, ...flags].join(' ')}</code>`
       : markup`If <code>ordeal sweep</code> started this sweep, add <code>${['--resume', shellQuote(directory), ...flags].join(' ')}</code> to that command. ${flags.length === 0 && markup`For a campaign, add only <code>--resume</code>.`}`;
+  const workloads = workloadsText(results);
   return markup`<section class="story" aria-label="Summary">
 <p class="lead">${coverageText(results)}.</p>
 <dl class="account">${[
     results.cluster !== undefined && entry('Cluster', [describeMap(results.cluster)]),
     verdicts.length > 0 && entry('Checkers', [verdicts]),
-    entry('Checked', guaranteeTexts(results)),
+    workloads !== null && entry('Workloads', [workloads]),
+    entry('Checked', sharedGuaranteeTexts(results)),
     contents.length > 1 && entry('Violations', contents),
     entry('Scope', findingSummaries(sweep)),
     delayed !== null && entry('Races', [delayed]),

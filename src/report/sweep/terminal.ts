@@ -14,7 +14,6 @@ import type { SweepResults, SweepViolation, SweptPoint } from '../../sweep/types
 import { describeMap } from '../../system/cluster-map.ts';
 import { idOf } from '../../verdict/outcome.ts';
 import { siteText } from '../call-sites.ts';
-import { guaranteeTexts } from '../check-notes.ts';
 import { limitsSuffix, reasonHints, suggestionLines } from '../gate.ts';
 import { indent, type Line, span } from '../line.ts';
 import type { NextStep } from '../next-step.ts';
@@ -62,6 +61,7 @@ import {
   SUSPECTS_TITLE,
   styleOf,
 } from './words.ts';
+import { sharedGuaranteeTexts, workloadsText } from './workload-words.ts';
 
 const LISTED_MAX = 3;
 const gaps: readonly ShownStatus[] = ['inconclusive', 'pending', 'not-reached'];
@@ -133,13 +133,15 @@ function headLines(sweep: ReportedSweep, isVerbose: boolean): Line[] {
   const { results } = sweep;
   const headline = headlineOf(sweep);
   const loss = leaderLossText(results);
+  const workloads = workloadsText(results);
   const details: Line[] = [
     results.cluster ? [`cluster: ${describeMap(results.cluster)}`] : [],
     loss === null ? [] : [`downtime: ${loss}`],
     [coverageText(results)],
     ...findingSummaries(sweep).map((text) => [text]),
     checkersLine(Object.entries(results.checkers), sweep.gate?.status === 'known'),
-    ...guaranteeTexts(results).map((text) => [`checked: ${text}`]),
+    workloads === null ? [] : [`workloads: ${workloads}`],
+    ...sharedGuaranteeTexts(results).map((text) => [`checked: ${text}`]),
     ...abridge(
       gapTexts(sweep).map((text) => [span('unknown', 'incomplete: '), text]),
       isVerbose,

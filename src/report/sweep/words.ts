@@ -87,6 +87,11 @@ export function factTexts({
 }
 
 export function confirmationText(violation: SweepViolation): string {
+  const { workload } = violation;
+  return (workload === undefined ? '' : `workload ${workload}; `) + occurrenceText(violation);
+}
+
+function occurrenceText(violation: SweepViolation): string {
   const { isConfirmed, faults, recurrence, regression } = violation;
   if (regression !== undefined) return 'occurred with the saved plan';
   if (recurrence)

@@ -6,6 +6,7 @@ import type { ClusterMap } from '../../system/cluster-map.ts';
 import type { Topology } from '../../system/topology.ts';
 import type { ScenarioSightings } from './learn-events.ts';
 import { isWholeScenario } from './scenario-points.ts';
+import type { ScenarioWorkloads } from './share-scenarios.ts';
 
 export interface ClusterFacts {
   /** That of the first cluster. Absent for bundled systems, and in sweeps before version 0.6. */
@@ -20,6 +21,8 @@ export interface ClusterFacts {
   readonly startMs: number;
   /** Set if a power loss was only a kill. */
   readonly storesNothing?: boolean;
+  /** Set if several workloads share the scenarios. */
+  readonly workloads?: ScenarioWorkloads | undefined;
   /** By scenario, how many turns it has passed. */
   readonly turns: Readonly<Record<string, number>>;
   /** By scenario, why its turns so far have not reached it. */

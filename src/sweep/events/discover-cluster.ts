@@ -14,6 +14,7 @@ import { keepGaps } from '../../verdict/assess/replacement.ts';
 import { isScenarioLevel } from '../required-levels.ts';
 import type { SweepState } from '../state.ts';
 import type { FinishedRun } from '../sweep-runs.ts';
+import { workloadNames } from '../workloads.ts';
 import { announcePlan } from './announce-plan.ts';
 import { hasLeaderIn } from './cluster-groups.ts';
 import { adoptOtherParts, adoptTopology } from './cluster-topology.ts';
@@ -21,6 +22,7 @@ import { type EventTask, runScenarios } from './event-runs.ts';
 import { type FirstCluster, passesWithoutFaults, runFirstScenario } from './first-runs.ts';
 import type { PlannedEvents } from './plan-events.ts';
 import { namesOnlyScenarios, scenarioPoint } from './scenario-points.ts';
+import { shareScenarios, withAllWorkloads } from './share-scenarios.ts';
 
 const NO_FAILOVER = 'no other node took over from the leader, so failover was not tested';
 
@@ -35,17 +37,18 @@ export async function discoverCluster(
     state.obstacles = [sweepGap('no scenario applies to this system and its nemeses')];
     return undefined;
   }
-  const begun = await runFirstScenario(state, taskOf(first, true), events);
+  const begun = await runFirstScenario(state, taskOf(state, first, true), events);
   const isRunning = begun !== null && 'resume' in begun;
   if (isRunning && adoptRunning(state, begun, events, first)) return begun;
   const ended = isRunning ? await finish(state, begun) : begun;
-  const rehearsal = ended && (await confirmFailover(state, taskOf(first, true), ended));
+  const rehearsal = ended && (await confirmFailover(state, taskOf(state, first, true), ended));
   if (rehearsal !== null) adoptFinished(state, rehearsal, events, first);
   return undefined;
 }
 
-function taskOf({ name }: Scenario, hasLeader: boolean): EventTask {
-  return { point: scenarioPoint(name, hasLeader), effect: 'scenario', turn: 0 };
+function taskOf({ sweep }: SweepState, { name }: Scenario, hasLeader: boolean): EventTask {
+  const [workload] = workloadNames(sweep);
+  return { point: scenarioPoint(name, hasLeader), effect: 'scenario', turn: 0, workload };
 }
 
 /** False if the sweep does not include its scenario, as with `--only` or in another shard. */
@@ -57,7 +60,7 @@ function adoptRunning(
 ): boolean {
   adoptCluster(state, soFar, events, first);
   state.save();
-  batch.tasks[0] = taskOf(first, state.cluster?.hasLeader === true);
+  batch.tasks[0] = taskOf(state, first, state.cluster?.hasLeader === true);
   return state.ledger.pending('events').includes(keyOf(batch.tasks[0]));
 }
 
@@ -112,8 +115,20 @@ function adoptCluster(
     state.warnings.add({ code: 'no-failover', text: NO_FAILOVER });
   state.announceMap();
   // The other groups and the gateways come early, so that a slow cluster reaches them in time.
-  addScenarios(state, applicable.toSpliced(1, 0, ...adoptOtherParts(state, events)));
+  const names = applicable.toSpliced(1, 0, ...adoptOtherParts(state, events));
+  adoptWorkloads(state, names, first);
+  addScenarios(state, names);
   announcePlan(state);
+}
+
+/** With `--only`, a scenario runs with each workload, because any of them may have failed in it. */
+function adoptWorkloads(state: SweepState, names: readonly string[], first: Scenario): void {
+  const { sweep, cluster } = state;
+  const all = workloadNames(sweep);
+  if (cluster === undefined || all.length === 0) return;
+  const shares = shareScenarios(names, first.name, all);
+  const workloads = sweep.selection.only?.length ? withAllWorkloads(shares, all) : shares;
+  state.cluster = { ...cluster, workloads };
 }
 
 /** A sweep that continues with `core` has more scenarios for the other groups. */

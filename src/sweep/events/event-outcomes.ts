@@ -28,6 +28,7 @@ import { hasLeaderIn } from './cluster-groups.ts';
 import type { EventFault, EventTask } from './event-runs.ts';
 import { Repetitions } from './repetitions.ts';
 import { faultsOfScenario, needsOwnCluster } from './scenario-points.ts';
+import { workloadOfTurn } from './share-scenarios.ts';
 import { mainFindingsOf, symptomOf } from './symptoms.ts';
 import { TriggerSearch } from './trigger-search.ts';
 import { turnsOf } from './turns.ts';
@@ -71,7 +72,8 @@ export class EventOutcomes {
     const hasMissed = this.#missesOf({ point, effect }) % 2 === 1;
     const scenario = (hasMissed ? point.fallback : undefined) ?? point.scenario;
     const turn = point.turn ?? this.#state.cluster?.turns[scenario] ?? 0;
-    return { point: { ...point, scenario }, effect, turn };
+    const workload = workloadOfTurn(this.#state.cluster?.workloads, scenario, turn);
+    return { point: { ...point, scenario }, effect, turn, workload };
   }
 
   /** Whether an earlier result requires this task to be the only one of its run. */

@@ -37,6 +37,8 @@ export interface EventFault extends PointFault {
 
 export interface EventTask extends EventFault {
   readonly turn: number;
+  /** Set if the sweep has `workloads`. All tasks of a run have the same one. */
+  readonly workload?: string | undefined;
 }
 
 /** A run with one scenario. */
@@ -84,6 +86,7 @@ export function runScenarios(
     (await continuation?.next(soFar)) ? spec().plan?.at(-1) : undefined;
   return state.runs.run(purpose, () => (state.isLate ? null : spec()), {
     ...options,
+    workload: tasks[0]?.workload,
     reserve: planOf(continuation?.reserve ?? [], state),
     hasPlainStart: true,
     observer: {

@@ -56,7 +56,8 @@ export async function passesWithoutFaults(state: SweepState): Promise<boolean> {
 /** Runs the workload without faults after all, if a run fails before any has passed its final check. */
 export class LateControl {
   readonly #state: SweepState;
-  #control: Promise<FinishedRun | null> | undefined;
+  /** By workload. */
+  readonly #controls = new Map<string | undefined, Promise<FinishedRun | null>>();
 
   constructor(state: SweepState) {
     this.#state = state;
@@ -66,9 +67,11 @@ export class LateControl {
    * Ends the sweep if this run failed for a reason that needs no fault. After a mistake in the final
    * reads, for example, each scenario would be repeated, and blamed.
    */
-  async explains({ results }: FinishedRun): Promise<boolean> {
+  async explains({ results, workload }: FinishedRun): Promise<boolean> {
     const state = this.#state;
-    if (state.runs.finished.some(({ verdict }) => verdict === 'valid')) return false;
+    // A sweep that continues a gate with `core` has one workload, but keeps the runs of all.
+    const passed = state.runs.finished.filter(({ verdict }) => verdict === 'valid');
+    if (passed.some((each) => workload === undefined || each.workload === workload)) return false;
     // An accepted violation is not confirmed, so only this run shows whether it needs a fault.
     const needsFaults =
       results.verdict === 'invalid'
@@ -77,8 +80,9 @@ export class LateControl {
           !state.acceptance.accepts(findingsOfRun(results))
         : lacksFailover(results) || wasOverloaded(results);
     if (needsFaults) return false;
-    this.#control ??= runControl(state, 'confirm');
-    const control = await this.#control;
+    if (!this.#controls.has(workload))
+      this.#controls.set(workload, runControl(state, 'confirm', workload));
+    const control = (await this.#controls.get(workload)) ?? null;
     if (control === null) return false;
     const { verdict, doubts } = control.results;
     const codes = results.doubts.map(({ code }) => code);
@@ -91,11 +95,12 @@ export class LateControl {
 function runControl(
   state: SweepState,
   purpose: SweepRun['purpose'] = 'control',
+  workload?: string,
 ): Promise<FinishedRun | null> {
   const events = state.sweep.events as PlannedEvents;
   const spec = { timeLimitMs: controlMs(events), rate: events.rate, options: events.options };
   state.report('running the workload without faults');
-  return state.runs.run(purpose, () => spec, { hasPlainStart: true });
+  return state.runs.run(purpose, () => spec, { hasPlainStart: true, workload });
 }
 
 function controlMs({ rate }: PlannedEvents): number {

@@ -119,6 +119,7 @@ export class Placement {
 
   #mayFollow(task: EventTask, first: EventTask): boolean {
     const { point } = task;
+    if (task.workload !== first.workload) return false;
     if ((point.phase === 'race') !== (first.point.phase === 'race')) return false;
     if (this.#rules.runsAlone(task) || needsOwnCluster(point)) return false;
     if (this.#state.sweep.runtime.name === 'sim') return true;

@@ -2,6 +2,7 @@
 
 import { scenarioNamed } from '../../../nemeses/scenario/catalog.ts';
 import { keyOf } from '../../run/points/selection.ts';
+import { isScenarioLevel } from '../required-levels.ts';
 import type { SweepState } from '../state.ts';
 import { hasLeaderIn } from './cluster-groups.ts';
 import type { EventTask } from './event-runs.ts';
@@ -30,6 +31,8 @@ export class Repetitions {
   propose(task: EventTask): void {
     const { cluster, sweep } = this.#state;
     const { scenario } = task.point;
+    // In a gate, each turn has another target or another workload.
+    if (isScenarioLevel(sweep.selection)) return;
     if (!hasLeaderIn(cluster, scenario) || namesOnlyScenarios(sweep.selection.only)) return;
     const steps = sweep.events?.scenarios.find(({ name }) => name === scenario)?.steps ?? [];
     // The events of a snapshot are rare, and its long scenario should not be repeated last.

@@ -49,7 +49,7 @@ export function resumedCluster(
   if (lacksPremises(stored)) return { ...cluster, turns: {}, sightings: cluster.sightings && {} };
   // The level `scenarios` has learned no events, so `core` begins with the first turns again.
   if (isScenarioLevel(stored.selection) && !isScenarioLevel(selection))
-    return { ...cluster, turns: {}, sightings: {} };
+    return { ...cluster, turns: {}, sightings: {}, workloads: undefined };
   // So does a scenario that was not reached: one more turn would neither cover each node nor learn events.
   const turns = { ...cluster.turns };
   for (const { point, trials } of stored.points)

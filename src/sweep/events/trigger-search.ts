@@ -86,7 +86,7 @@ export class TriggerSearch {
   #noteFailure(run: FinishedRun, turn: number, planned?: EventTask): void {
     const [cause] = faultsOf(run) as EventFault[];
     if (cause === undefined) return;
-    const task = { ...cause, turn };
+    const task = { ...cause, turn, workload: run.workload };
     if (!planned || keyOf(planned) !== keyOf(cause)) this.#runsOf(task).push(Promise.resolve(run));
     this.#state.ledger.settle(keyOf(cause), 'violated');
     this.#state.violations.confirm(run, [cause]);
@@ -151,7 +151,7 @@ export class TriggerSearch {
     while (left.length > 0) {
       // The usual answer is the first fault alone, on a follower or on the leader.
       const next = left.slice(0, Math.min(2, runs.jobs));
-      await Promise.all(next.map((name) => this.#repeat(this.#taskOf(name), 1, id)));
+      await Promise.all(next.map((name) => this.#repeat(this.#taskOf(name, first.task), 1, id)));
       left = left
         .slice(next.length)
         .filter((scenario) => compareTriggers({ scenario }, best().task.point) < 0);
@@ -162,15 +162,16 @@ export class TriggerSearch {
   /** Set if one fault alone gave this id in every attempt, on the followers and on the leader. */
   async #anyFault(
     known: SweepViolation,
-    { point }: EventTask,
+    task: EventTask,
     runs: readonly FinishedRun[],
   ): Promise<SweepViolation['anyFault']> {
+    const { point } = task;
     const id = idOf(known);
     const kind = triggerFaults.find((name) => LONE_FAULTS[name].follower === point.scenario);
     const isCertain =
       runs.length >= EVENT_POLICY.confirmations && runs.every((run) => shows(run, id));
     if (kind === undefined || !isCertain || this.#hasPassedWith(kind)) return undefined;
-    const onLeader = await this.#repeat(this.#taskOf(LONE_FAULTS[kind].leader), 1, id);
+    const onLeader = await this.#repeat(this.#taskOf(LONE_FAULTS[kind].leader, task), 1, id);
     if (onLeader.length === 0 || !onLeader.every((run) => shows(run, id))) return undefined;
     return {
       kind,
@@ -201,15 +202,16 @@ export class TriggerSearch {
   }
 
   #runsOf(task: EventTask): Promise<FinishedRun | null>[] {
-    const key = `${keyOf(task)} ${task.point.scenario} ${JSON.stringify(task.point.race)}`;
+    const key = `${keyOf(task)} ${task.point.scenario} ${task.workload} ${JSON.stringify(task.point.race)}`;
     const runs = this.#runs.get(key) ?? [];
     this.#runs.set(key, runs);
     return runs;
   }
 
-  #taskOf(scenario: string): EventTask {
+  /** It keeps the workload of the task that failed. */
+  #taskOf(scenario: string, { workload }: EventTask): EventTask {
     const point = scenarioPoint(scenario, hasLeaderIn(this.#state.cluster, scenario));
-    return { point, effect: 'scenario', turn: 0 };
+    return { point, effect: 'scenario', turn: 0, workload };
   }
 
   #missesOf(task: EventTask): number {

@@ -12,6 +12,7 @@ import { changesState } from '../../run/untested.ts';
 import type { PlannedSweep } from '../plan-sweep.ts';
 import type { FinishedRun } from '../sweep-runs.ts';
 import type { SweepResults, SweepViolation, SweptScenario } from '../types.ts';
+import { plannedWorkload } from '../workloads.ts';
 import { longestGap } from './longest-gap.ts';
 import { activityOf, type RunActivity, readActivity } from './read-activity.ts';
 
@@ -33,9 +34,9 @@ export class ScenarioRuns {
     this.#all = [...(sweep.stored?.scenarios ?? [])];
   }
 
-  observe({ name, results }: FinishedRun): void {
+  observe({ name, results, workload }: FinishedRun): void {
     if (results.scenarios === undefined) return;
-    const { planned, chosen } = this.#sweep;
+    const { planned, chosen } = plannedWorkload(this.#sweep, workload);
     const directory = join(this.#sweep.directory, name);
     const read = (): MeasuredRun => ({
       results,
@@ -48,7 +49,9 @@ export class ScenarioRuns {
   results(decided: Decided): Pick<SweepResults, 'scenarios' | 'writeOperations'> {
     const scenarios = chooseRuns(this.#all, decided);
     if (scenarios.length === 0) return {};
-    return { scenarios, writeOperations: writeOperationsOf(this.#sweep.chosen.workload) };
+    const { workloads = [this.#sweep] } = this.#sweep;
+    const writes = workloads.flatMap(({ chosen }) => writeOperationsOf(chosen.workload));
+    return { scenarios, writeOperations: [...new Set(writes)] };
   }
 }
 

@@ -13,6 +13,7 @@ import type { NextStep } from '../../next-step.ts';
 import { acceptedOf, gapTexts, headlineOf } from '../findings.ts';
 import { coverageText } from '../tallies.ts';
 import { delayedText, leaderLossText, type PrintedSweep, restrictionText } from '../words.ts';
+import { workloadsText } from '../workload-words.ts';
 import { gapNames, gapRows, relevantLimits } from './gaps.ts';
 import {
   COLUMNS,
@@ -109,6 +110,7 @@ function verdictLine(sweep: PrintedSweep): Line {
 function factLines(results: SweepResults): readonly Line[] {
   const { cluster, guarantee, checkers, regressions = [] } = results;
   const names = Object.keys(checkers).map((name) => (name === INSIDE ? 'invariants' : name));
+  const workloads = workloadsText(results);
   const passed = regressions.filter(({ result }) => result === 'passed');
   const checked = [
     results.points.length === 0 ? 'no scenario' : coverageText(results),
@@ -117,15 +119,17 @@ function factLines(results: SweepResults): readonly Line[] {
       ({ name, result }) => result !== 'passed' && `regression test ${name}: ${result}`,
     ),
     delayedText(results),
-    guarantee?.text,
+    workloads === null && guarantee?.text,
   ]
     .filter(Boolean)
     .join('; ');
   const withCheckers = names.length === 0 ? checked : `${checked}; checkers: ${names.join(', ')}`;
+  const isLong = Boolean(guarantee ?? workloads) && withCheckers.length > TEXT_COLUMNS;
   const loss = leaderLossText(results);
   return [
     ...(cluster ? [labelled('cluster', clip(describeMap(cluster), 2 * TEXT_COLUMNS))] : []),
-    labelled('checked', guarantee && withCheckers.length > TEXT_COLUMNS ? checked : withCheckers),
+    labelled('checked', isLong ? checked : withCheckers),
+    ...(workloads === null ? [] : [labelled('workloads', workloads)]),
     ...(loss === null ? [] : [labelled('downtime', loss)]),
   ];
 }
