@@ -1,9 +1,10 @@
 // The limits that qualify a sweep's verdict, worded for reports, campaigns and the library.
 
 import { count, formatNumber } from '../base/text.ts';
+import { splitEvent } from '../faults/vocabulary/scenario.ts';
 import { isWholeScenario } from './events/scenario-points.ts';
 import { type FootprintLimit, footprintLimits } from './footprint-limits.ts';
-import type { LevelResult, SweepResults, SweepWarning } from './types.ts';
+import type { LevelResult, SweepResults, SweepWarning, SweptPoint } from './types.ts';
 
 export interface CoverageLimit {
   readonly code:
@@ -49,9 +50,19 @@ function unreached({ counts, points }: SweepResults): readonly CoverageLimit[] {
   const scenarios = points.filter(
     ({ point, trials }) => isWholeScenario(point) && Object.values(trials).includes('not-reached'),
   );
-  const faults = counts['not-reached'] - scenarios.length;
+  const moments = points.flatMap(unreachedMoment);
+  const faults = counts['not-reached'] - scenarios.length - moments.length;
   const text = `${count(faults, 'fault')} could not be injected, because the point did not occur again`;
-  return faults === 0 ? [] : [{ code: 'point-not-reached', text }];
+  return faults === 0 ? moments : [...moments, { code: 'point-not-reached', text }];
+}
+
+/** A gate has one fault at each moment. */
+function unreachedMoment({ point, trials, levels = {} }: SweptPoint): CoverageLimit | [] {
+  if (point.phase !== 'event' || !Object.values(levels).includes('scenarios')) return [];
+  if (!Object.values(trials).includes('not-reached')) return [];
+  const [, subject] = splitEvent(point.event ?? '');
+  const text = `the moment ${subject} did not occur again, so it had no fault`;
+  return { code: 'moment-untested', text, subject };
 }
 
 /** The notes that do not repeat one of the limits. */

@@ -39,6 +39,8 @@ export class Ledger {
   readonly #injected: Set<string>;
   /** The faults of the runs that have yet to be assessed. */
   readonly claimed = new Set<string>();
+  /** Set if `--only` selects a moment of a gate, which any scenario may be the only one to show. */
+  awaitsMoments = false;
   /** The suspects before a resume. They are slow, and could use up each time limit. */
   readonly #postponed: ReadonlySet<string>;
   readonly #selection: PointSelection;
@@ -178,9 +180,8 @@ export class Ledger {
 
   /** Whether this sweep finds other points through this one. */
   isPrerequisite(seen: SeenPoint): boolean {
-    return (
-      seen.isPrerequisite === true && (seen.point.phase === 'race' || includesCore(this.#selection))
-    );
+    const learnsEvents = this.awaitsMoments || includesCore(this.#selection);
+    return seen.isPrerequisite === true && (seen.point.phase === 'race' || learnsEvents);
   }
 
   /** Whether the sweep learns its other races from this one. */

@@ -136,9 +136,15 @@ export class LevelPlan {
 }
 
 /** Whether a pool, a buffer or an election decides if the fault is possible, so that no action can reach it. */
-function isAccidental({ seen: { point, isMinor, occasion, cause }, effect }: Trial): boolean {
+function isAccidental({
+  seen: { point, isMinor, occasion, cause },
+  effect,
+  level,
+}: Trial): boolean {
   if (point.phase === 'session' || accidentalEffects.includes(effect)) return true;
-  if (point.kind === 'events') return splitEvent(point.event ?? '')[0] !== 'moment';
+  // A gate has too few attempts to require that a moment recurs.
+  if (point.kind === 'events')
+    return level === 'scenarios' || splitEvent(point.event ?? '')[0] !== 'moment';
   return isMinor === true && occasion === 'later' && cause === undefined;
 }
 

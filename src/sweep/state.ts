@@ -18,6 +18,7 @@ import { CheckerVerdicts } from './checker-verdicts.ts';
 import { Costs } from './costs.ts';
 import { Decisions } from './decisions.ts';
 import type { ClusterFacts } from './events/cluster-facts.ts';
+import { gatesMoments } from './events/gate-moments.ts';
 import { resumedCluster, resumedPoints } from './events/resumed-cluster.ts';
 import { untestedFailovers } from './events/untested-failovers.ts';
 import { FootprintFindings } from './footprint-findings.ts';
@@ -122,6 +123,7 @@ export class SweepState {
       stored?.resume?.suspects,
       stored?.resume?.provisional,
     );
+    this.ledger.awaitsMoments = Boolean(selection.only?.length) && gatesMoments(sweep);
     this.provisional = new ProvisionalPasses(this.ledger);
     this.ledger.configure({
       isApplication: sweep.isApplication,
@@ -555,7 +557,9 @@ export class SweepState {
       if (!this.hasPoints || this.levels.lacksRequiredPoints || lacksEvents)
         return [`${text} before it had found all points${progress}`];
       const { length } = this.provisional.keys;
-      const noun = String(this.sweep.selection.levels) === 'scenarios' ? 'scenario' : 'fault';
+      const hasEvents = this.ledger.points.some(({ point }) => point.phase === 'event');
+      const isGate = String(this.sweep.selection.levels) === 'scenarios';
+      const noun = isGate && !hasEvents ? 'scenario' : 'fault';
       return [
         pending === length ? text : `${text} with ${count(pending - length, noun)} left to try`,
         ...(length === 0

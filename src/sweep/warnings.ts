@@ -30,6 +30,10 @@ export class Warnings {
     if (!this.#warnings.has(keyOf(warning))) this.#warnings.set(keyOf(warning), warning);
   }
 
+  remove(warning: Omit<SweepWarning, 'text'>): void {
+    this.#warnings.delete(keyOf(warning));
+  }
+
   /** Also adds it to the notes, where the readers of earlier releases' results expect it. */
   note(warning: SweepWarning): void {
     if (!this.#warnings.has(keyOf(warning))) this.#notes.add(warning.text);
@@ -62,6 +66,6 @@ export class Warnings {
   }
 }
 
-function keyOf({ code, subject = '', workload = '' }: SweepWarning): string {
+function keyOf({ code, subject = '', workload = '' }: Omit<SweepWarning, 'text'>): string {
   return `${code} ${subject} ${workload}`;
 }

@@ -20,6 +20,7 @@ import { hasLeaderIn } from './cluster-groups.ts';
 import { adoptOtherParts, adoptTopology } from './cluster-topology.ts';
 import { type EventTask, runScenarios } from './event-runs.ts';
 import { type FirstCluster, passesWithoutFaults, runFirstScenario } from './first-runs.ts';
+import { gatesMoments } from './gate-moments.ts';
 import type { PlannedEvents } from './plan-events.ts';
 import { namesOnlyScenarios, scenarioPoint } from './scenario-points.ts';
 import { shareScenarios, withAllWorkloads } from './share-scenarios.ts';
@@ -106,7 +107,8 @@ function adoptCluster(
     settleMs,
     startMs: Math.ceil(durationsMs.start ?? 0),
     turns: {},
-    sightings: isScenarioLevel(state.sweep.selection) ? undefined : {},
+    sightings:
+      isScenarioLevel(state.sweep.selection) && !gatesMoments(state.sweep) ? undefined : {},
   };
   const applicable = adoptTopology(state, soFar, events.scenarios);
   if (failoverMs !== undefined)

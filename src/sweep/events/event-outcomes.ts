@@ -4,11 +4,7 @@
 import { stepFaultRecords } from '../../../nemeses/scenario/step-faults.ts';
 import { hasTarget } from '../../../nemeses/scenario/targets.ts';
 import { type PointFault, triggerOf } from '../../faults/vocabulary/point.ts';
-import {
-  type ScenarioRecord,
-  type StepFault,
-  splitEvent,
-} from '../../faults/vocabulary/scenario.ts';
+import type { ScenarioRecord, StepFault } from '../../faults/vocabulary/scenario.ts';
 import { keyOf } from '../../run/points/selection.ts';
 import { unreachedWarning } from '../../run/warnings.ts';
 import { afterImpossible } from '../../verdict/assess/attempts.ts';
@@ -26,6 +22,7 @@ import { faultsOf } from '../violations.ts';
 import { unreachedAfter, whyUnreached } from './cluster-facts.ts';
 import { hasLeaderIn } from './cluster-groups.ts';
 import type { EventFault, EventTask } from './event-runs.ts';
+import { isMoment } from './gate-moments.ts';
 import { Repetitions } from './repetitions.ts';
 import { faultsOfScenario, needsOwnCluster } from './scenario-points.ts';
 import { workloadOfTurn } from './share-scenarios.ts';
@@ -72,7 +69,8 @@ export class EventOutcomes {
     const hasMissed = this.#missesOf({ point, effect }) % 2 === 1;
     const scenario = (hasMissed ? point.fallback : undefined) ?? point.scenario;
     const turn = point.turn ?? this.#state.cluster?.turns[scenario] ?? 0;
-    const workload = workloadOfTurn(this.#state.cluster?.workloads, scenario, turn);
+    // The fallback of a moment keeps its workload.
+    const workload = workloadOfTurn(this.#state.cluster?.workloads, point.scenario, turn);
     return { point: { ...point, scenario }, effect, turn, workload };
   }
 
@@ -176,7 +174,7 @@ export class EventOutcomes {
       planned: tasks.map((task, index) => ({
         fault: keyOf(task),
         isPlain: task.point.phase === 'scenario',
-        isAtMoment: splitEvent(task.point.event ?? '')[0] === 'moment',
+        isAtMoment: isMoment(task.point),
         unreached: whyUnreached(cluster, task, run.results.scenarios?.[index]),
         hasMoreTurns:
           task.point.phase === 'scenario' && task.turn + 1 < turnsOf(state, task.point.scenario),
@@ -224,6 +222,7 @@ export class EventOutcomes {
       });
     if (phase !== 'scenario' || cluster === undefined) return;
     const { sightings, turns } = cluster;
+    const kept = includesCore(state.sweep.selection) ? events : events.filter(isMoment);
     state.cluster = {
       ...cluster,
       isLearned: false,
@@ -234,7 +233,7 @@ export class EventOutcomes {
         ? sightings
         : sightings && {
             ...sightings,
-            [scenario]: [...(sightings[scenario] ?? []), events.map((each) => ({ ...each, run }))],
+            [scenario]: [...(sightings[scenario] ?? []), kept.map((each) => ({ ...each, run }))],
           },
     };
   }

@@ -4,6 +4,7 @@ import { type Sighting, splitEvent } from '../../faults/vocabulary/scenario.ts';
 import { sweepGap } from '../../verdict/assess/gaps.ts';
 import { includesCore } from '../required-levels.ts';
 import type { SweepState } from '../state.ts';
+import { gatesMoments, learnMoments } from './gate-moments.ts';
 import { learnEvents } from './learn-events.ts';
 import { namesOnlyScenarios } from './scenario-points.ts';
 
@@ -14,7 +15,9 @@ export function learnFromScenarios(state: SweepState): void {
   const { cluster, ledger, sweep, races } = state;
   if (cluster && races?.learn(cluster.hasLeader)) state.announceLevels();
   if (cluster?.sightings === undefined || cluster.isLearned || sweep.events === undefined) return;
-  if (!includesCore(sweep.selection) || namesOnlyScenarios(sweep.selection.only)) return;
+  const isGate = gatesMoments(sweep);
+  if (!(isGate || includesCore(sweep.selection)) || namesOnlyScenarios(sweep.selection.only))
+    return;
   const scenarios = ledger.trials.filter(({ effect }) => effect === 'scenario');
   // A broken cluster can keep a run waiting for minutes, and the verdict is already known.
   const isAwaited = (key: string): boolean =>
@@ -22,13 +25,16 @@ export function learnFromScenarios(state: SweepState): void {
   if (scenarios.some(({ key, status }) => status === 'pending' && isAwaited(key))) return;
   const { sightings, hasLeader, storesNothing } = cluster;
   const faults = sweep.events.faults.filter((name) => !(storesNothing && name === 'power'));
-  ledger.add({ points: learnEvents(sightings, { faults, hasLeader }), tried: {} });
+  const settings = { faults, hasLeader };
+  const points = isGate ? learnMoments(sweep, cluster, settings) : learnEvents(sightings, settings);
+  ledger.add({ points, tried: {} });
   // A resumed sweep tries these scenarios again, and then has to learn their events.
   const mayGrow = scenarios.some(({ status }) =>
     ['inconclusive', 'skipped', 'not-reached'].includes(status),
   );
   state.cluster = { ...cluster, isLearned: true, sightings: mayGrow ? sightings : undefined };
-  if (scenarios.every(({ status }) => ['passed', 'skipped', 'not-reached'].includes(status))) {
+  if (isGate) noteMomentsWithoutFault(Object.values(sightings).flat(2), state);
+  else if (scenarios.every(({ status }) => ['passed', 'skipped', 'not-reached'].includes(status))) {
     const seen = Object.values(sightings).flat(2);
     noteUnseenEvents(seen, state);
     noteUnseenMoments(seen, state);
@@ -41,6 +47,8 @@ function noteUnseenMoments(seen: readonly Sighting[], { sweep, warnings, gaps }:
   const { system, request } = sweep.chosen;
   const isWhole = request.nemesis === undefined && sweep.selection.only === undefined;
   for (const { name, event } of system.moments ?? []) {
+    // The gate that this sweep continues may not have reached it.
+    warnings.remove({ code: 'moment-untested', subject: name });
     if (seen.some((each) => each.event === `moment ${name}`)) continue;
     const text = `no scenario showed the moment ${name} (${event}), so it had no fault`;
     if (isWhole && system.source !== undefined && splitEvent(event)[0] === 'logs')
@@ -48,6 +56,22 @@ function noteUnseenMoments(seen: readonly Sighting[], { sweep, warnings, gaps }:
         sweepGap(`${text}; correct its text, make the system reach it sooner, or remove it`),
       );
     else warnings.note({ code: 'moment-untested', text, subject: name });
+  }
+}
+
+/** Only a limit, because a short gate need not reach each moment of a correct config. */
+function noteMomentsWithoutFault(seen: readonly Sighting[], state: SweepState): void {
+  const { sweep, ledger, warnings } = state;
+  for (const { name, event } of sweep.chosen.system.moments ?? []) {
+    const own = `moment ${name}`;
+    if (ledger.points.some(({ point }) => point.kind === 'events' && point.event === own)) {
+      warnings.remove({ code: 'moment-untested', subject: name });
+      continue;
+    }
+    const text = seen.some((each) => each.event === own)
+      ? `the moment ${name} had no fault, because the sweep has neither the nemesis power nor kill`
+      : `no scenario showed the moment ${name} (${event}), so it had no fault`;
+    warnings.add({ code: 'moment-untested', text, subject: name });
   }
 }
 

@@ -35,9 +35,12 @@ export function resumedPoints(
     (scenario === 'passed' && lacksPremises(stored)) ||
     (scenario === 'violated' &&
       (isIn(unconfirmed, point) || (learnsEvents && !isIn(triggers, point))));
-  return stored.points.map((swept) =>
-    isRepeated(swept) ? { ...swept, trials: { scenario: 'pending' } } : swept,
-  );
+  // `core` learns the moments again, from all of its turns.
+  const isKept = ({ point, trials }: SweptPoint): boolean =>
+    !learnsEvents || point.phase !== 'event' || Object.values(trials).includes('violated');
+  return stored.points
+    .filter(isKept)
+    .map((swept) => (isRepeated(swept) ? { ...swept, trials: { scenario: 'pending' } } : swept));
 }
 
 export function resumedCluster(

@@ -17,7 +17,7 @@ import { isReplaceable, requireRetest } from './replacement.ts';
 import type { Decision, FaultHistory, PlannedScenario, ScenarioRun } from './types.ts';
 import { whyInconclusive } from './unanswered.ts';
 
-/** A moment may depend on chance, and one that is not reached makes the sweep `unknown`. */
+/** A moment may depend on chance, and in `core`, one that is not reached makes the sweep `unknown`. */
 const MOMENT_MISSES_MAX = 8;
 /** An election during a cluster's start can hide its topology, but hardly three times in a row. */
 const TOPOLOGY_MISSES_MAX = 3;
@@ -58,7 +58,7 @@ function ofInvalidRun(
     return [afterInconclusive(only.fault, [gap], earlier)];
   }
   // If the event did not occur, the scenario alone is the cause.
-  const missed = cause === only.fault ? [] : [ofMissedEvent(only, earlier, policy)];
+  const missed = cause === only.fault ? [] : [ofMissedEvent(run, only, earlier, policy)];
   return [...missed, { kind: 'violated', fault: cause }];
 }
 
@@ -193,7 +193,7 @@ function ofScenario(
     case 'performed':
       return ofPerformed(planned, record, earlier, policy);
     case 'missed':
-      return ofMissedEvent(planned, earlier, policy);
+      return ofMissedEvent(run, planned, earlier, policy);
     case 'impossible':
       // An operation need not suit each transition. The sweep checks that it succeeds in one.
       return afterImpossible(fault, record.reason ?? '', run.isRequested && !record.race);
@@ -231,6 +231,7 @@ function ofPerformed(
 }
 
 function ofMissedEvent(
+  { learnsEvents }: ScenarioRun,
   { fault, isAtMoment }: PlannedScenario,
   earlier: FaultHistory,
   policy: TrialPolicy,
@@ -238,7 +239,7 @@ function ofMissedEvent(
   return afterMiss(
     fault,
     earlier,
-    isAtMoment ? MOMENT_MISSES_MAX : policy.missesMax,
+    isAtMoment && learnsEvents ? MOMENT_MISSES_MAX : policy.missesMax,
     SUSPECT_MISSED,
   );
 }

@@ -1,0 +1,58 @@
+// Chooses the one fault that a gate injects at each declared moment.
+
+import type { PointEffect } from '../../faults/vocabulary/point.ts';
+import { eventRoles, splitEvent } from '../../faults/vocabulary/scenario.ts';
+import { pointId } from '../../run/points/selection.ts';
+import type { SeenPoint } from '../../run/points/types.ts';
+import type { PlannedSweep } from '../plan-sweep.ts';
+import { isScenarioLevel } from '../required-levels.ts';
+import { workloadNames } from '../workloads.ts';
+import type { ClusterFacts } from './cluster-facts.ts';
+import { type LearningSettings, learnEvents, type ScenarioSightings } from './learn-events.ts';
+import { workloadOfTurn } from './share-scenarios.ts';
+
+/** In order of preference. */
+const EFFECTS: readonly PointEffect[] = ['power-node', 'kill-node'];
+
+export function isMoment({ event = '' }: { readonly event?: string }): boolean {
+  return splitEvent(event)[0] === 'moment';
+}
+
+/** Whether this is a gate with moments, and `--only` does not exclude them. */
+export function gatesMoments({ selection, chosen, events }: PlannedSweep): boolean {
+  if (events === undefined || !isScenarioLevel(selection)) return false;
+  const { moments = [] } = chosen.system;
+  const { only = [] } = selection;
+  const ids = moments.flatMap(({ name }) =>
+    eventRoles.map((role) => pointId('events', role, `moment ${name}`)),
+  );
+  const isOfMoment = (text: string): boolean =>
+    /\bmoment\b/.test(text) || ids.some((id) => text.split(':')[0] === id);
+  return moments.length > 0 && (only.length === 0 || only.some(isOfMoment));
+}
+
+/** The faults can share their clusters, because they use the first workload that showed their moment. */
+export function learnMoments(
+  sweep: PlannedSweep,
+  { sightings = {}, workloads }: ClusterFacts,
+  settings: LearningSettings,
+): readonly SeenPoint[] {
+  const names = workloads === undefined ? [undefined] : workloadNames(sweep);
+  const points = new Map<string | undefined, SeenPoint>();
+  for (const name of names) {
+    const own: ScenarioSightings = Object.fromEntries(
+      Object.entries(sightings).map(([scenario, turns]) => [
+        scenario,
+        turns.map((events, turn) =>
+          workloadOfTurn(workloads, scenario, turn) === name ? events.filter(isMoment) : [],
+        ),
+      ]),
+    );
+    for (const seen of learnEvents(own, settings)) {
+      const effect = EFFECTS.find((each) => seen.classes?.[each] !== undefined);
+      const event = seen.point.kind === 'events' ? seen.point.event : undefined;
+      if (effect && !points.has(event)) points.set(event, { ...seen, effects: [effect] });
+    }
+  }
+  return [...points.values()];
+}
