@@ -6,14 +6,13 @@
 // there the figures are all there is.
 
 import { fairnessChecker } from '../checkers/fairness.ts';
-import { fencingChecker } from '../checkers/fencing.ts';
 import { lockAnswersChecker } from '../checkers/lock-answers.ts';
 import { mutexChecker } from '../checkers/mutex.ts';
 import { statsChecker } from '../checkers/stats.ts';
 import type { Random } from '../src/base/random.ts';
 import type { OperationsOf } from './client-types.ts';
 import { lockCycles, type Move, type Stage } from './lock-cycles.ts';
-import { release } from './lock-operations.ts';
+import { release, tokenOrderChecker } from './lock-operations.ts';
 import type { Workload } from './workload.ts';
 
 const HOLD_MS = 30;
@@ -54,7 +53,7 @@ export const lockQueue: Workload = {
     checkers: [
       fairnessChecker({ overtakenMax: systemOptions['ordering'] === 'contention' ? null : 0 }),
       mutexChecker,
-      fencingChecker,
+      tokenOrderChecker,
       lockAnswersChecker,
       statsChecker,
     ],

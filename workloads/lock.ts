@@ -6,7 +6,6 @@
 //
 // Now and then somebody who holds nothing releases a lock: only the owner may.
 
-import { fencingChecker } from '../checkers/fencing.ts';
 import { lockAnswersChecker } from '../checkers/lock-answers.ts';
 import { mutexChecker } from '../checkers/mutex.ts';
 import { statsChecker } from '../checkers/stats.ts';
@@ -14,7 +13,13 @@ import type { Random } from '../src/base/random.ts';
 import type { OperationsOf } from './client-types.ts';
 import { finalOperations } from './final-reads.ts';
 import { lockCycles, type Move, type Stage } from './lock-cycles.ts';
-import { acquire, anyLeasesChecker, extend, release } from './lock-operations.ts';
+import {
+  acquire,
+  anyLeasesChecker,
+  extend,
+  release,
+  tokenOrderChecker,
+} from './lock-operations.ts';
 import type { Workload } from './workload.ts';
 
 /**
@@ -60,7 +65,13 @@ export const lock: Workload = {
         onKey: (key) => touched.add(key),
       }),
       final: () => finalOperations([...touched].map((key) => ({ f: 'holder', key }))),
-      checkers: [mutexChecker, fencingChecker, anyLeasesChecker, lockAnswersChecker, statsChecker],
+      checkers: [
+        mutexChecker,
+        tokenOrderChecker,
+        anyLeasesChecker,
+        lockAnswersChecker,
+        statsChecker,
+      ],
       required: ['acquire', 'release'],
     };
   },

@@ -10,6 +10,7 @@ import type { RunResults, RunSpec, Traffic } from '../run/types.ts';
 import { describeMap } from '../system/cluster-map.ts';
 import { INSIDE } from '../system/invariant.ts';
 import type { PlantedBug } from '../system/system.ts';
+import { idleCheckersOf } from '../verdict/idle-checkers.ts';
 import { findingsOf } from './account.ts';
 import { attemptNotes } from './attempts.ts';
 import { checkNotes } from './check-notes.ts';
@@ -19,6 +20,7 @@ import { diagnosisSummary } from './diagnoses.ts';
 import { failoverNotes } from './failovers.ts';
 import { abridgedDoubts, faultLines, faultSummary, punctualityLine } from './faults.ts';
 import { limitsSuffix } from './gate.ts';
+import { activeCheckers, idleTexts } from './idle-checkers.ts';
 import { latencyLine } from './latency.ts';
 import { indent, type Line, span } from './line.ts';
 import type { NextStep } from './next-step.ts';
@@ -159,8 +161,9 @@ function countLines(run: ReportedRun): Line[] {
   const { invoked, ok, fail, info } = results.operations;
   const latency = latencyLine(results);
   const map = shownMap(results);
+  const idle = idleCheckersOf(results.checkers);
   const checkers = checkersLine(
-    Object.entries(results.checkers).map(([name, { verdict }]) => [name, verdict]),
+    activeCheckers(results.checkers, idle).map(([name, { verdict }]) => [name, verdict]),
   );
   return [
     [
@@ -171,6 +174,7 @@ function countLines(run: ReportedRun): Line[] {
     ],
     ...trafficLines(results),
     ...(checkers.length === 0 ? [] : [checkers]),
+    ...idleTexts(idle).map((text) => [text]),
     ...checkNotes(results).map(
       ({ text, isWarning }): Line =>
         isWarning ? [span('unknown', 'warning: '), text] : [`checked: ${text}`],

@@ -6,6 +6,7 @@ import { RECOVERY } from '../../checkers/recovery.ts';
 import { keyOf } from '../run/points/selection.ts';
 import type { RunResults } from '../run/types.ts';
 import { isRecoveryUndecided } from '../verdict/assess/causes.ts';
+import { type IdleCheckers, idleCheckersOf } from '../verdict/idle-checkers.ts';
 import type { Ledger } from './ledger.ts';
 import type { FinishedRun } from './sweep-runs.ts';
 import type { SweepResults, SweepRun } from './types.ts';
@@ -18,9 +19,12 @@ export class CheckerVerdicts {
   readonly #isViolated = new Map<string, boolean>();
   /** By checker: faults as `POINT-ID:EFFECT`, `CONTROL`, and the names of unexplained runs. */
   readonly #undecided: Map<string, readonly string[]>;
+  /** The checkers that have had nothing to check in any run, with the reason. */
+  readonly #idle: Map<string, string>;
 
   constructor(ledger: Ledger, stored: SweepResults | null) {
     this.#ledger = ledger;
+    this.#idle = new Map(Object.entries(stored?.idleCheckers ?? {}));
     this.#undecided = new Map(Object.entries(stored?.resume?.undecided ?? {}));
     for (const [name, verdict] of Object.entries(stored?.checkers ?? {})) {
       this.#isViolated.set(name, verdict === 'invalid');
@@ -30,7 +34,11 @@ export class CheckerVerdicts {
 
   observe(run: FinishedRun, purpose: SweepRun['purpose']): void {
     const keys = this.#subjectsOf(run, purpose);
+    const idle = new Map(Object.entries(idleCheckersOf(run.results.checkers)));
     for (const [name, { verdict }] of Object.entries(run.results.checkers)) {
+      const reason = idle.get(name);
+      if (reason === undefined) this.#idle.delete(name);
+      else if (!this.#isViolated.has(name)) this.#idle.set(name, reason);
       this.#isViolated.set(name, this.#isViolated.get(name) || verdict === 'invalid');
       this.#undecided.set(
         name,
@@ -68,6 +76,10 @@ export class CheckerVerdicts {
 
   get undecided(): Readonly<Record<string, readonly string[]>> {
     return Object.fromEntries([...this.#undecided].filter(([, keys]) => keys.length > 0));
+  }
+
+  get idle(): IdleCheckers | undefined {
+    return this.#idle.size === 0 ? undefined : Object.fromEntries(this.#idle);
   }
 
   get all(): Readonly<Record<string, Verdict>> {

@@ -498,6 +498,7 @@ export class SweepState {
       opaqueLinks: learned?.opaque ?? [],
       suspects: [...this.#suspects].flatMap(([key, text]) => (ledger.statusOf(key) ? [] : text)),
       checkers: this.checkers.all,
+      ...(this.checkers.idle && { idleCheckers: this.checkers.idle }),
       ...(isChecked && checkedGuarantee(planned.spec)),
       ...(workloads && { workloads }),
       runs: [...runs.finished],

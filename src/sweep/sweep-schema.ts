@@ -282,6 +282,7 @@ export const sweepSchema: JsonObject = {
       cluster: map,
       scenarios: list(object({ name: text, run, id: text, isReached: flag }, { writeGap })),
       writeOperations: list(text),
+      idleCheckers: record(text),
       guarantee,
       workloads: list(object({ name: text, runs: whole }, { guarantee })),
       nemesis: list(text),

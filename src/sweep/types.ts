@@ -304,6 +304,8 @@ export interface SweepResults {
   readonly workloads?: readonly SweptWorkload[];
   /** The worst verdict of each checker. */
   readonly checkers: Readonly<Record<string, Verdict>>;
+  /** Those of `checkers` that had nothing to check in any run, with the reason. Absent if none. */
+  readonly idleCheckers?: Readonly<Record<string, string>>;
   /** Absent if the checks have no settings, if nothing was checked, and before version 0.6. */
   readonly guarantee?: CheckedGuarantee;
   readonly violations: readonly SweepViolation[];

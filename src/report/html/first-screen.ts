@@ -7,6 +7,7 @@ import { count, formatNumber } from '../../base/text.ts';
 import { adviceOfRun } from '../../run/findings.ts';
 import { describeMap } from '../../system/cluster-map.ts';
 import { INSIDE } from '../../system/invariant.ts';
+import { idleCheckersOf } from '../../verdict/idle-checkers.ts';
 import {
   type Account,
   accountOf,
@@ -21,6 +22,7 @@ import { clientSuspicions, otherDoubts } from '../client-suspicion.ts';
 import { shownMap } from '../cluster.ts';
 import { failoverNotes } from '../failovers.ts';
 import { abridgedDoubts, type FaultsThen } from '../faults.ts';
+import { activeCheckers } from '../idle-checkers.ts';
 import { latencyLine } from '../latency.ts';
 import { recoveryNotes } from '../recovery.ts';
 import { listedWarnings } from '../run-warnings.ts';
@@ -168,7 +170,7 @@ function faultsContent(then: FaultsThen, { results }: ReportData): Content {
 function checkedSentence({ results, test }: ReportData): string {
   if (results === null) return '';
   const { invoked, ok, fail, info } = results.operations;
-  const names = Object.entries(results.checkers)
+  const names = activeCheckers(results.checkers, idleCheckersOf(results.checkers))
     .filter(([name]) => name !== 'stats')
     .map(([name, { verdict }]) => `${name} reports ${verdict}`);
   const faults = results.faults.length === 0 ? 'no faults' : count(results.faults.length, 'fault');

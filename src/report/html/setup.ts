@@ -3,6 +3,7 @@
 import { buildOf, buildText } from '../../base/build.ts';
 import { formatDuration } from '../../base/duration.ts';
 import { count, formatNumber } from '../../base/text.ts';
+import { idleCheckersOf } from '../../verdict/idle-checkers.ts';
 import { mainPhaseText, planTitle } from '../scenarios.ts';
 import { type Content, type Markup, markup } from './markup.ts';
 import type { ReportData } from './report-data.ts';
@@ -31,7 +32,10 @@ export function setupSection({ test, results, leftOut }: ReportData): Markup {
       ([name, value]) => [name, typeof value === 'string' ? value : JSON.stringify(value)] as const,
     ),
   ];
+  const idle = new Map(Object.entries(idleCheckersOf(results?.checkers ?? {})));
   const checkers = Object.entries(results?.checkers ?? {}).map(([name, result]) => {
+    const lack = idle.get(name);
+    if (lack !== undefined) return markup`<li><b>${name}</b> had nothing to check: ${lack}</li>`;
     const reason = result.verdict === 'unknown' ? `: ${result.reason}` : '';
     return markup`<li><b>${name}</b> ${result.verdict}${reason}</li>`;
   });

@@ -16,6 +16,7 @@ import { sequenceDiagram } from '../html/drawings/sequence.ts';
 import { type Content, type Markup, markup, nothing } from '../html/markup.ts';
 import { documentText, type PageAssets } from '../html/page.ts';
 import { standingSigns } from '../html/titles.ts';
+import { activeCheckers, idleTexts } from '../idle-checkers.ts';
 import { commandLine, shellQuote } from '../repeat-command.ts';
 import { eventsSection, racesSection } from './events-sections.ts';
 import {
@@ -92,8 +93,8 @@ ${runsSection(sweep)}
 
 function summarySection(sweep: LinkedSweep): Markup {
   const { results, directory, resumeCommand } = sweep;
-  const { checkers, violations } = results;
-  const verdicts = Object.entries(checkers).map(
+  const { checkers, idleCheckers, violations } = results;
+  const verdicts = activeCheckers(checkers, idleCheckers).map(
     ([name, verdict], index) =>
       markup`${index > 0 && ', '}${name} <span class="pill ${verdict}">${verdict}</span>`,
   );
@@ -116,6 +117,7 @@ function summarySection(sweep: LinkedSweep): Markup {
     verdicts.length > 0 && entry('Checkers', [verdicts]),
     workloads !== null && entry('Workloads', [workloads]),
     entry('Checked', sharedGuaranteeTexts(results)),
+    entry('Not checked', idleTexts(idleCheckers)),
     contents.length > 1 && entry('Violations', contents),
     entry('Scope', findingSummaries(sweep)),
     delayed !== null && entry('Races', [delayed]),

@@ -15,6 +15,7 @@ import { describeMap } from '../../system/cluster-map.ts';
 import { idOf } from '../../verdict/outcome.ts';
 import { siteText } from '../call-sites.ts';
 import { limitsSuffix, reasonHints, suggestionLines } from '../gate.ts';
+import { activeCheckers, idleTexts } from '../idle-checkers.ts';
 import { indent, type Line, span } from '../line.ts';
 import type { NextStep } from '../next-step.ts';
 import { checkersLine } from '../terminal.ts';
@@ -139,7 +140,11 @@ function headLines(sweep: ReportedSweep, isVerbose: boolean): Line[] {
     loss === null ? [] : [`downtime: ${loss}`],
     [coverageText(results)],
     ...findingSummaries(sweep).map((text) => [text]),
-    checkersLine(Object.entries(results.checkers), sweep.gate?.status === 'known'),
+    checkersLine(
+      activeCheckers(results.checkers, results.idleCheckers),
+      sweep.gate?.status === 'known',
+    ),
+    ...idleTexts(results.idleCheckers).map((text) => [text]),
     workloads === null ? [] : [`workloads: ${workloads}`],
     ...sharedGuaranteeTexts(results).map((text) => [`checked: ${text}`]),
     ...abridge(

@@ -8,6 +8,7 @@ import { describeMap } from '../../../system/cluster-map.ts';
 import { INSIDE } from '../../../system/invariant.ts';
 import { idOf } from '../../../verdict/outcome.ts';
 import { reasonHints, suggestionLines, unmatchedTexts } from '../../gate.ts';
+import { activeCheckers, idleTexts } from '../../idle-checkers.ts';
 import { type Line, plainText, span } from '../../line.ts';
 import type { NextStep } from '../../next-step.ts';
 import { acceptedOf, gapTexts, headlineOf } from '../findings.ts';
@@ -49,6 +50,9 @@ export function sweepScreen(
   const rows = [
     ...unsafeRows(results, details),
     ...(results.suspects ?? []).map((text) => warningRow('suspect', text, 'suspects')),
+    ...idleTexts(results.idleCheckers).map((text) =>
+      warningRow('unchecked', text, 'idle checkers'),
+    ),
     ...gapRows(relevantLimits(results), details),
   ];
   const entries = entryRows(sweep);
@@ -108,8 +112,10 @@ function verdictLine(sweep: PrintedSweep): Line {
 }
 
 function factLines(results: SweepResults): readonly Line[] {
-  const { cluster, guarantee, checkers, regressions = [] } = results;
-  const names = Object.keys(checkers).map((name) => (name === INSIDE ? 'invariants' : name));
+  const { cluster, guarantee, checkers, idleCheckers, regressions = [] } = results;
+  const names = activeCheckers(checkers, idleCheckers).map(([name]) =>
+    name === INSIDE ? 'invariants' : name,
+  );
   const workloads = workloadsText(results);
   const passed = regressions.filter(({ result }) => result === 'passed');
   const checked = [
