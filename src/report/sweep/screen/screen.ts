@@ -130,7 +130,8 @@ function factLines(results: SweepResults): readonly Line[] {
     .filter(Boolean)
     .join('; ');
   const withCheckers = names.length === 0 ? checked : `${checked}; checkers: ${names.join(', ')}`;
-  const isLong = Boolean(guarantee ?? workloads) && withCheckers.length > TEXT_COLUMNS;
+  const hasGuarantee = (results.workloads ?? [results]).some((each) => each.guarantee);
+  const isLong = hasGuarantee && withCheckers.length > TEXT_COLUMNS;
   const loss = leaderLossText(results);
   return [
     ...(cluster ? [labelled('cluster', clip(describeMap(cluster), 2 * TEXT_COLUMNS))] : []),
