@@ -28,7 +28,7 @@ export function draft(members: readonly ServiceView[]): ServerDraft {
     fields: [
       {
         comment:
-          'etcd is strictly serializable, which is the default check. The gate runs the first workload.',
+          'etcd is strictly serializable, which is the default check. The gate checks single keys and transactions.',
         values: {
           workloads: [
             'append',
@@ -40,6 +40,7 @@ export function draft(members: readonly ServiceView[]): ServerDraft {
             'lease',
             'fenced-register',
           ],
+          gateWorkloads: ['append', 'list-append'],
         },
       },
       {
