@@ -26,14 +26,21 @@ it('completes core on raft-kv, with faults at its moments', async () => {
   );
 });
 
-it('runs every scenario, and no fault at an event, in the level scenarios', async () => {
+it('runs every scenario, and a power loss at each moment, in the level scenarios', async () => {
   const command = `sweep raft-kv ${SMALL} --level scenarios --json`;
   const { results, exitCode } = JSON.parse(
     (await ordealIn(temporaryFolder('gate'), command)).stdout,
   );
   expect([exitCode, results.counts.pending]).toEqual([0, 0]);
   expect(results.counts.passed).toBeGreaterThan(15);
-  expect(results.points.filter(({ point }) => point.event !== undefined)).toEqual([]);
+  const events = results.points.filter(({ point }) => point.event !== undefined);
+  expect(events.map(({ point }) => point.event)).toContain('moment vote');
+  for (const { point, trials } of events)
+    expect([point.event.split(' ')[0], Object.keys(trials)]).toEqual(['moment', ['power-node']]);
+  expect(results.workloads.map(({ name, runs }) => [name, runs > 0])).toEqual([
+    ['register', true],
+    ['append', true],
+  ]);
 });
 
 it('names the scenario of a planted bug, and its command reproduces it', async () => {

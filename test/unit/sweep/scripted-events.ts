@@ -19,11 +19,12 @@ export const LOST = {
 };
 export const doubt = (code) => ({ verdict: 'unknown', doubts: [{ code, text: code }] });
 
-/** `result` gets the params of a run's scenarios, and `record` and `during` those of one. */
+/** `result` gets the params of a run's scenarios, `record` and `during` those of one, and `onRun` its spec. */
 export async function sweepEvents({
   result = () => null,
   record = () => null,
   during,
+  onRun,
   startMs = 0,
   selection = {},
   ...settings
@@ -43,6 +44,7 @@ export async function sweepEvents({
   const execute = async ({ planned }, observer) => {
     const spec = structuredClone(planned.spec);
     specs.push(spec);
+    onRun?.(spec);
     const [plan, records, durationsMs] = [[], [], { start: startMs }];
     let outcome = null;
     observer.phase('main');
@@ -59,7 +61,8 @@ export async function sweepEvents({
       if (next) spec.plan.push(next);
     }
     performed.push(...plan);
-    const results = { verdict: 'valid', checkers: {}, doubts: [], faults: [], durationsMs };
+    const faults = settings.workloads ? plan.map(() => ({ kind: 'kill', evidence: {} })) : [];
+    const results = { verdict: 'valid', checkers: {}, doubts: [], faults, durationsMs };
     return {
       results: {
         ...results,

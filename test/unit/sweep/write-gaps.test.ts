@@ -77,7 +77,7 @@ slowTest(
     const { signal } = new AbortController();
     const { results, directory } = await sweepRequest(request, signal);
     const { scenarios, writeOperations, ...earlier } = results;
-    expect(writeOperations).toEqual(['write', 'cas']);
+    expect(writeOperations).toEqual(['write', 'cas', 'append']);
     expect(scenarios.map(({ writeGap }) => writeGap.ms > 0)).toEqual([true, true]);
     expect(readStrips({ results: earlier, directory })).toMatchObject(scenarios);
     const resumed = await sweepRequest({ ...request, resume: directory }, signal);
