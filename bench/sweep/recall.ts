@@ -18,7 +18,7 @@ import { chooseRuntime } from '../../src/runtime/choose-runtime.ts';
 import { chooseParts } from '../../src/spec/choose-parts.ts';
 import { runSweep } from '../../src/sweep/sweep.ts';
 import type { SweepOutcome, SweepResults } from '../../src/sweep/types.ts';
-import { FLAWS, NARROW_FLAWS } from '../../test/sensitivity/store/switches.ts';
+import { FLAWS, NARROW_FLAWS, REPLICA_FLAWS } from '../../test/sensitivity/store/switches.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
 const BUNDLED = ['raft-kv', 'two-phase-commit', 'lock-server'];
@@ -70,7 +70,7 @@ for (const [system, all] of stopped)
   console.log(`${system}: ${all.filter(Boolean).length} of ${all.length}`);
 
 function bugsOf(system: string): readonly string[] {
-  if (system === STORE) return Object.keys({ ...FLAWS, ...NARROW_FLAWS });
+  if (system === STORE) return Object.keys({ ...FLAWS, ...NARROW_FLAWS, ...REPLICA_FLAWS });
   return (bundled.systems.get(system)?.bugs ?? [])
     .filter(({ nemesis }) => !nemesis.some((name) => CHANGES.includes(name)))
     .map(({ name }) => name);
@@ -110,7 +110,7 @@ async function gateStore(flaw: string | null, seed: number): Promise<SweepOutcom
   const cwd = mkdtempSync(join(folder, 'store-'));
   cpSync(join(ROOT, 'test/sensitivity/store'), cwd, { recursive: true });
   cpSync(join(ROOT, 'clients/node/ordeal-client.mjs'), join(cwd, 'ordeal-client.mjs'));
-  const words = `sweep mapping --runtime sim --level scenarios --json --seed ${seed}`.split(' ');
+  const words = `sweep copies --runtime sim --level scenarios --json --seed ${seed}`.split(' ');
   if (flaw !== null) words.push('--option', `flaw=${flaw}`);
   if (!values.all) words.push('--bail');
   const command = [join(ROOT, 'bin/ordeal.mjs'), ...words];
