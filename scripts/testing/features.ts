@@ -35,7 +35,8 @@ export const FEATURES: readonly Feature[] = [
     ],
     always: { 'installed/gate': ALL, 'sensitivity/gate-steps': ALL },
     variants: [
-      'cli/{verify,real-failures,simulated-gate,stored-scenario}',
+      'cli/{verify,real-failures,simulated-gate,stored-scenario,gate-workloads}',
+      'docker/sweep-killed',
       'sensitivity/{accepting,topology-sweeps}',
       'unit/{sweep,verdict,verify}/**/*',
     ],
@@ -67,6 +68,12 @@ export const FEATURES: readonly Feature[] = [
       'unit/fault-kinds',
     ],
     commands: ['run'],
+  },
+  {
+    name: 'copies and rival leaders',
+    sources: ['src/run/replicas'],
+    always: { 'sensitivity/replicas': ['locate a stuck follower'] },
+    variants: [],
   },
   {
     name: 'groups, hooks and guarantees',
@@ -169,7 +176,7 @@ export const FEATURES: readonly Feature[] = [
     name: 'network faults',
     sources: ['src/runtime/{links,sandbox}'],
     always: { 'docker/links': ALL, 'docker/packets': ALL },
-    variants: ['docker/connections', 'cli/simulated-network-faults'],
+    variants: ['docker/power-connections', 'docker/connections', 'cli/simulated-network-faults'],
   },
   {
     name: 'clock faults',

@@ -68,6 +68,7 @@ export const ordealNames: Names = {
     'ComposeDefinition',
     'ComposeStackRequest',
     'Config',
+    'CopyReads',
     'CreateProgram',
     'Damage',
     'DatabaseStep',
