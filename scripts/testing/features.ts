@@ -93,6 +93,7 @@ export const FEATURES: readonly Feature[] = [
     always: {
       'cli/simulated-events': ['completes core', 'names the scenario'],
       'cli/simulated-levels': ['of a cluster'],
+      'sensitivity/stalled-disk': ALL,
     },
     variants: ['sensitivity/events*', 'cli/{bundled-sweeps*,etcd-snapshot}'],
     levels: ['core', 'more-events', 'calls'],

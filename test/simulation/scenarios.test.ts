@@ -214,6 +214,28 @@ test('a snapshot in place of a repair is a missing premise', async () => {
   expect(await unmetAfter({ await: 'time', failovers: 20 })).toBe('repair');
 });
 
+test('a snapshot before the wait also replaces the repair', async () => {
+  const steps = [
+    ...[isolate, { await: 'failover' }, writes, writes, writes],
+    { heal: 'all' },
+    { await: 'time', failovers: 3 },
+    { await: 'repair' },
+  ];
+  expect((await run(steps, shortLog)).scenarios[0].unmet?.premise).toBe('repair');
+});
+
+test('the old claim of a returning leader is no election', async () => {
+  const steps = [
+    ...[{ inject: 'pause', on: 'leader' }, isolate, { await: 'leader' }],
+    { inject: 'kill', on: 'successor' },
+    { inject: 'kill', on: 'electors' },
+    { heal: 'leader' },
+    { await: 'leader' },
+  ];
+  const { scenarios } = await run(steps, { bugs: ['stale-read'], invariants: false });
+  expect(scenarios[0].unmet?.premise).toBe('failover');
+});
+
 test.each([
   ['volatile-vote', 'voters-lose-power'],
   ['unsynced-log', 'follower-sync-stalls'],

@@ -31,6 +31,8 @@ export class ScenarioFaults {
   mayPreventFailover = false;
   /** Whether the faults so far have ever left fewer voters than a quorum. */
   hasLostQuorum = false;
+  /** Until this time, a healed fault may still hold up a sync or a message. */
+  slowUntil = 0;
   readonly #id: string;
   readonly #live: LiveRun;
   readonly #controller: FaultController;
@@ -83,6 +85,11 @@ export class ScenarioFaults {
     const { leaders, lastElected } = this.#live.reactions.leadership;
     const candidates = this.available.filter((node) => leaders.includes(node));
     return candidates.find((node) => node === lastElected) ?? candidates[0] ?? null;
+  }
+
+  /** Like `leader`, but null if its claim is older than another node's. */
+  get electedLeader(): NodeId | null {
+    return this.leader === this.#live.reactions.leadership.lastElected ? this.leader : null;
   }
 
   /** A poll lags behind an election, which the previous leader often wins again. */
@@ -148,6 +155,18 @@ export class ScenarioFaults {
 
   async heal(matches: (fault: ScenarioFault) => boolean): Promise<void> {
     const ids = [...this.#active].flatMap(([id, fault]) => (matches(fault) ? id : []));
+    const lateMs = Math.max(0, ...this.active.filter(matches).map((each) => this.#lateMs(each)));
     await allEnded(ids.map((id) => this.#controller.heal(id).then(() => this.#active.delete(id))));
+    if (lateMs > 0)
+      this.slowUntil = Math.max(this.slowUntil, this.#live.cluster.clock.now() + lateMs * 1e6);
+  }
+
+  /** How long the fault acts after its healing. A node that is down waits for nothing. */
+  #lateMs({ name, nodes, lengthMs = 0 }: ScenarioFault): number {
+    const down = this.active.flatMap((each) =>
+      stepFaultRecords[each.name].stops ? each.nodes : [],
+    );
+    const isRunning = nodes.some((node) => !down.includes(node));
+    return stepFaultRecords[name].hasLength && isRunning ? lengthMs : 0;
   }
 }

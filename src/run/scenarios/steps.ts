@@ -94,13 +94,15 @@ export class Steps {
 
   /** Ends with a recovery. After the signal, it only completes the injections and healings in progress. */
   async perform(steps: readonly ScenarioStep[], signal: AbortSignal): Promise<void> {
-    const { waits, timing } = this.#parts;
+    const { cast, snapshots, waits, timing } = this.#parts;
     const groups = grouped([...steps, { heal: 'all' }, { await: 'recovery' }]);
+    // The snapshot that would replace a repair can arrive before that wait begins.
+    if (steps.some((step) => awaits(step, 'repair'))) snapshots.noteAway(cast.nodesOf('leader'));
     try {
       for (const [index, group] of groups.entries()) {
         if (this.#isSettling && group.some((step) => 'inject' in step)) await timing.settle(signal);
         // The crash after an election must not wait.
-        const isUrgent = isElection(groups[index - 1]?.[0]);
+        const isUrgent = awaits(groups[index - 1]?.[0], 'leader');
         if (group.some(isCrash) && !isUrgent && !this.#isRacing) await waits.burst(signal);
         if (signal.aborted || this.obstacle !== null) return;
         if (!group.some((step) => 'inject' in step)) waits.resumeLoad();
@@ -210,18 +212,16 @@ export class Steps {
   async #awaitElection(signal: AbortSignal): Promise<void> {
     const { cast, faults, waits, timing } = this.#parts;
     await waits.election(faults.hasQuorum ? timing.patienceMs : 0, signal);
-    if (faults.leader === null) this.#unmet.add('failover');
+    const { electedLeader } = faults;
+    if (electedLeader === null) this.#unmet.add('failover');
     // If the first leader is elected again, `successor` still names the one in between.
-    else if (!cast.nodesOf('leader').includes(faults.leader)) cast.noteLeader(faults.leader);
+    else if (!cast.nodesOf('leader').includes(electedLeader)) cast.noteLeader(electedLeader);
   }
 
   /** A recovery in which the returning leader corrects its log, and gets no snapshot. */
   async #awaitRepair(signal: AbortSignal): Promise<void> {
-    const { cast, snapshots } = this.#parts;
-    snapshots.noteAway(cast.nodesOf('leader'));
-    snapshots.noteAvailable(cast.nodesOf('leader'));
     await this.#awaitRecovery(signal);
-    if (snapshots.install !== undefined) this.#unmet.add('repair');
+    if (this.#parts.snapshots.install !== undefined) this.#unmet.add('repair');
   }
 
   async #awaitOperations(
@@ -307,7 +307,11 @@ export class Steps {
   }
 
   async #awaitRecovery(signal: AbortSignal): Promise<void> {
-    const { waits, snapshots } = this.#parts;
+    const { live, faults, waits, snapshots } = this.#parts;
+    const { clock } = live.cluster;
+    // The recovery limit begins when the last delayed sync or message is over.
+    const lateMs = Math.ceil((faults.slowUntil - clock.now()) / 1e6);
+    if (lateMs > 0) await live.recovery?.postponeDuring(() => sleep(clock, lateMs, signal));
     // A node that forwards its requests serves before it has caught up.
     const limitMs = this.#awaitsInstall ? INSTALL_MS : 0;
     this.#awaitsInstall = false;
@@ -394,8 +398,8 @@ export class Steps {
   }
 }
 
-function isElection(step: ScenarioStep | undefined): boolean {
-  return step !== undefined && 'await' in step && step.await === 'leader';
+function awaits(step: ScenarioStep | undefined, condition: AwaitStep['await']): boolean {
+  return step !== undefined && 'await' in step && step.await === condition;
 }
 
 function isCrash(step: ScenarioStep): boolean {

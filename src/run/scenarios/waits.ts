@@ -144,12 +144,13 @@ export class Waits {
     await sleep(cluster.clock, BURST.lengthMs, signal);
   }
 
-  /** Waits until an available node reports that it leads. It polls far more often than the monitor. */
+  /** Waits until an available node has won the latest election. It polls far more often than the monitor. */
   async election(limitMs: number, signal: AbortSignal): Promise<void> {
     const { monitor, failures } = this.#live;
     const holds = (): boolean => {
-      if (this.#faults.leader === null) monitor.poll().catch((error) => failures.fail(error));
-      return this.#faults.leader !== null;
+      if (this.#faults.electedLeader !== null) return true;
+      monitor.poll().catch((error) => failures.fail(error));
+      return false;
     };
     await this.until(holds, limitMs, signal);
   }

@@ -1,7 +1,7 @@
 // An append-only file of JSON records.
 
 import fs from 'node:fs';
-import { data } from './settings.js';
+import { data, variants } from './settings.js';
 
 const path = `${data}/journal`;
 export const hasRestarted = fs.existsSync(path);
@@ -10,7 +10,12 @@ fs.fsyncSync(fs.openSync(data, 'r'));
 
 export function persist(record) {
   fs.writeSync(journal, `${JSON.stringify(record)}\n`);
+  const start = performance.now();
   fs.fsyncSync(journal);
+  if (variants.has('exits-on-stall') && performance.now() - start > 200) {
+    console.error('fatal error: disk stall detected');
+    process.exit(1);
+  }
 }
 
 /** Applies the stored records, and removes an incomplete last one. */
