@@ -3,7 +3,7 @@
 import type { Nemesis } from '../../src/faults/vocabulary/nemesis.ts';
 import type { ScenarioParams, StepFault } from '../../src/faults/vocabulary/scenario.ts';
 import type { NodeId } from '../../src/node/types.ts';
-import type { FaultFields, Link } from '../../src/runtime/faults.ts';
+import type { FaultFields, Link, ResolvedFault } from '../../src/runtime/faults.ts';
 import { clock } from '../clock/clock.ts';
 import { disk } from '../disk/disk.ts';
 import { kill } from '../kill.ts';
@@ -126,6 +126,10 @@ export const stepFaultRecords: Readonly<Record<StepFault, StepFaultRecord>> = {
     mayPreventFailover: true,
   },
 };
+
+export function isStall(fault: ResolvedFault): boolean {
+  return 'trouble' in fault && fault.trouble.type === 'slow';
+}
 
 /** The faults that a scenario may inject, in order. */
 export function faultsIn({ steps, trigger }: ScenarioParams): readonly StepFault[] {

@@ -5,7 +5,7 @@
 import type { CheckResult, Verdict } from '../../checkers/checker.ts';
 import { filesOfFault, kindNamed, OWN, pointOf, scenarioOf } from '../../nemeses/index.ts';
 import { onlyObserves } from '../../nemeses/scenario/race.ts';
-import { stepFaultRecords } from '../../nemeses/scenario/step-faults.ts';
+import { isStall } from '../../nemeses/scenario/step-faults.ts';
 import { count } from '../base/text.ts';
 import { metNothing, notCarriedOut } from '../faults/punctuality.ts';
 import {
@@ -97,8 +97,7 @@ export function doubtFaults(
   // A server may not sync during a stall. Its sweep then names the scenario as not tested.
   if (plan.some(scenarioOf))
     for (const fault of faults)
-      if (fault.kind === stepFaultRecords['stall-disk'].nemesis.name && isOptional(fault))
-        optional.add(fault.id);
+      if (isStall(fault.resolved) && isOptional(fault)) optional.add(fault.id);
   const hits = faults.filter(
     (fault) =>
       !(
