@@ -8,8 +8,13 @@ type Field = NonNullable<ServerDraft['fields']>[number];
 
 const GUARANTEE: Field = {
   comment:
-    "MongoDB's guarantee for transactions, which --workload list-append checks. Single documents are linearizable: check them with --workload append --consistency strict-serializable.",
+    "MongoDB's guarantee for transactions, which the workload list-append checks. Single documents are linearizable: check them with --workload append --consistency strict-serializable.",
   values: { consistency: 'snapshot-isolation' },
+};
+
+const WITH_TRANSACTIONS: Field = {
+  comment: 'The gate checks that no write is lost, and that transactions are isolated.',
+  values: { gateWorkloads: ['set', 'list-append'] },
 };
 
 const TIMEOUTS: Field = {
@@ -72,13 +77,21 @@ export function draft(members: Services, all: Services): ServerDraft {
     writeConcern === 'default'
       ? "the server's default write concern"
       : `w: ${writeConcern ?? 'majority'}`;
+  // Snapshot isolation needs commits on a majority, and transactions read only from the primary.
+  const isIsolated = (writeConcern ?? 'majority') === 'majority' && readPreference === undefined;
   return {
     client: {
       ...(writeConcern && { writeConcern }),
       ...(readPreference && { readPreference }),
       ...(refusesLogin && { maintenance: false }),
     },
-    fields: [GUARANTEE, progress, TIMEOUTS, FIRST_START],
+    fields: [
+      GUARANTEE,
+      ...(isIsolated ? [WITH_TRANSACTIONS] : []),
+      progress,
+      TIMEOUTS,
+      FIRST_START,
+    ],
     notes: [
       `The client uses ${used} and ${reads}. If your application differs, set the client's writeConcern, readConcern and readPreference.`,
       ...(stated === '0' ? [UNACKNOWLEDGED] : []),

@@ -22,8 +22,12 @@ export function draft(members: readonly ServiceView[]): ServerDraft {
     fields: [
       {
         comment:
-          'The gate runs the first workload. A replaced primary may still serve stale reads.',
-        values: { workloads: ['set', 'list-append', 'rw-register'], consistency: 'serializable' },
+          'The gate checks durability and isolation. A replaced primary may still serve stale reads.',
+        values: {
+          workloads: ['set', 'list-append', 'rw-register'],
+          gateWorkloads: ['set', 'list-append'],
+          consistency: 'serializable',
+        },
       },
       {
         comment:

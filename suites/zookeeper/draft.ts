@@ -23,6 +23,10 @@ export function draft(members: readonly ServiceView[]): ServerDraft {
     client: { maintenance: hasAdminServer && members.every(hasSnapshotCommand) },
     fields: [
       {
+        comment: 'The gate checks that no write is lost, and that reads are not stale.',
+        values: { gateWorkloads: ['set', 'register'] },
+      },
+      {
         comment: 'ZooKeeper serves while a majority is connected. The limits follow from tickTime.',
         values: {
           ...(isEnsemble && { progress: 'majority', failoverWithin: seconds(failoverMs) }),
