@@ -93,7 +93,7 @@ export const FEATURES: readonly Feature[] = [
     always: {
       'cli/simulated-events': ['completes core', 'names the scenario'],
       'cli/simulated-levels': ['of a cluster'],
-      'sensitivity/stalled-disk': ALL,
+      'sensitivity/stalled-disk': ['restarts a node'],
     },
     variants: ['sensitivity/events*', 'cli/{bundled-sweeps*,etcd-snapshot}'],
     levels: ['core', 'more-events', 'calls'],

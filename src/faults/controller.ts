@@ -268,11 +268,12 @@ export class FaultController {
   }
 
   /** The fault for which a node may exit on purpose now. */
-  exitCause(node: NodeId): 'damage' | 'disk-error' | 'membership' | null {
-    if (this.#parts.disturbance.mayCrash(node)) {
+  exitCause(node: NodeId): 'damage' | 'disk-error' | 'stall' | 'membership' | null {
+    const { disturbance } = this.#parts;
+    if (disturbance.hasDiskError(node))
       return this.undamaged().includes(node) ? 'disk-error' : 'damage';
-    }
-    return this.#procedures.mayExit(node) ? 'membership' : null;
+    if (this.#procedures.mayExit(node)) return 'membership';
+    return disturbance.mayCrash(node) ? 'stall' : null;
   }
 
   /**

@@ -321,6 +321,10 @@ export class Disturbance {
     return this.#healthOf(node).mayCrash(this.#cluster.clock.now(), exit);
   }
 
+  hasDiskError(node: NodeId): boolean {
+    return this.#healthOf(node).hasDiskError(this.#cluster.clock.now());
+  }
+
   /** What a supervisor does after a crash: starts the node again, where no fault keeps it down. */
   async revive(node: NodeId): Promise<void> {
     const wanted = this.#statusBefore(node);

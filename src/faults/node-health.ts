@@ -78,7 +78,11 @@ export class NodeHealth {
 
   /** Whether a disk fault explains a crash, or without `exit` a failed start. */
   mayCrash(now: number, exit?: NodeExit): boolean {
-    if (this.isDamaged || this.#stalledUntil >= now) return true;
+    return this.#stalledUntil >= now || this.hasDiskError(now, exit);
+  }
+
+  hasDiskError(now: number, exit?: NodeExit): boolean {
+    if (this.isDamaged) return true;
     if (this.#excusedUntil === null) return false;
     // A paused node learns of a failed sync when it resumes, however late that is.
     return this.#excusedUntil >= now || exit?.isRefusedSync === true;

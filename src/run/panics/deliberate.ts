@@ -3,10 +3,12 @@
 import type { PanicReport } from './report.ts';
 
 /** The circumstance in which a node may give up. */
-export type ExitCause = 'damage' | 'disk-error' | 'membership' | 'start';
+export type ExitCause = 'damage' | 'disk-error' | 'stall' | 'membership' | 'start';
 
 const DISK_ERROR =
   /\b(EIO|ENOSPC|EDQUOT|EROFS)\b|input\/output error|\bi\/o error|no space left|disk (is full|quota exceeded)|read-only file system/i;
+const STALL =
+  /\bstall|watchdog|\bslow (disk|storage|i\/o|\w*sync)|\b(disk|storage|i\/o|\w*sync|flush|write)\b.*\b(took|timed? ?out|too (long|slow)|exceed|hung|unresponsive|stuck)/i;
 const CORRUPTION = /corrupt|checksum|\bcrc/i;
 const OUT_OF_MEMORY =
   /out[ -]of[ -]memory|cannot allocate memory|bad_alloc|memory allocation of \d+ bytes failed/i;
@@ -29,6 +31,9 @@ export function isDeliberate(
   // SIGSEGV, of which the first process of a container dies if it calls abort().
   const reasons = context.filter((line) => EXITING.test(line));
   if (reasons.some((line) => DISK_ERROR.test(line) || LEFT_CLUSTER.test(line))) return true;
+  // A stall also provokes the failed assertions of a protocol, so the node must name it as its reason.
+  const namesStall = [text, ...reasons, ...context.slice(-1)].some((line) => STALL.test(line));
+  if (cause === 'stall' && nature !== 'defect' && namesStall) return true;
   switch (nature) {
     case 'defect':
       return false;
@@ -39,7 +44,7 @@ export function isDeliberate(
       return cause === 'disk-error' || cause === 'start';
     case 'abort':
       return (
-        cause !== null ||
+        (cause !== null && cause !== 'stall') ||
         says(DISK_ERROR) ||
         says(LEFT_CLUSTER) ||
         (isApplication && says(CONNECTION_ERROR))
