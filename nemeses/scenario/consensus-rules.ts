@@ -11,7 +11,6 @@ import {
   reads,
   type Scenario,
   WITH_LEADER,
-  writes,
 } from './entry.ts';
 
 /** An election needs a few syncs in a row, which must still fit into its timeout. */
@@ -136,13 +135,7 @@ export const consensusRules: readonly Scenario[] = [
     name: 'late-messages',
     clause: 'the messages of a leader arrive after its successor was elected',
     rule: 'no message of an older term is obeyed',
-    steps: [
-      { inject: 'delay', on: 'leader', failovers: 2 },
-      { await: 'failover', failovers: 3 },
-      writes,
-      { await: 'time' },
-      reads,
-    ],
+    steps: [{ inject: 'delay', on: 'leader', failovers: 2 }, ...failover, { await: 'time' }, reads],
     ...withLeader,
   },
   {

@@ -214,6 +214,11 @@ test('a snapshot in place of a repair is a missing premise', async () => {
   expect(await unmetAfter({ await: 'time', failovers: 20 })).toBe('repair');
 });
 
+test('late messages need a successor', async () => {
+  const { scenarios } = await run(scenarioNamed('late-messages').steps, { nodes: 2 });
+  expect(scenarios[0].unmet?.premise).toBe('failover');
+});
+
 test('a snapshot before the wait also replaces the repair', async () => {
   const steps = [
     ...[isolate, { await: 'failover' }, writes, writes, writes],
