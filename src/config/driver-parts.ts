@@ -49,6 +49,7 @@ export function withDriverParts(system: System, own: OwnSystem): System {
       snapshotRemedy: facts.snapshotRemedy ?? `no setting of ${facts.title} is known to force one`,
     }),
     ...(unchecked && { unchecked }),
+    ...(system.copies && !facts && { promisesCopies: true }),
     ...(maintenance && { maintenance: byName(commands(), system.maintenance) }),
     ...(invariants && { invariants: byName(invariants, system.invariants) }),
     ...(needsStep && lifecycleOf({ ...own, definition: { ...definition, afterOutage: step } })),

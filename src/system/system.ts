@@ -470,6 +470,8 @@ export interface System extends Lifecycle {
   readonly clientNodes?: (members: readonly NodeId[], options: JsonObject) => readonly NodeId[];
   /** Absent if its client cannot read the copy on a single node. */
   readonly copies?: CopyReads;
+  /** Set if the config declares `copies` itself, and not through a ready client. */
+  readonly promisesCopies?: boolean;
   /** The client for this system. Rejects when no node can be reached. */
   openClient(context: ClientContext): Promise<Client>;
   /**

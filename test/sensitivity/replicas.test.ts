@@ -38,7 +38,14 @@ it('states the limit if the client cannot read a copy', async () => {
   expect(run, run.description).toMatchObject({ verdict: 'valid', limits: ['copies-unread'] });
 });
 
+it('is unknown if the declared copies are always empty', async () => {
+  const run = await simulate('wrong-copies --option flaw=stuck-after-restart', RESTART);
+  expect(run.verdict, run.description).toBe('unknown');
+  expect(run.description).toContain('no copies were compared: every copy was empty');
+});
+
 it.each([
+  'copies --option slow-copies=1,redirects=1',
   'copies --workload set --option lagging-replica=1',
   'digests --option witness=1',
   'sharded-copies',

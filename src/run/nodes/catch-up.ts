@@ -28,13 +28,15 @@ export interface CatchUpSettings {
    * guarantee, and only the reads after the wait enter the history.
    */
   readonly onHome?: boolean;
+  /** The copies may all lag alike, so those that agree stay out of the history. */
+  readonly mayAllLag?: boolean;
 }
 
 /** Resolves to the evidence that the host was starved meanwhile; null if there is none. */
 export async function awaitAgreement(
   live: LiveRun,
   reads: ReplicaReads,
-  { limitMs, isRealTime, isAwaited, onHome }: CatchUpSettings,
+  { limitMs, isRealTime, isAwaited, onHome, mayAllLag }: CatchUpSettings,
 ): Promise<string | null> {
   const { clock } = live.cluster;
   const signal = live.signals.work;
@@ -58,7 +60,7 @@ export async function awaitAgreement(
   }
   const evidence = starvation?.evidence ?? null;
   if (onHome && evidence !== null) return evidence;
-  if (onHome) await readOnce(live, reads, { onHome }, (node) => reads.servedBy(node));
+  if (onHome && !mayAllLag) await readOnce(live, reads, { onHome }, (node) => reads.servedBy(node));
   // Checkers that allow stale reads take the last read for the final state. That must be the read of
   // the node that is behind, unless the host is at fault.
   const { disputed } = reads;

@@ -3,6 +3,7 @@
 // that lands between two reads, only costs another pass.
 
 import type { Difference } from '../../../checkers/replicas.ts';
+import type { Json } from '../../base/json.ts';
 import type { Op } from '../../history/types.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { Completion, Invocation } from '../../system/system.ts';
@@ -11,6 +12,7 @@ import type { CopyRequest } from './copy-requests.ts';
 
 /** After this many errors in a row, a node gets no more requests in a pass. */
 const ERRORS_MAX = 3;
+const EMPTY: readonly Json[] = [null, [], ''];
 
 export interface ComparisonParts {
   readonly nodes: readonly NodeId[];
@@ -22,6 +24,8 @@ export interface ComparisonParts {
   readonly hasServed: (node: NodeId) => boolean;
   /** If so, a request that all nodes reject is for the key of another shard. */
   readonly hasShards: boolean;
+  /** Whether to repeat the requests while all copies are empty, because all of them may lag. */
+  readonly awaitsData: boolean;
   readonly signal: AbortSignal;
 }
 
@@ -34,6 +38,8 @@ export class CopyComparison {
   readonly compared = new Set<NodeId>();
   /** The latest reason why a node returned no value. */
   readonly problems = new Map<NodeId, string>();
+  /** Whether a compared value was not empty. A wrong path may look like an absent key on every node. */
+  hasData = false;
   readonly #parts: ComparisonParts;
   /** The latest answers to each request that is not settled. */
   readonly #open: Map<CopyRequest, Map<NodeId, Answer>>;
@@ -46,11 +52,15 @@ export class CopyComparison {
   /** Resolves to whether all requests are settled. */
   async pass(): Promise<boolean> {
     await Promise.all(this.#parts.nodes.map((node) => this.#readAll(node)));
-    for (const [request, answers] of this.#open) {
+    for (const [{ textOf }, answers] of this.#open) {
       const values = valuesIn(answers);
-      if (values.length > 1) for (const [node] of values) this.compared.add(node);
-      if (!isDisputed(answers) && this.#failingIn(answers).length === 0) this.#open.delete(request);
+      if (values.length < 2) continue;
+      for (const [node] of values) this.compared.add(node);
+      this.hasData ||= values.some(([, text]) => EMPTY.every((each) => textOf(each) !== text));
     }
+    if (this.#parts.awaitsData && this.compared.size > 0 && !this.hasData) return false;
+    for (const [request, answers] of this.#open)
+      if (!isDisputed(answers) && this.#failingIn(answers).length === 0) this.#open.delete(request);
     return this.#open.size === 0;
   }
 

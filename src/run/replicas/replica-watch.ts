@@ -21,6 +21,7 @@ import { dataGroups, hasEqualCopies, intactMembers, ledGroups } from './replica-
 import { type Overdue, retryWithinLimit } from './retry.ts';
 import { claimants, findRivals } from './rival-leaders.ts';
 import {
+  reportNoCopyRead,
   warnOfMembersWithoutClient,
   warnOfUndeclaredCopies,
   warnOfUnknownGroup,
@@ -50,6 +51,8 @@ class ReplicaWatch implements ReplicaCheck {
   readonly #compared = new Set<NodeId>();
   readonly #unreadable = new Set<NodeId>();
   #comparisons = 0;
+  /** Why the latest attempt at a comparison read no data. */
+  #failure: string | undefined;
   /** Set once a wait has ended in a violation, or in a reason for `unknown`. */
   #hasFailed = false;
   /** The length of the history at the last comparison. */
@@ -104,6 +107,8 @@ class ReplicaWatch implements ReplicaCheck {
     // The final reads name every key.
     const { history } = this.#live.recording.recorder;
     await this.#compareCopies(positionAt(history, phases.startsNs.final ?? 0));
+    if (this.#comparisons === 0 && this.#failure !== undefined && !this.#hasFailed)
+      reportNoCopyRead(this.#run, this.#failure);
   }
 
   #mayCheck(): boolean {
@@ -158,11 +163,15 @@ class ReplicaWatch implements ReplicaCheck {
       read: (node, invocation) => (readers.get(node) as CopyReader).read(invocation),
       isAwaited: (node) => this.#compared.has(node) || !this.#unreadable.has(node),
       hasServed: (node) => this.#compared.has(node),
+      // A shard, or one of several groups, may hold none of the keys.
+      awaitsData: this.#compared.size === 0 && !hasShards && dataGroups(live).length === 1,
     });
     const overdue = await retryWithinLimit(run, live, this.#faults, () => comparison.pass());
     for (const reader of readers.values()) reader.close();
     if (live.signals.work.aborted) return;
-    if (comparison.compared.size > 0) this.#comparisons++;
+    if (comparison.hasData) this.#comparisons++;
+    else if (comparison.compared.size > 0) this.#failure = 'every copy was empty';
+    else [this.#failure] = comparison.problems.values();
     for (const node of comparison.compared) this.#compared.add(node);
     for (const [node, problem] of comparison.problems) {
       // A shard may own none of the keys.

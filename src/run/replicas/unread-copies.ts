@@ -26,6 +26,14 @@ export function warnOfMembersWithoutClient(run: PreparedRun): void {
   warn(run, { code: 'copies-unread', text });
 }
 
+/** The config's own declaration is a request, but that of a server's driver is not. */
+export function reportNoCopyRead(run: PreparedRun, reason: string): void {
+  const text = `no copies were compared: ${reason}`;
+  if (run.dependencies.system.promisesCopies)
+    run.doubts.push({ code: 'node-untested', text: `${text}; check the read of a copy (${SEE})` });
+  else warn(run, { code: 'copies-unread', text });
+}
+
 export function warnOfUnreadCopy(run: PreparedRun, node: string, reason: string): void {
   const text = `the copy on ${node} was not compared: ${reason}`;
   warn(run, { code: 'copies-unread', text, subject: node });

@@ -155,7 +155,8 @@ async function readReplicas(
   ) {
     const answering = expected.filter((node) => reads.unanswered(node).length === 0);
     copies = new ReplicaReads(requests, answering, (_, error) => isReferral(error, 'read'));
-    starvation ??= await awaitAgreement(live, copies, { ...settings, onHome: true });
+    const mayAllLag = run.dependencies.system.copies?.read?.includes(spec.workload) === true;
+    starvation ??= await awaitAgreement(live, copies, { ...settings, onHome: true, mayAllLag });
   }
   if (signals.work.aborted) return;
   const stall = stallExcuse(cluster.remote?.stalls() ?? [], { from, to: cluster.clock.now() });

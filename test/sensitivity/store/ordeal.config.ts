@@ -58,6 +58,10 @@ const comparing = {
     definite,
     ...workloadsOf(addRequest, { ...readRequest, copy: { get: '/copies/{key}' } }),
   }),
+  'wrong-copies': httpClient({
+    definite,
+    ...workloadsOf(addRequest, { ...readRequest, absent: 404, copy: { get: '/typo/{key}' } }),
+  }),
   digests: httpClient({
     definite,
     copyDigest: { get: '/digest', value: '$.hash' },

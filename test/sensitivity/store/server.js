@@ -50,10 +50,12 @@ async function write(key, value) {
   return ERRORS[result] ?? [200, 'stored'];
 }
 
+const lags = isReplica || variants.has('slow-copies');
+
 /** The node's own copy. Regular reads do not show it, because they use the log. */
 function readCopy(key) {
   if (flaws.has('stuck-after-restart') && hasRestarted && !isLeader()) return listAt(0, key);
-  return listAt(isReplica ? replicaPosition : state.committed, key);
+  return listAt(lags ? replicaPosition : state.committed, key);
 }
 
 function digest() {
@@ -92,6 +94,7 @@ function respond({ method, url }) {
   }
   if (url === '/digest') return digest();
   const [, resource, key = '', value] = url.split('/');
+  if (resource !== 'lists' && resource !== 'copies') return [404, 'no such route'];
   if (shardOf(key) !== shard) return referTo(shardOf(key), url);
   if (isWitness) return [421, 'a witness has no data'];
   if (resource === 'copies') return readCopy(key);
@@ -105,6 +108,6 @@ function respond({ method, url }) {
   return method === 'GET' ? read(key) : write(key, Number(value));
 }
 
-if (isReplica) setInterval(applyOnReplica, 500);
+if (lags) setInterval(applyOnReplica, 500);
 
 serveClients(respond);

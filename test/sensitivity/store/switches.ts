@@ -39,6 +39,7 @@ export const VARIANTS = {
   'primary-role': 'the roles are Primary and Secondary',
   'slow-election': 'the first election takes 12 s longer',
   'logs-panic': 'nodes log user data that contains the word "panic"',
+  'slow-copies': 'the copy on every node is 4 s behind, but regular reads use the log',
   'exits-on-stall': 'a node exits if a sync takes longer than 200 ms',
   'no-leader': 'no node ever starts an election',
 };
