@@ -61,15 +61,13 @@ export class Placement {
     if (this.#opensWithPowerLoss(first))
       this.#firstPowerLosses.set(splitName(first.point.scenario).target, keyOf(first));
     if (this.#rules.runsAlone(first)) return { tasks: [first] };
-    const others = waiting.filter(
-      (task) =>
-        task !== first &&
-        this.#mayFollow(task, first) &&
-        (this.#needsFileSystem(first) || !this.#needsFileSystem(task)),
-    );
-    if (needsOwnCluster(first.point)) return this.#endingWith(first, others);
+    const followers = waiting.filter((task) => task !== first && this.#mayFollow(task, first));
+    if (needsOwnCluster(first.point)) return this.#endingWith(first, followers, waiting);
+    const others = this.#besides(first, followers);
     const bySetup = new Map(others.map((task) => [this.#setupOf(task).needs.join(), task]));
-    return { tasks: [first], ...(others.length > 0 && { reserve: [...bySetup.values()] }) };
+    const last = this.#opensWithPowerLoss(first) ? this.#shortestEnding(first, waiting) : undefined;
+    const reserve = [...bySetup.values()].concat(last ?? []);
+    return { tasks: [first], last, ...(reserve.length > 0 && { reserve }) };
   }
 
   /** The next task of a cluster that has passed and recovered. */
@@ -95,14 +93,35 @@ export class Placement {
     return tasks;
   }
 
-  /** A cluster is ordinary until the task that changes it for good. */
-  #endingWith(last: EventTask, others: readonly EventTask[]): Opening {
-    const discards = faultsOfScenario(last.point).some(
-      (name) => stepFaultRecords[name].discardsCopy,
+  /** The tasks that a cluster for this one can take without further cost. */
+  #besides(first: EventTask, tasks: readonly EventTask[]): readonly EventTask[] {
+    return tasks.filter((task) => this.#needsFileSystem(first) || !this.#needsFileSystem(task));
+  }
+
+  /** A cluster is ordinary until the task that changes it for good. It helps with the largest backlog. */
+  #endingWith(
+    last: EventTask,
+    followers: readonly EventTask[],
+    waiting: readonly EventTask[],
+  ): Opening {
+    const [first] = this.#sorted(followers, (task) => [
+      -this.#backlogOf(task, waiting),
+      -lengthOf(task.point),
+    ]);
+    if (first === undefined || discardsCopy(last)) return { tasks: [last] };
+    return { tasks: [first], last, reserve: [last, ...this.#besides(first, followers)] };
+  }
+
+  /** A scenario that would otherwise need another cluster. */
+  #shortestEnding(first: EventTask, waiting: readonly EventTask[]): EventTask | undefined {
+    return this.#sorted(waiting, ({ point }) => [lengthOf(point)]).find(
+      (task) =>
+        task.point.phase === 'scenario' &&
+        task.workload === first.workload &&
+        needsOwnCluster(task.point) &&
+        !discardsCopy(task) &&
+        !this.#rules.runsAlone(task),
     );
-    if (others.length === 0 || discards) return { tasks: [last] };
-    const tasks = this.#sorted(others, ({ point }) => [-lengthOf(point)]).slice(0, 1);
-    return { tasks, last, reserve: [last, ...others] };
   }
 
   #takes({ tasks, claimed, needs, isActive }: Batch, task: EventTask): boolean {
@@ -209,4 +228,8 @@ export class Placement {
       .sort((a, b) => a.order.map((each, at) => each - (b.order[at] ?? 0)).find(Boolean) ?? 0)
       .map(({ task }) => task);
   }
+}
+
+function discardsCopy({ point }: EventTask): boolean {
+  return faultsOfScenario(point).some((name) => stepFaultRecords[name].discardsCopy);
 }
