@@ -95,6 +95,7 @@ export const consensusRules: readonly Scenario[] = [
     clause: 'a majority loses power while the leader waits for its disk',
     rule: 'no reply before the sync',
     steps: losesStalledSyncs('leader'),
+    replaces: 'leader-regains-power-first',
     ...withLeader,
   },
   {
@@ -150,6 +151,7 @@ export const consensusRules: readonly Scenario[] = [
       { await: 'repair' },
       { promote: 'leader' },
     ],
+    replaces: 'back-to-first-leader',
     ...withLeader,
   },
 ];

@@ -14,6 +14,8 @@ export interface Scenario {
   /** The rule of consensus protocols that it tests. */
   readonly rule?: string;
   readonly steps: readonly ScenarioStep[];
+  /** A scenario whose faults it includes. Where both apply, only `--only` selects that one. */
+  readonly replaces?: string;
   /** Default: 2. */
   readonly votersMin?: number;
   /** Two members suffice despite `votersMin`, if other nodes elect their leader. */

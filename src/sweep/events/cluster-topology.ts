@@ -47,7 +47,9 @@ export function adoptTopology(
   );
   const text = `the scenarios apply to a ${group.isShard ? 'shard' : 'group'} of ${count(votersOf(group).length, 'voter')}, which is too small for ${sentenceList(omitted.map(({ name }) => name))}`;
   if (omitted.length > 0) state.warnings.note({ code: 'group-too-small', text });
-  return suited.flatMap((scenario) => (omitted.includes(scenario) ? [] : scenario.name));
+  const fitting = suited.filter((scenario) => !omitted.includes(scenario));
+  const replaced = state.sweep.selection.only?.length ? [] : fitting.map((each) => each.replaces);
+  return fitting.map(({ name }) => name).filter((name) => !replaced.includes(name));
 }
 
 /** The names of the scenarios for the other groups and the gateways. Adds a limit for the rest of the map. */
