@@ -54,15 +54,22 @@ export function withoutCheckedGuarantees(
   sweep: WithWorkloads,
   runs: readonly SweepRun[],
 ): readonly SweepWarning[] {
-  const unchecked = (sweptWorkloads(sweep, runs) ?? [])
-    .filter((each) => each.runs > 0)
-    .map(({ name }) => plannedWorkload(sweep, name))
-    .map(({ chosen, planned }) =>
-      uncheckedGuarantees(planned.spec, { ...chosen.system, unchecked: [] }),
-    );
-  if (unchecked.every(({ length }) => length > 0)) return warnings;
+  const names = (sweptWorkloads(sweep, runs) ?? []).flatMap((each) =>
+    each.runs > 0 ? each.name : [],
+  );
+  const swept = names.map((name) => plannedWorkload(sweep, name));
+  const ofConfig = swept.map(({ chosen, planned }) =>
+    uncheckedGuarantees(planned.spec, { ...chosen.system, unchecked: [] }),
+  );
+  const ofClient = swept
+    .flatMap(({ chosen }) => chosen.system.unchecked ?? [])
+    .filter(({ checkedBy }) => checkedBy !== undefined && names.includes(checkedBy));
+  const checked = [
+    ...ofClient,
+    ...(ofConfig.some(({ length }) => length === 0) ? ofConfig.flat() : []),
+  ];
   return warnings.filter(
     ({ code, subject }) =>
-      !unchecked.flat().some((each) => each.code === code && each.subject === subject),
+      code !== 'guarantee-unchecked' || checked.every((each) => each.subject !== subject),
   );
 }

@@ -522,4 +522,6 @@ export interface UncheckedBehaviour {
   readonly subject: string;
   /** The warning, with the setting that turns the check on. */
   readonly text: string;
+  /** The workload that checks it with default settings. A gate that uses it has no such limit. */
+  readonly checkedBy?: string;
 }

@@ -45,6 +45,7 @@ export const facts: ServerFacts = {
         workload: 'set',
         subject: 'stale reads',
         text: 'workload set accepts stale reads; use --workload register',
+        checkedBy: 'register',
       },
     ],
     maintenance: {

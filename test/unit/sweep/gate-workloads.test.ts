@@ -150,6 +150,22 @@ it('drops the limit of a guarantee that another workload has checked', async () 
   expect(results.warnings).toEqual([warnings[1]]);
 });
 
+it.each([
+  ['list-append', 0],
+  ['register', 1],
+])(
+  "drops a client's limit only if the gate used %s, which checks it",
+  async (checkedBy, limits) => {
+    const limit = { subject: 'stale reads', text: 'set accepts them' };
+    const results = await gate({
+      system: { unchecked: [{ ...limit, workload: 'set', checkedBy }] },
+      result: (_, workload) =>
+        workload === 'set' && { warnings: [{ ...limit, code: 'guarantee-unchecked' }] },
+    });
+    expect(results.warnings).toHaveLength(limits);
+  },
+);
+
 const listed = (request) =>
   gateWorkloadsOf(chooseParts(request, bundled)).map(({ workload, settings }) => [
     workload.name,
