@@ -17,7 +17,7 @@ import { faultsIn, type StepFaultRecord, stepFaultRecords, unaimedFields } from 
 const FIELDS: Readonly<Record<string, readonly string[]>> = {
   inject: ['on', 'from', 'failovers', 'inTurn'],
   heal: ['only'],
-  await: ['failovers', 'restart', 'idle'],
+  await: ['failovers', 'restart', 'idle', 'impatient'],
   promote: [],
   race: [],
 };
@@ -88,7 +88,9 @@ function stepProblems(
       return { field: path, message: `does not apply to ${step.await}` };
     if (name === 'restart' && 'await' in step && step.await !== 'snapshot')
       return { field: path, message: `does not apply to ${step.await}` };
-    if (name === 'idle' && 'await' in step && step.await !== 'writes')
+    if (name === 'idle' && 'await' in step && !['writes', 'failover'].includes(step.await))
+      return { field: path, message: `does not apply to ${step.await}` };
+    if (name === 'impatient' && 'await' in step && step.await !== 'time')
       return { field: path, message: `does not apply to ${step.await}` };
     if (value !== 'there' || hasThere) return [];
     return { field: path, message: 'can be "there" only in the steps of a trigger' };

@@ -33,6 +33,7 @@ const step = objectSchema(
     failovers: { type: 'number', minimum: 0, maximum: 100 },
     restart: { type: 'boolean' },
     idle: { type: 'boolean' },
+    impatient: { type: 'boolean' },
     inTurn: { type: 'boolean' },
     promote: role,
     race: role,

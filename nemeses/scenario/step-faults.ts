@@ -27,10 +27,8 @@ export interface StepFaultRecord {
   readonly hasLength?: true;
   /** Whether its targets cannot serve while it is active. */
   readonly disables: boolean;
-  /** It ends the processes of its targets. */
+  /** It ends the processes of its targets, so a burst of load precedes it. */
   readonly stops?: true;
-  /** They get no notice, so a burst of load precedes it. */
-  readonly isCrash?: true;
   /** It needs Ordeal's file system, and misses a server that does not use it in time. */
   readonly needsStorage?: true;
   /** A correct cluster may elect no new leader during it. */
@@ -67,9 +65,9 @@ export const stepFaultRecords: Readonly<Record<StepFault, StepFaultRecord>> = {
   isolate: cut(cutBetween),
   'cut-outbound': { ...cut(cutOneWay), mayPreventFailover: true },
   'cut-inbound': { ...cut((nodes, peers) => cutOneWay(peers, nodes)), mayPreventFailover: true },
-  kill: { ...aimed(kill), stops: true, isCrash: true },
+  kill: { ...aimed(kill), stops: true },
   pause: aimed(pause),
-  power: { ...aimed(power, { unsynced: 'lost' }), stops: true, isCrash: true, needsStorage: true },
+  power: { ...aimed(power, { unsynced: 'lost' }), stops: true, needsStorage: true },
   'clock-ahead': { ...aimed(clock, { type: 'jump', offsetMs: CLOCK_JUMP_MS }), ...besideService },
   'clock-back': { ...aimed(clock, { type: 'jump', offsetMs: -CLOCK_JUMP_MS }), ...besideService },
   wipe: {

@@ -180,7 +180,7 @@ test('`inTurn` stops one node at a time, and the leader last', async () => {
     expect(injectedAt).toBeGreaterThan(faults[index].healedAt);
 });
 
-test('a crash follows a burst of load, and a graceful stop does not', async () => {
+test('a crash or a stop follows a burst of load, and a pause does not', async () => {
   const rateBefore = async (inject) => {
     const { history, faults } = await run([{ inject, on: 'leader' }, writes], { rate: 100 });
     const [{ injectedAt }] = faults;
@@ -188,7 +188,8 @@ test('a crash follows a burst of load, and a graceful stop does not', async () =
     return history.filter((op) => op.type === 'invoke' && isRecent(op)).length;
   };
   expect(await rateBefore('kill')).toBeGreaterThan(50);
-  expect(await rateBefore('stop')).toBeLessThan(25);
+  expect(await rateBefore('stop')).toBeGreaterThan(50);
+  expect(await rateBefore('pause')).toBeLessThan(25);
 });
 
 test.each([
@@ -212,6 +213,32 @@ test('a snapshot in place of a repair is a missing premise', async () => {
     (await run(steps.toSpliced(2, 0, ...more), { rate: 200 })).scenarios[0].unmet?.premise;
   expect(await unmetAfter()).toBeUndefined();
   expect(await unmetAfter({ await: 'time', failovers: 20 })).toBe('repair');
+});
+
+test('with `idle`, a new leader gets few writes before the next fault', async () => {
+  const written = async (idle) => {
+    const steps = [
+      { inject: 'kill', on: 'leader' },
+      { await: 'failover', idle },
+      { inject: 'kill', on: 'successor' },
+    ];
+    const { verdict, history, faults, scenarios } = await run(steps, { rate: 100 });
+    expect([verdict, scenarios[0].unmet]).toEqual(['valid', undefined]);
+    const [from, until] = faults.map(({ injectedAt }) => injectedAt).toSorted((a, b) => a - b);
+    const isBetween = ({ time }) => time > from && time < until;
+    return history.filter((op) => op.type === 'ok' && op.f !== 'read' && isBetween(op)).length;
+  };
+  expect(await written(false)).toBeGreaterThan(3 * (await written(true)));
+});
+
+test('impatient clients send more writes to a cluster that does not reply', async () => {
+  const timedOut = async (impatient) => {
+    const steps = [pauseAll, { await: 'time', failovers: 0.5, impatient }];
+    const { verdict, history } = await run(steps, { rate: 100 });
+    expect(verdict).toBe('valid');
+    return history.filter(({ type, process }) => type === 'info' && process !== 'nemesis').length;
+  };
+  expect(await timedOut(true)).toBeGreaterThan(3 * (await timedOut(false)));
 });
 
 test('late messages need a successor', async () => {

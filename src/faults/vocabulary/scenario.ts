@@ -84,8 +84,10 @@ export interface AwaitStep {
   readonly failovers?: number;
   /** After a `snapshot`, restarts the serving nodes, which drops the log that they hold in memory. */
   readonly restart?: boolean;
-  /** After `writes`, one more runs alone, and the clients stay idle during the next injections. */
+  /** The last of the `writes`, or that of a `failover`, runs alone. No client works during the next injections. */
   readonly idle?: boolean;
+  /** During this `time` and the next injections, clients give up early, so that writes pile up. */
+  readonly impatient?: boolean;
 }
 
 /** Tries to make a node the leader, so that clients see its copy of the data. */

@@ -1,7 +1,7 @@
 // Performs the steps of one scenario, and notes the premises that did not occur.
 
 import { stepFaultRecords } from '../../../nemeses/scenario/step-faults.ts';
-import { sleep } from '../../base/clock.ts';
+import { OVER, sleep } from '../../base/clock.ts';
 import { allEnded } from '../../faults/control/pacing.ts';
 import type {
   AwaitStep,
@@ -103,7 +103,7 @@ export class Steps {
         if (this.#isSettling && group.some((step) => 'inject' in step)) await timing.settle(signal);
         // The crash after an election must not wait.
         const isUrgent = awaits(groups[index - 1]?.[0], 'leader');
-        if (group.some(isCrash) && !isUrgent && !this.#isRacing) await waits.burst(signal);
+        if (group.some(stopsAtOnce) && !isUrgent && !this.#isRacing) await waits.burst(signal);
         if (signal.aborted || this.obstacle !== null) return;
         if (!group.some((step) => 'inject' in step)) waits.resumeLoad();
         await allEnded(group.map((step) => this.#perform(step, signal)));
@@ -124,13 +124,15 @@ export class Steps {
   }
 
   async #injectInTurn(step: InjectStep, signal: AbortSignal): Promise<void> {
-    const { cast, faults, timing } = this.#parts;
+    const { cast, faults, waits, timing } = this.#parts;
     const { leader } = faults;
     const nodes = cast.nodesOf(step.on);
     for (const node of nodes.toSorted((a, b) => Number(a === leader) - Number(b === leader))) {
       if (this.#isSettling) await timing.settle(signal);
       if (signal.aborted || this.obstacle !== null) return;
+      if (stepFaultRecords[step.inject].stops && !this.#isRacing) await waits.burst(signal);
       await this.#inject(step, [node]);
+      waits.resumeLoad();
       await this.#heal({ heal: step.on, only: step.inject });
       await this.#awaitRecovery(signal);
     }
@@ -185,13 +187,13 @@ export class Steps {
   }
 
   #await(
-    { await: condition, failovers, restart, idle }: AwaitStep,
+    { await: condition, failovers, restart, idle, impatient }: AwaitStep,
     signal: AbortSignal,
   ): Promise<unknown> {
-    const { live, timing } = this.#parts;
+    const { waits, timing } = this.#parts;
     switch (condition) {
       case 'time':
-        return sleep(live.cluster.clock, timing.of(failovers ?? 1), signal);
+        return waits.time(timing.of(failovers ?? 1), signal, impatient);
       case 'writes':
       case 'reads':
         return this.#awaitOperations(condition, signal, idle);
@@ -200,7 +202,9 @@ export class Steps {
       case 'recovery':
         return this.#awaitRecovery(signal);
       case 'failover':
-        return this.#awaitFailover(failovers, signal);
+        return idle
+          ? this.#awaitIdleFailover(failovers, signal)
+          : this.#awaitFailover(failovers, signal);
       case 'leader':
         return this.#awaitElection(signal);
       case 'repair':
@@ -321,6 +325,15 @@ export class Steps {
     this.obstacle = { code: 'no-recovery', text: 'the cluster did not serve again' };
   }
 
+  async #awaitIdleFailover(failovers: number | undefined, signal: AbortSignal): Promise<void> {
+    const { waits, timing } = this.#parts;
+    const end = new AbortController();
+    await allEnded([
+      waits.lastWrite(timing.provenWithinMs, AbortSignal.any([signal, end.signal])),
+      this.#awaitFailover(failovers, signal).finally(() => end.abort(OVER)),
+    ]);
+  }
+
   async #awaitFailover(failovers: number | undefined, signal: AbortSignal): Promise<void> {
     const { live, scope, faults, waits, timing } = this.#parts;
     const isPremise = failovers === undefined || !faults.mayPreventFailover;
@@ -402,8 +415,8 @@ function awaits(step: ScenarioStep | undefined, condition: AwaitStep['await']): 
   return step !== undefined && 'await' in step && step.await === condition;
 }
 
-function isCrash(step: ScenarioStep): boolean {
-  return 'inject' in step && stepFaultRecords[step.inject].isCrash === true;
+function stopsAtOnce(step: ScenarioStep): boolean {
+  return 'inject' in step && stepFaultRecords[step.inject].stops === true && !step.inTurn;
 }
 
 /** Consecutive injections form a group, and so do consecutive healings. */

@@ -33,6 +33,8 @@ const RECOVERY_WRITES = 10;
 
 /** At a gate's default load, that is some 40 operations, so several are in progress at the crash. */
 const BURST = { speed: 10, lengthMs: 100 };
+/** Enough for a request to arrive, and short enough for a client to send ten in an election timeout. */
+const IMPATIENT_MS = 100;
 
 export class Waits {
   /** It does not count toward any limit. */
@@ -43,6 +45,8 @@ export class Waits {
   readonly #live: LiveRun;
   readonly #faults: ScenarioFaults;
   readonly #scope: Scope;
+  /** Set from an impatient wait until `resumeLoad`. */
+  #usualTimeoutMs: number | undefined;
 
   constructor(run: PreparedRun, live: LiveRun, faults: ScenarioFaults, scope: Scope) {
     this.held = new HeldTime(live.cluster.clock);
@@ -84,10 +88,27 @@ export class Waits {
     return this.until(holds, limitMs, signal).finally(() => end.abort(OVER));
   }
 
+  /** A delayed or interrupted client could lose its lease, and a custom workload may have one. */
+  get #mayChangeLoad(): boolean {
+    const { workload } = this.#run.dependencies;
+    // A custom workload may have the name of a bundled one.
+    const isCustom = findWorkload(workload.name) !== workload;
+    return !isCustom && !Object.values(workload.operations).some(({ lock }) => lock);
+  }
+
+  /** A client waits for each reply, so only an impatient one sends many writes that cannot commit. */
+  async time(lengthMs: number, signal: AbortSignal, isImpatient = false): Promise<void> {
+    const { clients, cluster } = this.#live;
+    if (isImpatient && this.#mayChangeLoad) {
+      this.#usualTimeoutMs ??= clients.timeoutMs;
+      clients.timeoutMs = Math.min(clients.timeoutMs, IMPATIENT_MS);
+    }
+    await sleep(cluster.clock, lengthMs, signal);
+  }
+
   /**
    * Runs one operation at a time until a write succeeds, and then none until `resumeLoad`. False if
-   * none succeeded. Locks and custom workloads keep their load, because a delayed client could lose
-   * its lease.
+   * none succeeded.
    */
   async lastWrite(limitMs: number, signal: AbortSignal): Promise<boolean> {
     const { workload } = this.#run.dependencies;
@@ -96,9 +117,7 @@ export class Waits {
     // A dequeue also changes the state, but stores no value.
     const stores = (op: Pick<Op, 'f' | 'value'>): boolean =>
       changesState(op, operations) && operations[op.f]?.takes !== null;
-    // A custom workload may have the name of a bundled one.
-    const isCustom = findWorkload(workload.name) !== workload;
-    if (isCustom || Object.values(operations).some(({ lock }) => lock)) return true;
+    if (!this.#mayChangeLoad) return true;
     if (topology.mayServeOnlyOthers || !Object.keys(operations).some((f) => stores({ f })))
       return true;
     const end = new AbortController();
@@ -132,8 +151,11 @@ export class Waits {
   }
 
   resumeLoad(): void {
-    this.#live.clients.hold = undefined;
-    this.#live.clients.speed = 1;
+    const { clients } = this.#live;
+    clients.hold = undefined;
+    clients.speed = 1;
+    clients.timeoutMs = this.#usualTimeoutMs ?? clients.timeoutMs;
+    this.#usualTimeoutMs = undefined;
   }
 
   /** Raises the rate until `resumeLoad`. An application's actions keep theirs. */
