@@ -6,6 +6,7 @@ import type { NodeId } from '../../src/node/types.ts';
 import type { FaultFields, Link, ResolvedFault } from '../../src/runtime/faults.ts';
 import { clock } from '../clock/clock.ts';
 import { disk } from '../disk/disk.ts';
+import type { DiskTrouble } from '../disk/trouble.ts';
 import { kill } from '../kill.ts';
 import { membership } from '../membership/membership.ts';
 import { packet } from '../packet/packet.ts';
@@ -125,8 +126,8 @@ export const stepFaultRecords: Readonly<Record<StepFault, StepFaultRecord>> = {
   },
 };
 
-export function isStall(fault: ResolvedFault): boolean {
-  return 'trouble' in fault && fault.trouble.type === 'slow';
+export function isStall({ trouble }: ResolvedFault): boolean {
+  return (trouble as DiskTrouble | undefined)?.type === 'slow';
 }
 
 /** The faults that a scenario may inject, in order. */
