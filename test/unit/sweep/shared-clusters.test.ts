@@ -8,7 +8,9 @@ import { isWorthAStart, unitMs } from '../../../src/sweep/events/pace.ts';
 import { createVirtualClock } from '../../support/virtual-clock.ts';
 import { diagnosed, doubt, LOST, sweepEvents } from './scripted-events.ts';
 
-const ALL = scenarios.filter((each) => suits(each, 'known') && (each.votersMin ?? 0) <= 3);
+const FITTING = scenarios.filter((each) => suits(each, 'known') && (each.votersMin ?? 0) <= 3);
+const REPLACED = ['leader-regains-power-first', 'back-to-first-leader'];
+const ALL = FITTING.filter(({ name }) => !REPLACED.includes(name));
 const GIB = 2 ** 30;
 
 async function gate({ scenarioMs = 10_000, during = () => undefined, ...settings } = {}) {
@@ -18,7 +20,7 @@ async function gate({ scenarioMs = 10_000, during = () => undefined, ...settings
     sweepEvents({
       ...{ clock, jobs: 8, startMs: 60_000, runtime: { name: 'docker' } },
       selection: { levels: ['scenarios'] },
-      events: { scenarios: ALL, faults: ['isolate', 'kill'], watchesFiles: true, rate: 40 },
+      events: { scenarios: FITTING, faults: ['isolate', 'kill'], watchesFiles: true, rate: 40 },
       async during(params) {
         during(params);
         most = Math.max(most, ++running);
@@ -38,7 +40,7 @@ it('continues on the first cluster, and runs each scenario once and none without
   expect([verdict, counts.passed]).toEqual(['valid', ALL.length]);
   expect(clusters.flat().sort()).toEqual(ALL.map(({ name }) => name).sort());
   expect(clusters[0].slice(0, 2)).toEqual(['leader-isolated', 'bridge']);
-  expect(clusters).toHaveLength(10);
+  expect(clusters).toHaveLength(8);
 });
 
 it.each([1, 8])('with %d jobs, orders the scenarios that need a certain cluster', async (jobs) => {
