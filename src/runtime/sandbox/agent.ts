@@ -182,7 +182,9 @@ class DistantAgent
   }
 
   async probe(probe: TransitRequest): Promise<Transit> {
-    return JSON.parse(await this.#ask({ op: 'probe', probe }, 'sending a probe')) as Transit;
+    const request: WithoutId<AgentRequest> = { op: 'probe', probe };
+    const what = 'sending a probe';
+    return JSON.parse(await this.ask(request, what, what, probe.timeoutMs)) as Transit;
   }
 
   async sendNumbered(host: string, port: number, count: number): Promise<void> {

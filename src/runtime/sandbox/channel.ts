@@ -81,10 +81,12 @@ export class Channel<Notice extends object> {
     if (!this.#closed && this.#lost === null) this.#line.write(`${JSON.stringify(message)}\n`);
   }
 
+  /** `waitMs` is how long the request itself may wait, which does not count toward the deadline. */
   protected async ask(
     request: object,
     what: string,
     logged: string | null = what,
+    waitMs = 0,
   ): Promise<string> {
     if (logged !== null) log('%s: %s', this.#where, logged);
     const id = this.#nextId;
@@ -96,7 +98,7 @@ export class Channel<Notice extends object> {
       else this.#line.write(`${JSON.stringify({ ...request, id })}\n`);
     });
     try {
-      return await withDeadline(answer, this.answerDeadlineMs, what);
+      return await withDeadline(answer, this.answerDeadlineMs + waitMs, what);
     } catch (error) {
       throw new HarnessError({
         message: `${what} failed in ${this.#where}: ${messageOf(error)}`,

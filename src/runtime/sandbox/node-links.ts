@@ -41,8 +41,6 @@ const NUMBERED_PROBES = 200;
 const NUMBERED_WAIT_MS = 100;
 /** Harmless messages that a probe of a client's link sends. */
 const CLIENT_PROBES = 20;
-/** A probe's timeout is not extended beyond this, because an agent must answer within 30 s. */
-const EXTENDED_TIMEOUT_MS_MAX = 25_000;
 
 export interface NodeLinksParts {
   readonly clock: Clock;
@@ -305,14 +303,13 @@ export class NodeLinks {
     if (gate !== null) return gate.transit(link, { bytes, timeoutMs, holdMs });
     const { agent } = this.#parts.endOf(link.from);
     const { roundTripMs } = this.#kernelDelay(link);
-    // One round trip for the handshake, and one for the payload.
-    const extendedMs = Math.min(timeoutMs + 2 * roundTripMs, EXTENDED_TIMEOUT_MS_MAX);
     return await this.#lock.shared(() =>
       agent.probe({
         host: this.peer(link.to).address,
         port: PROBE_PORT,
         bytes,
-        timeoutMs: Math.max(timeoutMs, extendedMs),
+        // One round trip for the handshake, and one for the payload.
+        timeoutMs: timeoutMs + 2 * roundTripMs,
         // The relay can reset a connection only after the handshake.
         holdMs: holdMs === 0 ? 0 : holdMs + roundTripMs,
       }),

@@ -72,7 +72,7 @@ describe('probes', () => {
   it.each([
     [true, { timeoutMs: 300 }, { timeoutMs: 2_650, holdMs: 0 }],
     [true, { timeoutMs: 2_000, holdMs: 400 }, { timeoutMs: 4_350, holdMs: 1_575 }],
-    [true, { timeoutMs: 24_000 }, { timeoutMs: 25_000 }],
+    [true, { timeoutMs: 24_000 }, { timeoutMs: 26_350 }],
     [false, { timeoutMs: 2_000, holdMs: 400 }, { timeoutMs: 2_000, holdMs: 400 }],
   ])('allow for round trips (netem: %s, %j)', async (hasNetem, options, expected) => {
     const { agent, links } = await delayedNetwork(hasNetem);
