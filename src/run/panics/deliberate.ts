@@ -8,7 +8,7 @@ export type ExitCause = 'damage' | 'disk-error' | 'stall' | 'membership' | 'star
 const DISK_ERROR =
   /\b(EIO|ENOSPC|EDQUOT|EROFS)\b|input\/output error|\bi\/o error|no space left|disk (is full|quota exceeded)|read-only file system/i;
 const STALL =
-  /\bstall|watchdog|\bslow (disk|storage|i\/o|\w*sync)|\b(disk|storage|i\/o|\w*sync|flush|write)\b.*\b(took|timed? ?out|too (long|slow)|exceed|hung|unresponsive|stuck)/i;
+  /\bstall|watchdog|\bslow (disk|storage|i\/o|\w*sync)|\b(disk|storage|i\/o|\w*sync|flush|write)\b.*\b(took|timed? ?out|too (long|slow)|hung|unresponsive|stuck|(deadline|timeout) exceeded|exceed\w* (\w+ )?(deadline|timeout|[\d.]+ ?m?s\b))/i;
 const CORRUPTION = /corrupt|checksum|\bcrc/i;
 const OUT_OF_MEMORY =
   /out[ -]of[ -]memory|cannot allocate memory|bad_alloc|memory allocation of \d+ bytes failed/i;
@@ -32,7 +32,9 @@ export function isDeliberate(
   const reasons = context.filter((line) => EXITING.test(line));
   if (reasons.some((line) => DISK_ERROR.test(line) || LEFT_CLUSTER.test(line))) return true;
   // A stall also provokes the failed assertions of a protocol, so the node must name it as its reason.
-  const namesStall = [text, ...reasons, ...context.slice(-1)].some((line) => STALL.test(line));
+  // A routine warning about a slow sync is no reason, even as the last line.
+  const alarms = context.slice(-1).filter((line) => /watchdog/i.test(line));
+  const namesStall = [text, ...reasons, ...alarms].some((line) => STALL.test(line));
   if (cause === 'stall' && nature !== 'defect' && namesStall) return true;
   switch (nature) {
     case 'defect':

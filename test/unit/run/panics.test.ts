@@ -41,6 +41,7 @@ const backend = (signal: string): string =>
 const ABORTED = postgres(backend('6: Aborted'));
 const C_ASSERTION = "kv: raft.c:12: commit: Assertion `i <= last' failed.";
 const NIL = 'runtime error: invalid memory address or nil pointer dereference';
+const OVERRUN = 'storage: applied index exceeds last index';
 const NULL = "TypeError: Cannot read properties of null (reading 'id')";
 
 describe('panics', () => {
@@ -52,6 +53,8 @@ describe('panics', () => {
     ['panic: many (log.go:88)', go('many') + GOROUTINE.repeat(2_000), 2],
     [`panic: ${NIL} (log.go:88)`, go(NIL), 2, { cause: 'membership' }],
     ['panic: install failed (log.go:88)', go('install failed'), 2, { cause: 'stall' }],
+    [`panic: ${OVERRUN} (log.go:88)`, go(OVERRUN), 2, { cause: 'stall' }],
+    ['SIGABRT', 'WARN slow fdatasync took 2.1s', 134, { cause: 'stall' }],
     ['panic: corrupt page (log.go:88)', go('corrupt page'), 2],
     ['panicked at src/kv.rs:3:N: gap', "thread 'w-1' panicked at src/kv.rs:3:5:\ngap", 101],
     [C_ASSERTION.slice(4), C_ASSERTION, 134],
@@ -92,6 +95,7 @@ describe('panics', () => {
     ['a full disk', postgres('PANIC:  could not write: No space left on device') + ABORTED, null],
     ['an injected disk error', go('failed to save state'), 2, { cause: 'disk-error' }],
     ['a stall that it names', go('fsync took too long'), 2, { cause: 'stall' }],
+    ['a sync beyond its limit', go('disk sync exceeded 20s'), 2, { cause: 'stall' }],
     ['a watchdog in a stall', 'watchdog: no progress', 134, { cause: 'stall' }],
     ['damaged data', go(NIL), 2, { cause: 'damage' }],
     ['a removed member', go('unknown id'), 2, { cause: 'membership' }],
