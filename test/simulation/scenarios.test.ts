@@ -241,9 +241,23 @@ test('impatient clients send more writes to a cluster that does not reply', asyn
   expect(await timedOut(true)).toBeGreaterThan(3 * (await timedOut(false)));
 });
 
+test('the clients of an impatient wait are replaced after it', async () => {
+  const steps = [{ await: 'time', failovers: 0.5, impatient: true }, writes];
+  const { history } = await run(steps, { concurrency: 3 });
+  const last = history.findLast(({ type, f }) => type === 'ok' && f !== 'read');
+  expect(history.filter(({ type }) => type === 'info')).toEqual([]);
+  expect(last.process).toBeGreaterThanOrEqual(3);
+});
+
 test('late messages need a successor', async () => {
   const { scenarios } = await run(scenarioNamed('late-messages').steps, { nodes: 2 });
   expect(scenarios[0].unmet?.premise).toBe('failover');
+});
+
+test('a leader that outlasts a short delay breaks no promise of a failover', async () => {
+  const steps = [{ inject: 'delay', on: 'leader', failovers: 0.01 }, { await: 'failover' }];
+  const { verdict, scenarios } = await run(steps);
+  expect([verdict, scenarios[0].unmet?.premise]).toEqual(['valid', 'failover']);
 });
 
 test('a snapshot before the wait also replaces the repair', async () => {

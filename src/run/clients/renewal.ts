@@ -1,6 +1,6 @@
-// Decides when a membership change or an election replaces a client. The new client gets a new
-// process number, as after an indeterminate result: checkers treat a process as one session, and a
-// new connection to another node does not continue that session.
+// Decides when a membership change, an election or a new timeout replaces a client. The new client
+// gets a new process number, as after an indeterminate result: checkers treat a process as one
+// session, and a new connection to another node does not continue that session.
 
 import type { Workload } from '../../../workloads/workload.ts';
 import type { Roster } from '../../faults/roster.ts';
@@ -67,6 +67,12 @@ export class ClientRenewal {
       session.isRecalled ||= session.home === leader && session.isAway;
       this.#hasRecalled ||= session.isRecalled;
     }
+  }
+
+  /** A client may keep the timeout with which it connected, so a changed one needs new clients. */
+  recallAll(): void {
+    for (const session of this.#sessions.values()) session.isRecalled = true;
+    this.#hasRecalled = true;
   }
 
   /** Takes each event of the history. */

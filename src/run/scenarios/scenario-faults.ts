@@ -80,6 +80,13 @@ export class ScenarioFaults {
     return this.remainingVoters.length >= this.#scope.quorum;
   }
 
+  /** A leader that is only slow may rightly keep its role. */
+  get onlySlowDown(): boolean {
+    return (
+      this.#active.size > 0 && this.active.every(({ name }) => stepFaultRecords[name].hasLength)
+    );
+  }
+
   /** The available node that claims to lead; of several, the one that was elected last. */
   get leader(): NodeId | null {
     const { leaders, lastElected } = this.#live.reactions.leadership;

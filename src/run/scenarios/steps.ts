@@ -325,13 +325,20 @@ export class Steps {
     this.obstacle = { code: 'no-recovery', text: 'the cluster did not serve again' };
   }
 
+  /** One slow request holds up an idle load, so only the full load can show that a failover is missing. */
   async #awaitIdleFailover(failovers: number | undefined, signal: AbortSignal): Promise<void> {
-    const { waits, timing } = this.#parts;
-    const end = new AbortController();
-    await allEnded([
-      waits.lastWrite(timing.provenWithinMs, AbortSignal.any([signal, end.signal])),
-      this.#awaitFailover(failovers, signal).finally(() => end.abort(OVER)),
-    ]);
+    const { scope, faults, waits, timing } = this.#parts;
+    if (scope.hasLeader && faults.hasQuorum) {
+      const limitMs = failovers === undefined ? timing.patienceMs : timing.of(failovers);
+      const end = new AbortController();
+      const writing = waits.lastWrite(limitMs, AbortSignal.any([signal, end.signal]));
+      const electing = this.#awaitLeader(limitMs, signal).finally(() => end.abort(OVER));
+      await allEnded([writing, electing]);
+      if (await electing) return;
+      waits.resumeLoad();
+    }
+    await this.#awaitFailover(failovers, signal);
+    if (!this.#isStalled) await waits.lastWrite(timing.patienceMs, signal);
   }
 
   async #awaitFailover(failovers: number | undefined, signal: AbortSignal): Promise<void> {
@@ -345,7 +352,11 @@ export class Steps {
       this.#isStalled = !(await serving);
       return;
     }
-    const isExpected = failovers === undefined && faults.hasQuorum && !this.#unmet.has('shard');
+    const isExpected =
+      failovers === undefined &&
+      faults.hasQuorum &&
+      !faults.onlySlowDown &&
+      !this.#unmet.has('shard');
     const { hasLostQuorum, mayPreventFailover } = faults;
     const past = { hasHealed: this.#hasHealed, hasLostQuorum, mayPreventFailover };
     const isAwaited = isExpected && timing.awaitsFailover(past);

@@ -154,7 +154,9 @@ export class Waits {
     const { clients } = this.#live;
     clients.hold = undefined;
     clients.speed = 1;
-    clients.timeoutMs = this.#usualTimeoutMs ?? clients.timeoutMs;
+    if (this.#usualTimeoutMs === undefined) return;
+    clients.timeoutMs = this.#usualTimeoutMs;
+    clients.renewal.recallAll();
     this.#usualTimeoutMs = undefined;
   }
 
