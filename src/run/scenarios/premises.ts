@@ -35,7 +35,7 @@ export function describeUnmet(
 function failoverRemedy({ timing }: StepParts): string {
   if (!timing.failsOver) return 'it needs automatic failover and three nodes';
   return timing.isPromised
-    ? 'none is promised (docs/clusters.md)'
+    ? 'none is promised after these faults (docs/clusters.md)'
     : 'set `failoverWithin` and `progress: majority`';
 }
 
