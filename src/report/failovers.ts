@@ -7,10 +7,21 @@ import { describeTopology } from '../system/topology.ts';
 import type { RunNote } from './recovery.ts';
 
 export function failoverNotes(results: RunResults): readonly RunNote[] {
-  const { topology, failovers, failoverMs, faults, doubts, warnings = [] } = results;
+  const {
+    topology,
+    failovers,
+    failoverMs,
+    resumedCommits,
+    faults,
+    doubts,
+    warnings = [],
+  } = results;
   const facts = [
     ...(failovers ? [`${count(failovers, 'failover')} seen`] : []),
     ...(failoverMs === undefined ? [] : [`measured failover time: ${formatElapsed(failoverMs)}`]),
+    ...(resumedCommits
+      ? [`coordinators resumed ${count(resumedCommits, 'interrupted commit')}`]
+      : []),
   ];
   const notes = [
     ...(topology === undefined ? [] : [`topology: ${describeTopology(topology)}`]),

@@ -379,6 +379,8 @@ export interface RunResults {
   readonly failovers?: number;
   /** The time from isolating the leader to the first write of a new one, if a run measured it. */
   readonly failoverMs?: number;
+  /** Interrupted two-phase commits that a coordinator resumed, by the servers' logs. Absent if none. */
+  readonly resumedCommits?: number;
   /** Absent unless the system is a user's cluster or a database suite. */
   readonly topology?: Topology;
   /** The groups and gateways. `topology` describes the first group. Absent in runs before 0.6. */

@@ -32,7 +32,12 @@ export const facts: ServerFacts = {
   title: 'MongoDB',
   ports: { mongodb: 27_017 },
   services,
-  logs: { snapshotInstalled: /\bInitial sync done\b/ },
+  logs: {
+    snapshotInstalled: /\bInitial sync done\b/,
+    // A shard's new primary logs this at the default verbosity, also with `quiet`.
+    commitsResumed:
+      /"msg":"Need to resume coordinating commit [^"]*","attr":\{"numPendingTransactions":(\d+)/,
+  },
   snapshotRemedy: 'expected, as MongoDB replays its oplog',
   client: {
     workloads: ['set', 'register', 'append', 'list-append'],

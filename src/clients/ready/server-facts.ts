@@ -24,6 +24,8 @@ export interface ServerFacts {
     readonly snapshotInstalled?: RegExp;
     /** Matches a line that reports the death of a child process, and captures the signal's number. */
     readonly childKilled?: RegExp;
+    /** Matches a line in which a coordinator takes over unfinished commits, and captures their number. */
+    readonly commitsResumed?: RegExp;
   };
   /** In a few words: how to make a lagging node install a snapshot, or why it installs none. */
   readonly snapshotRemedy?: string;

@@ -195,6 +195,7 @@ function measurementsOf(run: PreparedRun, live: LiveRun | null): Measurements {
     ...(live?.topology.observed && { cluster: live.topology.observed }),
     ...(failovers === null ? {} : { failovers }),
     ...(failoverMs === null ? {} : { failoverMs }),
+    ...(run.resumedCommits.count > 0 && { resumedCommits: run.resumedCommits.count }),
     ...(warnings.length === 0 ? {} : { warnings }),
     ...(cutShort.length === 0 ? {} : { cutShort }),
     ...(live?.nodes && { checksEachNode: true }),

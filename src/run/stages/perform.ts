@@ -8,6 +8,7 @@ import { count } from '../../base/text.ts';
 import { needsOf } from '../../faults/capabilities.ts';
 import { changesNodes } from '../../faults/plan/changes.ts';
 import type { RecordMessage } from '../../runtime/observation/message-trace.ts';
+import type { RecordOutput } from '../../runtime/observation/process-output.ts';
 import type { Cluster, ClusterSpec } from '../../runtime/types.ts';
 import { votersOf } from '../../system/cluster-map.ts';
 import { nodeNames } from '../../system/node-names.ts';
@@ -154,8 +155,17 @@ function clusterSpecOf(run: PreparedRun): ClusterSpec {
     secrets: dependencies.secrets,
     onAssertion: run.assertions.record,
     onWarning: (warning) => warn(run, warning),
-    onOutput: run.panics?.record,
+    onOutput: outputListenerOf(run),
     saveData: dependencies.saveData,
+  };
+}
+
+/** A bundled system has none, so that a simulation need not format its log lines. */
+function outputListenerOf({ panics, resumedCommits }: PreparedRun): RecordOutput | undefined {
+  if (panics === null) return undefined;
+  return (node, time, output) => {
+    panics.record(node, time, output);
+    resumedCommits.record(node, time, output);
   };
 }
 

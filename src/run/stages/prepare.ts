@@ -28,6 +28,7 @@ import { ServiceUse } from '../live/service-use.ts';
 import { PanicWatch } from '../panics/watch.ts';
 import { PhaseLog } from '../phase-log.ts';
 import { type PointRun, pointRunOf } from '../points/point-run.ts';
+import { ResumedCommits } from '../resumed-commits.ts';
 import { type ScenarioRun, scenarioRunOf } from '../scenarios/scenario-run.ts';
 import { memoryNotice } from '../soak/memory-need.ts';
 import type { StoredTest } from '../stored-run.ts';
@@ -63,6 +64,7 @@ export interface PreparedRun {
   readonly assertions: AssertionWatch;
   /** Null for a bundled system. */
   readonly panics: PanicWatch | null;
+  readonly resumedCommits: ResumedCommits;
   readonly phases: PhaseLog;
   /** Null unless the run has faults and `likeMaelstrom`. */
   readonly serviceUse: ServiceUse | null;
@@ -136,6 +138,7 @@ export async function prepareRun(
     invariants,
     assertions: new AssertionWatch(spec.invariants !== false),
     panics: system.recovery === undefined ? null : new PanicWatch(system.recovery),
+    resumedCommits: new ResumedCommits(),
     phases: new PhaseLog(observer),
     serviceUse: spec.likeMaelstrom && plan.length > 0 ? new ServiceUse(nodeNames(spec)) : null,
     doubts: [],
