@@ -5,6 +5,7 @@
 export const HYPOTHESES = {
   'diverged-nodes': 'Nodes serve diverging states',
   'lost-write': 'Acknowledged writes are lost',
+  'partial-commit': 'A transaction takes effect only in part',
   'write-applied-twice': 'A write takes effect twice',
   'refused-write-applied': 'A refused write takes effect',
   'lost-grant': 'A granted lock is lost, ignored or ended early',

@@ -20,6 +20,7 @@ import { explained } from './contradiction.ts';
 import { findCycles } from './cycles.ts';
 import { RW } from './edge-list.ts';
 import { explainCycle } from './explain.ts';
+import { withFinalState } from './final-state.ts';
 import { Findings } from './findings.ts';
 import { guarded, keepingViolations } from './guard.ts';
 import { type Doubt, doubtOf, saysMore, toldByCompleted, withCertainKind } from './half-done.ts';
@@ -198,8 +199,9 @@ function diagnosableCheck(history: Events, options: TransactionCheckOptions): Ch
     first ??= table;
     return table;
   });
-  const result = checkResult(report);
-  return first ? withClassifier(result, listClassifier(first, report, options)) : result;
+  if (first === undefined) return checkResult(report);
+  const complete = withFinalState(report, first, demandsOf(options));
+  return withClassifier(checkResult(complete), listClassifier(first, complete, options));
 }
 
 function listClassifier(
@@ -211,8 +213,12 @@ function listClassifier(
     const { classifyLists } = await import('../diagnosis/lists/classify.ts');
     const demands = demandsOf({ ...options, everyModel: false });
     const pulse = pulseOf({ ...budget, timeMsMax: budget.deadline - budget.now() });
-    const check = (edited: TransactionTable): TransactionReport =>
-      guarded(() => checkTable(edited, options, demands, pulse));
+    const check = (edited: TransactionTable): TransactionReport => {
+      const report = guarded(() => checkTable(edited, options, demands, pulse));
+      const complete = withFinalState(report, edited, demands);
+      // A partial commit without proof is no anomaly, and must not end the diagnosis of the others.
+      return complete.verdict === 'unknown' ? report : complete;
+    };
     return classifyLists({ table, anomalies, counts, demands, check }, budget);
   };
 }

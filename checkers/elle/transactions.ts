@@ -119,6 +119,32 @@ export function opIndex(table: TransactionTable, txn: number): number {
   return fieldsOf(table.history).indexAt(position) ?? position;
 }
 
+/** Whether an imported history marks the transaction as one that ran after the recovery. */
+export function isMarkedFinal(
+  { history, invoked, source }: TransactionTable,
+  txn: number,
+): boolean {
+  return [invoked[txn]!, source[txn]!].some((at) => at >= 0 && history.at(at)?.final === true);
+}
+
+/** The position at which the last transaction with a write was invoked. Final reads follow it. */
+export function lastWriteAt({ mops, invoked }: TransactionTable): number {
+  return mops.txn.reduce(
+    (last, txn, mop) => (mops.kind[mop] === WRITE ? Math.max(last, invoked[txn]!) : last),
+    -1,
+  );
+}
+
+/**
+ * The position from which all writes of a transaction that took effect should be in place. `firstRead`
+ * is when the first read of any of them completed.
+ */
+export function settledAt(table: TransactionTable, txn: number, firstRead: number): number {
+  const completed = table.completed[txn]!;
+  if (table.outcome[txn] === OK) return completed;
+  return completed === NEVER ? firstRead : Math.max(completed, firstRead);
+}
+
 /** The micro-operations of a transaction as they were recorded. */
 export function recordedMops(table: TransactionTable, txn: number): readonly Json[] {
   return microOpsOf(table.history.at(table.source[txn]!)!);

@@ -8,6 +8,7 @@ import { badlyIsolated } from './isolation.ts';
 import type { Lineage } from './lineage.ts';
 import { absencesOf, lostWrites } from './lost-writes.ts';
 import type { Append, Observations } from './observations.ts';
+import { partialCommits } from './partial-commits.ts';
 import { staleReads } from './stale-reads.ts';
 
 export function assumptionsOf(
@@ -21,15 +22,20 @@ export function assumptionsOf(
   const absences = lists
     .flatMap((list) => absencesOf(seen, list, order === 'realtime'))
     .filter(({ append }) => !explained.has(append));
-  const excluded = badlyIsolated(seen, lists, absences);
+  const partial = partialCommits(seen, lists, explained);
+  const excluded = new Set([...badlyIsolated(seen, lists, absences), ...partial.transactions]);
   const losses = absences.filter(({ isLost }) => isLost);
   const lost = new Set(losses.map(({ append }) => append.txn));
-  const isGone = ({ txn }: Append): boolean => lost.has(txn) || excluded.has(txn);
+  const isGone = (append: Append): boolean =>
+    partial.transactions.has(append.txn)
+      ? partial.omitted.has(append)
+      : lost.has(append.txn) || excluded.has(append.txn);
   const splits = lists
     .filter((_, at) => divergences[at]!.assumptions.length > 0)
     .flatMap((list) => splitsOf(seen, list));
   return [
     ...divergences.flatMap(({ assumptions }) => assumptions),
+    ...partial.assumptions,
     ...lostWrites(
       table,
       losses.filter(({ append }) => !excluded.has(append.txn)),

@@ -5,7 +5,7 @@ import { attempt, Stopped } from '../../elle/limit.ts';
 import { MODELS } from '../../elle/model-table.ts';
 import type { OrderNeeded } from '../../elle/models.ts';
 import type { Demands, TransactionReport } from '../../elle/report.ts';
-import type { TransactionTable } from '../../elle/transactions.ts';
+import { opIndex, type TransactionTable } from '../../elle/transactions.ts';
 import { groupBy } from '../../group-by.ts';
 import type { Classification, DiagnosisBudget } from '../classifier.ts';
 import { idOfHypotheses } from '../hypotheses.ts';
@@ -45,7 +45,16 @@ type Recheck = (assumptions: readonly Assumption[]) => Trial;
 export function classifyLists(invalid: InvalidLists, budget: DiagnosisBudget): Classification {
   const trial = attempt(() => explain(invalid, budget));
   if (trial instanceof Stopped) return { occurrences: [], rest: invalid.anomalies };
-  const kept = invalid.anomalies.filter(({ kind }) => INEXPLICABLE.has(kind));
+  // A partial commit leaves its transaction in the history, so the new check decides on its anomalies.
+  const { table } = invalid;
+  const partial = new Set(
+    trial.assumptions
+      .flatMap(({ edits }) => edits)
+      .flatMap((edit) => (edit.kind === 'omit' ? opIndex(table, table.mops.txn[edit.mop]!) : [])),
+  );
+  const kept = invalid.anomalies.filter(
+    ({ kind, ops }) => INEXPLICABLE.has(kind) && !ops.some((op) => partial.has(op)),
+  );
   return {
     occurrences: trial.assumptions.map(({ edits: _, ...occurrence }) => occurrence),
     rest: [...new Set([...kept, ...trial.anomalies])],

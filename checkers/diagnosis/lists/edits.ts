@@ -2,6 +2,7 @@
 
 import type { Op } from '../../../src/history/types.ts';
 import { appendOf } from '../../elle/append-orders.ts';
+import { READ, WRITE } from '../../elle/micro-ops.ts';
 import { FAIL, INFO, type TransactionTable } from '../../elle/transactions.ts';
 import type { Occurrence } from '../classifier.ts';
 import { mopsOf } from './observations.ts';
@@ -13,6 +14,8 @@ export type Edit =
   | { readonly kind: 'indeterminate'; readonly txn: number }
   /** The transaction never took effect, and no read has its elements. */
   | { readonly kind: 'erase'; readonly txn: number }
+  /** This append never took effect, and no read has its element. The rest of its transaction stays. */
+  | { readonly kind: 'omit'; readonly mop: number }
   /**
    * The transaction began before this position, in a separate session. Its dependencies remain, so
    * this cannot remove an isolation anomaly.
@@ -31,6 +34,7 @@ export function edited(
   const outcome = table.outcome.slice();
   const readNull = mops.readNull.slice();
   const erased = new Set<number>();
+  const omitted = new Set<number>();
   const changedKeys = new Set<number>();
   const deduplicated = new Set<number>();
   const starts = new Map<number, number>();
@@ -38,6 +42,9 @@ export function edited(
     if (edit.kind === 'deduplicate') {
       deduplicated.add(edit.key);
       changedKeys.add(edit.key);
+    } else if (edit.kind === 'omit') {
+      omitted.add(edit.mop);
+      changedKeys.add(mops.key[edit.mop]!);
     } else if (edit.kind === 'backdate') {
       starts.set(edit.txn, Math.min(edit.before, starts.get(edit.txn) ?? Infinity));
     } else {
@@ -61,12 +68,41 @@ export function edited(
       if (append < 0) return true;
       if (lastReader[append] === mop) return !deduplicated.has(key);
       lastReader[append] = mop;
-      return !erased.has(mops.txn[append]!);
+      return !omitted.has(append) && !erased.has(mops.txn[append]!);
     });
     if (kept.length < lists.lengthOf(mop)) lists.set(mop, kept);
   }
   const changed = { ...table, outcome, mops: { ...mops, lists, readNull } };
-  return starts.size === 0 ? changed : backdated(changed, starts);
+  const shortened = omitted.size === 0 ? changed : withoutAppends(changed, omitted);
+  return starts.size === 0 ? shortened : backdated(shortened, starts);
+}
+
+/**
+ * Turns each append into an empty read of a key that has no writes, so that all micro-operations keep
+ * their numbers. Changes `table.mops.lists` in place.
+ */
+function withoutAppends(table: TransactionTable, appends: ReadonlySet<number>): TransactionTable {
+  const { mops } = table;
+  const [kind, key] = [mops.kind.slice(), mops.key.slice()];
+  const [previous, intermediate] = [mops.previous.slice(), mops.intermediate.slice()];
+  const keys = [...mops.keys];
+  for (const mop of appends) {
+    kind[mop] = READ;
+    key[mop] = keys.push(keys[key[mop]!]!) - 1;
+    mops.lists.set(mop, []);
+  }
+  for (const txn of new Set([...appends].map((mop) => mops.txn[mop]!))) {
+    const [lastUse, lastAppend] = [new Map<number, number>(), new Map<number, number>()];
+    for (const mop of mopsOf(table, txn)) {
+      previous[mop] = lastUse.get(key[mop]!) ?? -1;
+      lastUse.set(key[mop]!, mop);
+      intermediate[mop] = kind[mop] === WRITE ? 1 : 0;
+      if (kind[mop] === WRITE) lastAppend.set(key[mop]!, mop);
+    }
+    for (const mop of lastAppend.values()) intermediate[mop] = 0;
+  }
+  const writeCount = mops.writeCount - appends.size;
+  return { ...table, mops: { ...mops, kind, key, keys, previous, intermediate, writeCount } };
 }
 
 /** Moves the invocation of each transaction in `starts` before the given position. */

@@ -30,7 +30,11 @@ export function badlyIsolated(
 }
 
 /** Lost transactions that read and updated the same state as a concurrent one that survived. */
-function lostUpdates(seen: Observations, list: Lineage, lost: ReadonlySet<number>): number[] {
+export function lostUpdates(
+  seen: Observations,
+  list: Lineage,
+  lost: ReadonlySet<number>,
+): number[] {
   const writers = new Set(list.appends.map(({ txn }) => txn));
   const updates = list.reads.filter(
     ({ txn, mop }) => writers.has(txn) && seen.table.mops.previous[mop] === -1,

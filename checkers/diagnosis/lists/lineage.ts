@@ -21,6 +21,8 @@ export interface Fork {
 export interface Lineage extends ObservedList {
   readonly trunk: readonly Append[];
   readonly isOnTrunk: ReadonlySet<Append>;
+  /** When the most recent append of the trunk was invoked, or -1. */
+  readonly newest: number;
   readonly forks: ReadonlyMap<Read, Fork>;
 }
 
@@ -43,7 +45,8 @@ export function lineageOf(list: ObservedList): Lineage {
       servedAt[at + 1]! < read.invoked;
     forks.set(read, { read, own: elements[at]!, rival: trunk[at]!, coexists });
   }
-  return { ...list, trunk, isOnTrunk, forks };
+  const newest = trunk.reduce((time, { invoked }) => Math.max(time, invoked), -1);
+  return { ...list, trunk, isOnTrunk, newest, forks };
 }
 
 /** For each state of a path, when a read first returned it or a later one. */

@@ -25,22 +25,35 @@ export interface Absence {
 }
 
 export function absencesOf(seen: Observations, list: Lineage, isRealTime: boolean): Absence[] {
-  const { reads, trunk } = list;
-  const newest = trunk.reduce((time, { invoked }) => Math.max(time, invoked), -1);
-  return list.appends.flatMap((append): Absence[] => {
-    if (append.knownAt === Infinity) return [];
-    const since = Math.max(append.knownAt, append.lastRead?.invoked ?? -1);
-    const first = firstPosition(reads.length, (at) => reads[at]!.invoked > since);
-    // A stale read is an old state, but this list continued without the append.
-    const isReplaced =
-      !list.isOnTrunk.has(append) && (append.lastRead !== undefined || newest > append.knownAt);
-    const read = reads[first] ?? (isReplaced ? trunk.at(-1)?.lastRead : undefined);
-    if (read === undefined || read === append.lastRead) return [];
-    const isLost = isReplaced || (isRealTime && isMissedEverywhere(seen, list, first));
-    const fork = append.lastRead && list.forks.get(append.lastRead);
-    const mayBeDiverged = fork?.coexists === true && fork.read.node === undefined;
-    return [{ append, read, isLost, mayBeDiverged }];
-  });
+  return list.appends.flatMap(
+    (append) => absenceOf(seen, list, append, append.knownAt, isRealTime) ?? [],
+  );
+}
+
+/**
+ * `dueAt` is the time from which the list should have the append. With `trustsLastReads`, an append
+ * is also lost if the last reads of all nodes lack it.
+ */
+export function absenceOf(
+  seen: Observations,
+  list: Lineage,
+  append: Append,
+  dueAt: number,
+  trustsLastReads: boolean,
+): Absence | undefined {
+  if (dueAt === Infinity) return undefined;
+  const { reads, trunk, newest } = list;
+  const since = Math.max(dueAt, append.lastRead?.invoked ?? -1);
+  const first = firstPosition(reads.length, (at) => reads[at]!.invoked > since);
+  // A stale read is an old state, but this list continued without the append.
+  const isReplaced =
+    !list.isOnTrunk.has(append) && (append.lastRead !== undefined || newest > dueAt);
+  const read = reads[first] ?? (isReplaced ? trunk.at(-1)?.lastRead : undefined);
+  if (read === undefined || read === append.lastRead) return undefined;
+  const isLost = isReplaced || (trustsLastReads && isMissedEverywhere(seen, list, first));
+  const fork = append.lastRead && list.forks.get(append.lastRead);
+  const mayBeDiverged = fork?.coexists === true && fork.read.node === undefined;
+  return { append, read, isLost, mayBeDiverged };
 }
 
 /** Whether the reads from this one on include every node that still served reads. */

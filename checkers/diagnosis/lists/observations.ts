@@ -4,7 +4,7 @@
 import { appendOf } from '../../elle/append-orders.ts';
 import { Stopped } from '../../elle/limit.ts';
 import { WRITE } from '../../elle/micro-ops.ts';
-import { OK, type TransactionTable } from '../../elle/transactions.ts';
+import { lastWriteAt, OK, type TransactionTable } from '../../elle/transactions.ts';
 import type { DiagnosisBudget } from '../classifier.ts';
 
 /** Checking an event costs about as much as visiting this many elements. */
@@ -56,6 +56,8 @@ export class Observations {
   readonly table: TransactionTable;
   /** Whether a transaction has several operations, so that isolation anomalies are possible. */
   readonly hasTransactions: boolean;
+  /** When the last transaction with an append was invoked. */
+  readonly lastWrite: number;
   readonly #budget: DiagnosisBudget;
   readonly #mopsByKey: number[][];
   readonly #servedUntil = new Map<string, number>();
@@ -65,6 +67,7 @@ export class Observations {
     const { mops } = table;
     this.table = table;
     this.hasTransactions = mops.txn.some((txn, mop) => mops.txn[mop + 1] === txn);
+    this.lastWrite = lastWriteAt(table);
     this.#budget = budget;
     this.#mopsByKey = mops.keys.map(() => []);
     for (let mop = 0; mop < mops.count; mop++) this.#mopsByKey[mops.key[mop]!]!.push(mop);

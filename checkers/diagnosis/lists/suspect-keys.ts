@@ -1,14 +1,16 @@
 // Selects the keys to diagnose, without visiting every element of every read.
 
-import { appendOrders } from '../../elle/append-orders.ts';
+import { type AppendOrders, appendOrders, happenedIn } from '../../elle/append-orders.ts';
 import { WRITE } from '../../elle/micro-ops.ts';
-import { FAIL, OK, type TransactionTable } from '../../elle/transactions.ts';
+import { FAIL, INFO, OK, type TransactionTable } from '../../elle/transactions.ts';
 import { mopsOf } from './observations.ts';
 
 /** The irregular keys, and the other keys of their writers: a transaction is lost as a whole. */
 export function suspectKeys(table: TransactionTable): number[] {
   const { mops } = table;
-  const isIrregular = irregularKeys(table);
+  const orders = appendOrders(table);
+  const isIrregular = irregularKeys(table, orders);
+  for (const mop of unreadParts(table, orders)) isIrregular[mops.key[mop]!] = 1;
   const writers = mops.txn.filter(
     (_, mop) => mops.kind[mop] === WRITE && isIrregular[mops.key[mop]!],
   );
@@ -16,10 +18,23 @@ export function suspectKeys(table: TransactionTable): number[] {
   return [...new Set(all.map((mop) => mops.key[mop]!))];
 }
 
+/** The appends that were never read, of indeterminate transactions with an append that was read. */
+function unreadParts(table: TransactionTable, orders: AppendOrders): number[] {
+  const { mops, outcome } = table;
+  const happened = happenedIn(table, orders);
+  const unread: number[] = [];
+  for (let mop = 0; mop < mops.count; mop++) {
+    const txn = mops.txn[mop]!;
+    if (outcome[txn] !== INFO || happened[txn] === 0 || mops.kind[mop] !== WRITE) continue;
+    if (orders.position[mop]! < 0 || orders.longest[mops.key[mop]!]! < 0) unread.push(mop);
+  }
+  return unread;
+}
+
 /** 1 if reads disagree, have a repeated or refused element, or miss one that was already known. */
-function irregularKeys(table: TransactionTable): Uint8Array {
+function irregularKeys(table: TransactionTable, orders: AppendOrders): Uint8Array {
   const { mops, outcome, invoked, completed } = table;
-  const { orderStart, position, counts, isPrefix, hasDuplicates } = appendOrders(table);
+  const { orderStart, position, counts, isPrefix, hasDuplicates } = orders;
   const isIrregular = hasDuplicates.slice();
   // For each state of each key, when a longer state was first known.
   const outdatedAt = new Float64Array(orderStart.at(-1)! + mops.keys.length).fill(Infinity);

@@ -1,55 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { takeClassifier } from '../../../../../checkers/diagnosis/classifier.ts';
-import { diagnose, diagnosisBudget } from '../../../../../checkers/diagnosis/diagnose.ts';
 import type { Hypothesis } from '../../../../../checkers/diagnosis/hypotheses.ts';
-import { listAppendChecker } from '../../../../../checkers/elle/list-append.ts';
-import type { TransactionCheckOptions } from '../../../../../checkers/elle/report.ts';
-import type { Json } from '../../../../../src/base/json.ts';
-import type { History, Op, OpType } from '../../../../../src/history/types.ts';
 import { firstOrAll, scaled } from '../../../../support/tiers.ts';
 import { plantedHistory } from './planted.ts';
-
-const LIMITS = { now: () => 0, timeMsMax: 1_000, memoryBytesMax: Infinity };
-
-async function classify(
-  history: History,
-  options: TransactionCheckOptions = {},
-  eventsMax?: number,
-) {
-  const classifier = takeClassifier(await listAppendChecker(options).check(history, LIMITS));
-  return (await classifier?.(diagnosisBudget(LIMITS, eventsMax))) ?? { occurrences: [], rest: [] };
-}
-
-/** The ids of the diagnoses, and then the kinds of the unclassified anomalies. */
-async function findings(history: History, options?: TransactionCheckOptions): Promise<string[]> {
-  const classification = await classify(history, options);
-  const { diagnoses = [] } = (await diagnose(() => classification, LIMITS)) ?? {};
-  return [
-    ...diagnoses.map(({ id }) => id),
-    ...new Set(classification.rest.map(({ kind }) => kind).sort()),
-  ];
-}
-
-/**
- * In `n1 x+1 y=1,2 fail`, the client of n1 appends 1 to x and reads [1, 2] from y, and is refused.
- * `;` separates consecutive transactions, and `|` concurrent ones. Events are a second apart.
- */
-function historyOf(script: string): Op[] {
-  const events = script.split('; ').flatMap((step) => {
-    const completions = step.split(' | ').map(completionOf);
-    return [...completions.map((op) => ({ ...op, type: 'invoke' as const })), ...completions];
-  });
-  return events.map((op, index) => ({ ...op, index, time: index * 1e9 }));
-}
-
-function completionOf(text: string): Omit<Op, 'index' | 'time'> {
-  const value = [...text.matchAll(/(\w)([+=])([\d,]*)/g)].map(
-    ([, key = '', sign, digits]): Json =>
-      sign === '+' ? ['append', key, Number(digits)] : ['r', key, JSON.parse(`[${digits}]`)],
-  );
-  const type = (/fail|info/.exec(text)?.[0] ?? 'ok') as OpType;
-  return { type, f: 'txn', process: Number(text[1]), node: text.slice(0, 2), value };
-}
+import { classify, findings, historyOf } from './scripts.ts';
 
 describe('the diagnosis of lists', () => {
   it.each([
@@ -128,7 +81,6 @@ describe('the diagnosis of lists', () => {
     ['G2-item', 'n1 x= y+1 | n2 y= x+1; n1 x=1 y=1'],
     ['G2-item', 'n1 x= y+1; n2 y= x+1; n1 x=1 y=1'],
     ['G-single-item', 'n1 x+1 y+1; n2 x= y=1; n1 x=1 y=1'],
-    ['G-single-item', 'n1 x+1 y+1; n1 x+2; n1 x=2 y=1'],
     ['lost-update', 'n1 x= x+1 | n2 x= x+2; n1 x=2; n2 x=2'],
     ['G1a', 'n1 x+1 y+1 fail | n2 x=1; n2 x= y='],
     ['G1b', 'n1 x+1 x+2; n2 x=1; n2 x=1,2'],
@@ -211,6 +163,7 @@ describe.each(firstOrAll([1, 4]))('generated transactions of up to %i operations
     for (const seed of seeds(scaled(100))) {
       const found = await findings(plantedHistory(seed, [name], size));
       expect(PLANTED.filter((other) => other !== name && found.includes(other))).toEqual([]);
+      expect(found).not.toContain('partial-commit');
       // A timeout can make the planted anomaly legal.
       if (found.length > 0) results.push(found.join());
     }
