@@ -12,8 +12,9 @@ import type { Checker } from '../checker.ts';
 import { attempt, Stopped } from './limit.ts';
 import { impliedModels, type Model, modelNamed, modelNames, weakest } from './models.ts';
 import type { Inferred, RegisterAnalysis } from './register-analysis.ts';
+import { checkDiagnosably } from './register-diagnosis.ts';
 import type { RegisterAssumptions } from './register-orders.ts';
-import { checkResult, demandsOf, type TransactionReport } from './report.ts';
+import { demandsOf, type TransactionReport } from './report.ts';
 import { checkRegisters, type RegisterCheckOptions } from './rw-register.ts';
 import { NO_VERSION_ORDER } from './verdicts.ts';
 
@@ -148,7 +149,7 @@ export function registerModelsChecker(
     needsCompleteRun: false,
     promise: 'transactions are isolated as the consistency model requires',
     check: acceptsEvents((history, budget) =>
-      checkResult(checkRegisterModels(history, { budget, ...options })),
+      checkDiagnosably(checkRegisterModels, history, { budget, ...options }),
     ),
   };
 }

@@ -12,10 +12,11 @@ import { explained } from './contradiction.ts';
 import { guarded } from './guard.ts';
 import { type Pulse, pulseOf } from './limit.ts';
 import { RegisterAnalysis } from './register-analysis.ts';
+import { checkDiagnosably } from './register-diagnosis.ts';
 import type { RegisterCheckOptions } from './register-options.ts';
 import type { RegisterAssumptions } from './register-orders.ts';
 import { takeAsInitial } from './register-reads.ts';
-import { checkResult, type Demands, demandsOf, type TransactionReport } from './report.ts';
+import { type Demands, demandsOf, type TransactionReport } from './report.ts';
 import { judgeSessionsAlone } from './sessions-alone.ts';
 import type { CheckPart } from './standing.ts';
 import { readTransactions, repeatedValue } from './transactions.ts';
@@ -126,7 +127,7 @@ export function rwRegisterChecker(options: RegisterCheckOptions = {}): Checker {
     needsCompleteRun: false,
     promise: 'transactions are isolated as the consistency model requires',
     check: acceptsEvents((history, budget) =>
-      checkResult(checkRwRegister(history, { budget, ...options })),
+      checkDiagnosably(checkRwRegister, history, { budget, ...options }),
     ),
   };
 }
