@@ -34,8 +34,12 @@ export interface Move {
 }
 
 /** Rounding hides the errors of binary fractions. */
+export function rounded(step: number): number {
+  return Number(step.toFixed(6));
+}
+
 export function moveFact(effect: string, step: number): string {
-  return `${effect} by ${Number(step.toFixed(6))}`;
+  return `${effect} by ${rounded(step)}`;
 }
 
 /** Without version columns. */

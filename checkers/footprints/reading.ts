@@ -29,6 +29,9 @@ export type WrittenCall = {
  */
 export type Facts = Readonly<Record<string, number>>;
 
+/** By effect and row, how far a number has moved. `#7` stands for the same row throughout a run. */
+export type Steps = Readonly<Record<string, Readonly<Record<string, number>>>>;
+
 /** The tables that keep account of a request's amounts. */
 export type Entries = {
   /** One of their changed rows holds the amount by which a number of another table moved. */
@@ -99,6 +102,8 @@ export type ReadingRequest = {
   };
   /** With `first`: whether the request sent the commit of a transaction with several writes. */
   readonly hasCommitted?: boolean;
+  /** With `first`: whether the request sent one of its database writes more often than usual. */
+  readonly hasRepeatedWrite?: boolean;
   /** With `end`: whether a transaction of the request has stayed open. */
   readonly hasOpenTransaction?: boolean;
   /** With `end`: whether a new request succeeded before the last repetition and reads. */
@@ -119,6 +124,8 @@ export type Reading = ReadingRequest & {
   /** The changes since `begin`. Absent once another episode has begun. */
   readonly facts?: Facts;
   readonly entries?: Entries;
+  /** Older histories have none. */
+  readonly steps?: Steps;
   /** The status of each read; 0 without a response. */
   readonly statuses?: Readonly<Record<string, number>>;
   /** Only of the reads that worked both times. */

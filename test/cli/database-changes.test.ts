@@ -78,6 +78,7 @@ function serverTests(db, sql, { image, numbers, rowsRead, disconnect }) {
     expect(await watch.changes()).toEqual([
       { table: 'big', before: { id: 1, n: 0 }, after: { id: 1, n: 2 } },
     ]);
+    expect(await watch.keys()).toEqual(['[1]']);
     expect((await rowsRead()) - start).toSatisfy((rows) => rows > 500 && rows < 1_000);
     expect((await db.watch('TRUNCATE big')).obstacle).toContain('TRUNCATE');
   });

@@ -23,10 +23,11 @@ export function withChangeReader(name: keyof typeof SERVICES, connect) {
     async watch(...calls) {
       const writes = calls.map((call) => ({ to: 'db', name: call }));
       const watch = await db.reader.watch(clusterAt(db.server.address), writes, signal);
-      const changes = () => watch.changes(signal);
+      const keys = async () => (await watch.changes(signal)).map(({ key }) => key);
+      const changes = async () => (await watch.changes(signal)).map(({ key, ...row }) => row);
       const sign = ({ before, after }) => (before && after && '~') || (after ? '+' : '-');
       const effects = async () => (await changes()).map((each) => sign(each) + each.table).sort();
-      return { obstacle: watch.obstacle, changes, effects };
+      return { obstacle: watch.obstacle, changes, keys, effects };
     },
   };
   beforeAll(async () => {

@@ -32,10 +32,11 @@ export function diffRows(
     groups.set(id, group);
     for (let n = Math.abs(count); n > 0; n--) group[count < 0 ? 'before' : 'after'].push(row);
   }
-  return [...groups.values()]
-    .flatMap((group) =>
+  return [...groups]
+    .flatMap(([id, group]) =>
       Array.from({ length: Math.max(group.before.length, group.after.length) }, (_, index) => ({
         table,
+        ...(group.before[index] && group.after[index] && { key: id }),
         before: group.before[index] ?? null,
         after: group.after[index] ?? null,
       })),

@@ -8,6 +8,8 @@ import type { HookLinks } from '../../config/definition.ts';
 export interface RowChange {
   /** Without white space. It is qualified only where the plain name would be ambiguous. */
   readonly table: string;
+  /** The values of its primary key, as JSON. Only an updated row of a table with a key has it. */
+  readonly key?: string;
   /** By column. Null for an inserted row. */
   readonly before: JsonObject | null;
   /** Null for a deleted row. */

@@ -1,7 +1,7 @@
 // Reduces rows and responses to facts. Values are replaced by numbers, so that none is stored.
 
-import { moveFact } from '../../../checkers/footprints/facts.ts';
-import type { Facts, Response } from '../../../checkers/footprints/reading.ts';
+import { moveFact, rounded } from '../../../checkers/footprints/facts.ts';
+import type { Facts, Response, Steps } from '../../../checkers/footprints/reading.ts';
 import { groupBy } from '../../../checkers/group-by.ts';
 import { canonicalJson, type Json, type JsonObject } from '../../base/json.ts';
 import { shortHash } from '../../base/short-hash.ts';
@@ -17,6 +17,7 @@ const ACTIVITY = /^last_?(log_?in|sign_?in|seen|used|activ|access|visit)/i;
 
 export class FactMaker {
   readonly #numbers = new Map<string, number>();
+  readonly #rows = new Map<string, number>();
 
   /** `id` is the request's, which is the same value in each request. */
   ofChanges(changes: readonly RowChange[], id: string): Facts {
@@ -29,6 +30,30 @@ export class FactMaker {
       }
     }
     return facts;
+  }
+
+  stepsOf(changes: readonly RowChange[]): Steps {
+    const steps: Record<string, Record<string, number>> = {};
+    for (const { table, key, before, after } of changes) {
+      if (before === null || after === null) continue;
+      for (const column of Object.keys({ ...before, ...after })) {
+        const step = rounded(stepOf(column, before[column] ?? null, after[column] ?? null));
+        if (step === 0) continue;
+        const effect = `~${table}.${plain(column)}`;
+        const rows = steps[effect] ?? {};
+        // Without a key, the old version identifies a row, at least within its episode.
+        let name = `${table} ${key ?? canonicalJson(before)}`;
+        while (this.#rowNumberOf(name) in rows) name += '+';
+        rows[this.#rowNumberOf(name)] = step;
+        steps[effect] = rows;
+      }
+    }
+    return steps;
+  }
+
+  #rowNumberOf(name: string): string {
+    if (!this.#rows.has(name)) this.#rows.set(name, this.#rows.size);
+    return `#${this.#rows.get(name)}`;
   }
 
   #ofRow(table: string, { before, after }: RowChange, id: string): readonly string[] {

@@ -214,6 +214,7 @@ export class FootprintClient {
       responses,
       facts: this.#facts.ofChanges(changes, id),
       entries: entriesOf(changes),
+      steps: this.#facts.stepsOf(changes),
       ...(watch.obstacle !== null && { obstacle: watch.obstacle }),
     };
   }
