@@ -3,7 +3,7 @@
 import { count } from '../../src/base/text.ts';
 import type { Checker } from '../checker.ts';
 import { type Episode, Episodes, faultOf } from './episodes.ts';
-import { assess } from './findings.ts';
+import { assess, unattributedReason } from './findings.ts';
 import { FOOTPRINTS } from './reading.ts';
 
 export const footprintsChecker: Checker = {
@@ -15,9 +15,10 @@ export const footprintsChecker: Checker = {
     for (const op of history) episodes.add(op);
     const { findings, undecided } = assess(episodes);
     const failing = findings.filter(({ finding }) => finding.fails);
+    const unattributed = findings.filter(({ finding }) => finding.isUnattributed);
     const statistics = {
       trials: episodes.trials.length,
-      'for-review': findings.length - failing.length,
+      'for-review': findings.length - failing.length - unattributed.length,
     };
     const isFinal = (trial: Episode): boolean => faultOf(trial)?.isTentative === false;
     const anomalies = failing
@@ -33,6 +34,10 @@ export const footprintsChecker: Checker = {
     const open = undecided.find((trial) => isFinal(trial) || trial.unread.size > 0);
     if (open !== undefined) {
       const reason = `after the fault, the changes of ${open.action} could not be read, or a new request failed too`;
+      return { verdict: 'unknown', reason, statistics };
+    }
+    if (unattributed[0] !== undefined) {
+      const reason = unattributedReason(unattributed[0].finding, 'the fault is injected');
       return { verdict: 'unknown', reason, statistics };
     }
     const suspects = failing.length + undecided.length;

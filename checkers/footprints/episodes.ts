@@ -38,6 +38,10 @@ export interface Model {
   readonly reads: readonly string[];
   readonly failedReads: readonly string[];
   readonly samples: readonly Episode[];
+  /** The requests without a fault whose rows were read again after background work had its time. */
+  readonly controls: readonly Episode[];
+  /** How often the run has sent this request without a fault. */
+  readonly requests: number;
   /** The facts that background work changes later, as a worker deletes the row of an outbox. */
   readonly transient: readonly string[];
   /** Those that all samples had. */
@@ -61,6 +65,11 @@ export function withoutTransient(model: Model, trial: Episode): Model {
     seen: new Set([...seen, ...transient.map(effectOf)]),
   });
   return { ...model, once: lasting(model.once), twice: lasting(model.twice) };
+}
+
+/** A late reply gives background work time to change the rows before they are read. */
+export function modelFor(trial: Episode, model: Model): Model {
+  return faultOf(trial)?.effect === 'late-reply' ? withoutTransient(model, trial) : model;
 }
 
 /** Whether a repetition stores nothing more, be it acknowledged or refused. */
@@ -147,14 +156,16 @@ export class Episodes {
       const { changed } = readingsOf(each, 'reads').at(-1) ?? {};
       return changed === undefined ? [] : { index: each.ops[0] as number, changed };
     });
-    return learn(samples, successes, views);
+    // The first episode only finds the tables, so it records no response.
+    const requests = own.reduce((sum, each) => sum + (responsesIn(each).length || 1), 0);
+    return learn(samples, successes, { views, requests });
   }
 }
 
 function learn(
   samples: readonly Episode[],
   all: readonly Episode[],
-  views: Model['views'],
+  ofRun: Pick<Model, 'views' | 'requests'>,
 ): Model | string {
   const at = (stage: Stage, among = samples): readonly Reading[] =>
     among.flatMap((each) => readingsOf(each, stage));
@@ -181,8 +192,9 @@ function learn(
       .reduce((common, each) => common.filter((table) => each.includes(table)));
   return {
     samples,
+    controls: all.filter((each) => readingsOf(each, 'late').some(({ steps }) => steps)),
     transient: all.flatMap(transientIn),
-    views,
+    ...ofRun,
     entries: { withAmount: tables('withAmount'), balanced: tables('balanced') },
     once,
     twice: withoutDrift(footprintOf(factsAt('repeat')), footprintOf(factsAt('first')), once),

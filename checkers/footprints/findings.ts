@@ -1,11 +1,11 @@
 // Turns the trials of a run into findings, whose kinds group them by their damage.
 
 import { count } from '../../src/base/text.ts';
+import { type AttributedDamage, damageOf } from './attribution.ts';
 import {
   type Alarm,
   brokenReads,
   changesOf,
-  classify,
   damageClasses,
   hasFailed,
   responsesOf,
@@ -17,14 +17,20 @@ import {
   faultOf,
   isBlind,
   type Model,
+  modelFor,
   readingsOf,
-  withoutTransient,
 } from './episodes.ts';
 import { describeFacts, tablesIn } from './facts.ts';
 import type { Response } from './reading.ts';
 import { isEmptySuccess } from './responses.ts';
 import { staleReads } from './stale-reads.ts';
 import type { Finding } from './types.ts';
+
+const BACKGROUND_TEXTS = {
+  suspected: 'further changes, which seem to be background work',
+  subtracted: 'further changes by background work that also follows a request without faults',
+  unexplained: 'further changes by background work, which may include a repair',
+};
 
 export interface Assessment {
   readonly findings: readonly { readonly trial: Episode; readonly finding: Finding }[];
@@ -39,8 +45,7 @@ export function assess(episodes: Episodes): Assessment {
     const key = `${trial.action} ${trial.begin.variant}`;
     const model = models.get(key) ?? episodes.modelOf(trial.action, trial.begin.variant);
     models.set(key, model);
-    const isLate = typeof model !== 'string' && faultOf(trial)?.effect === 'late-reply';
-    return { trial, model: isLate ? withoutTransient(model, trial) : model };
+    return { trial, model };
   });
   const optional = new Set(
     trials.flatMap(({ trial, model }) => [
@@ -53,22 +58,27 @@ export function assess(episodes: Episodes): Assessment {
   const undecided: Episode[] = [];
   const findings = trials.flatMap(({ trial, model }) => {
     if (faultOf(trial)?.isProbe) return [];
-    const alarm = typeof model === 'string' ? 'undecided' : classify(trial, model, optional);
-    if (alarm === 'undecided') undecided.push(trial);
-    if (alarm === 'undecided' || alarm === null) return [];
-    return { trial, finding: findingOf(trial, model as Model, alarm) };
+    const damage = typeof model === 'string' ? 'undecided' : damageOf(trial, model, optional);
+    if (damage === 'undecided') undecided.push(trial);
+    if (damage === 'undecided' || damage === null) return [];
+    return { trial, finding: findingOf(damage) };
   });
   return { findings, undecided, optional: [...optional] };
+}
+
+/** Why a finding with `isUnattributed` gives `unknown`. `condition` names its fault. */
+export function unattributedReason({ claim }: Pick<Finding, 'claim'>, condition: string): string {
+  return `${claim} if ${condition}; background work then moved the same amounts, and Ordeal cannot tell whether it repaired them; turn that work off for the sweep, give each request its own rows, or check the amounts with a business rule`;
 }
 
 function lostInSuccess(trial: Episode, model: Model): readonly string[] {
   const [response, twin] = responsesOf(trial);
   if (!response?.isOk || twin !== undefined || isEmptySuccess(response, model.response)) return [];
-  const { missing, isNothing } = changesOf(trial, model).difference;
+  const { missing, isNothing } = changesOf(trial, modelFor(trial, model)).difference;
   return isNothing ? [] : missing;
 }
 
-function findingOf(trial: Episode, model: Model, alarm: Alarm): Finding {
+function findingOf({ trial, model, alarm, background }: AttributedDamage): Finding {
   const { name, expected, facts } = alarm;
   const { request = trial.action } = trial.begin;
   const delivery = misdeliveryOf(trial, model);
@@ -84,14 +94,19 @@ function findingOf(trial: Episode, model: Model, alarm: Alarm): Finding {
     request,
     response: responseText(trial, model),
     expected: [...describeFacts(expected, expected.stable), ...others('expected')],
-    actual: [...describeFacts(expected, facts), ...others('actual')],
+    actual: [
+      ...describeFacts(expected, facts),
+      ...others('actual'),
+      ...(background === undefined ? [] : [BACKGROUND_TEXTS[background]]),
+    ],
   };
   const { fails, claim } = damageClasses[name];
   // The claim of `race` already says this.
   const twins = faultOf(trial)?.effect === 'hold' && name !== 'race' ? ', sent twice at once,' : '';
   return {
     kind: `${name}:${subjectOf(trial, model, alarm)}`,
-    fails,
+    fails: fails && background !== 'unexplained',
+    ...(background === 'unexplained' && { isUnattributed: true }),
     claim: claim.replace('%', () => `\`${request}\`${twins}`),
     summary: `${request} got ${damage.response}. Expected: ${damage.expected.join('; ')}. Actual: ${damage.actual.join('; ') || 'no change'}.`,
     damage,

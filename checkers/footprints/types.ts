@@ -11,14 +11,16 @@ export type Damage = {
   readonly actual: readonly string[];
 };
 
-/** An action or a recorded route that got no faults. */
+/** An action or a recorded route that got no faults, or whose damage could not be attributed. */
 export interface UntestedWrite {
-  /** `footprints/untested:ACTION`. */
+  /** `footprints/untested:ACTION`, or `footprints/unattributed:ACTION`. */
   readonly signature: string;
   /** `POST /login`. */
   readonly request: string;
   /** One sentence with the request and the reason. */
   readonly text: string;
+  /** Set if it got its faults, so that it is also among the swept actions. */
+  readonly wasSwept?: true;
 }
 
 /**
@@ -38,6 +40,8 @@ export type Finding = {
   readonly kind: string;
   /** Otherwise it is listed for review. */
   readonly fails: boolean;
+  /** Background work then moved the same amounts, and may have repaired them. The result is `unknown`. */
+  readonly isUnattributed?: true;
   /** The beginning of a sentence that continues with "if". */
   readonly claim: string;
   readonly summary: string;

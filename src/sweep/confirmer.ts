@@ -2,6 +2,7 @@
 
 import { Episodes } from '../../checkers/footprints/episodes.ts';
 import { assess as assessFootprints } from '../../checkers/footprints/findings.ts';
+import { FOOTPRINTS } from '../../checkers/footprints/reading.ts';
 import { POINT } from '../../nemeses/index.ts';
 import type { Point, PointFault } from '../faults/vocabulary/point.ts';
 import { serviceFindings } from '../run/points/footprints/service-findings.ts';
@@ -187,7 +188,7 @@ export class Confirmer {
     if (run === null || run.results.faults.length < faults.length) return null;
     const {
       signatures,
-      results: { verdict, crashes = [] },
+      results: { verdict, doubts, crashes = [] },
     } = run;
     const decisions = assess(
       { ...run, kind: 'confirmation', fault: key, isLast: state.isLate },
@@ -196,8 +197,13 @@ export class Confirmer {
     );
     for (const { finding } of serviceFindings(episodes.trials, crashes))
       state.footprints?.add({ ...finding, fault: key, run: run.name });
-    if (verdict === 'valid') {
-      const findings = assessFootprints(episodes).findings.map(({ finding }) => finding);
+    const findings = assessFootprints(episodes).findings.map(({ finding }) => finding);
+    // Another run would not decide this damage. The sweep lists it, so that it can be accepted.
+    const isUnattributed =
+      verdict === 'unknown' &&
+      findings.some((finding) => finding.isUnattributed) &&
+      doubts.every(({ check }) => check === FOOTPRINTS);
+    if (verdict === 'valid' || isUnattributed) {
       state.footprints?.observeConfirmation(run.name, key, findings);
       if (!isQuiet) this.#hurried.add(key);
       return [];

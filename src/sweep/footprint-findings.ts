@@ -1,5 +1,6 @@
 // What a sweep without checks reports besides its violations: findings for review, and untested writes.
 
+import { unattributedReason } from '../../checkers/footprints/findings.ts';
 import { FOOTPRINTS } from '../../checkers/footprints/reading.ts';
 import type { Finding } from '../../checkers/footprints/types.ts';
 import type { PointFault } from '../faults/vocabulary/point.ts';
@@ -58,6 +59,15 @@ export class FootprintFindings {
   /** A trial that was undecided in its exploring run may show its damage only when it is tried alone. */
   observeConfirmation(run: string, fault: string, findings: readonly Finding[]): void {
     this.#ofConfirmations.push(...findings.map((each) => ({ ...each, fault, run })));
+    for (const finding of findings.filter(({ isUnattributed }) => isUnattributed)) {
+      const { action, request } = finding.damage;
+      // Accepting this must not accept that the write gets no faults at all.
+      const signature = `${FOOTPRINTS}/unattributed:${action}`;
+      const condition = this.#ledger.labels.faults(...this.#ledger.chainOf(fault));
+      const text = unattributedReason(finding, condition);
+      if (!this.#untested.has(signature))
+        this.#untested.set(signature, { signature, request, text, wasSwept: true });
+    }
   }
 
   add(sighting: Sighting): void {
@@ -81,15 +91,21 @@ export class FootprintFindings {
       ...this.#sightings,
       ...this.#ofConfirmations.filter(({ fault }) => !seen.has(fault)),
     ];
-    for (const { kind, fails, claim, summary, damage, fault: key, run } of sightings) {
+    const unattributed = new Set(
+      this.#ofConfirmations.flatMap(({ isUnattributed, fault }) => (isUnattributed ? fault : [])),
+    );
+    for (const { kind, claim, summary, damage, fault: key, run, ...sighting } of sightings) {
+      const fails = sighting.fails || sighting.isUnattributed === true;
       if (fails && ledger.statusOf(key) !== 'passed') continue;
       // Accepting an unconfirmed finding must not accept the violation.
       const signature = `${FOOTPRINTS}/${fails ? 'unconfirmed-' : ''}${kind}`;
       const fault = ledger.chainOf(key).at(-1) as PointFault;
       const known = review.get(signature);
       if (known === undefined) {
-        const doubt = fails ? '; a fresh stack did not confirm this' : '';
-        const text = `${claim} if ${ledger.labels.faults(fault)}${doubt}`;
+        const doubt = unattributed.has(key)
+          ? '; background work may have repaired this'
+          : '; a fresh stack did not confirm this';
+        const text = `${claim} if ${ledger.labels.faults(fault)}${fails ? doubt : ''}`;
         review.set(signature, {
           signature,
           text,

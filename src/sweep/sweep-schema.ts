@@ -61,7 +61,7 @@ const listing = object({ depth: whole, digests: record(text) });
 const footprints = object(
   {
     swept: list(text),
-    untested: list(object({ signature: text, request: text, text })),
+    untested: list(object({ signature: text, request: text, text }, { wasSwept: flag })),
     review: list(
       object({
         signature: text,

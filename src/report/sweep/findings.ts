@@ -83,7 +83,8 @@ export function findingSummaries({ results, gate }: ReportedSweep): readonly str
   const texts: string[] = [];
   if (results.footprints !== undefined) {
     const { swept, untested } = results.footprints;
-    const total = count(swept.length + untested.length, 'write');
+    const unswept = untested.filter(({ wasSwept }) => !wasSwept);
+    const total = count(swept.length + unswept.length, 'write');
     const finished = swept.filter((action) => !isUnfinished(action, results));
     texts.push(`${formatNumber(finished.length)} of ${total} swept`);
   }

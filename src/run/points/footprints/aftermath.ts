@@ -16,6 +16,7 @@ import {
 } from '../../../../checkers/footprints/episodes.ts';
 import { tablesIn } from '../../../../checkers/footprints/facts.ts';
 import type { Reading } from '../../../../checkers/footprints/reading.ts';
+import { hasForeignSteps } from '../../../../checkers/footprints/row-steps.ts';
 import { staleReads } from '../../../../checkers/footprints/stale-reads.ts';
 import { runDefaults } from '../../defaults.ts';
 import type { Injection, PointSession } from '../session.ts';
@@ -54,9 +55,13 @@ export class Aftermath {
     const [sampler, request, model] = [this.#sampler, this.#request, this.#model];
     const { stepper, watch } = sampler;
     const fault = { id, effect, isTentative: this.#session.table !== null };
-    const { hasCommitted } = watch;
-    if ((await sampler.read(request, { stage: 'first', fault, hasCommitted })) === null)
-      return false;
+    const first = {
+      stage: 'first',
+      fault,
+      hasCommitted: watch.hasCommitted,
+      hasRepeatedWrite: sampler.hasRepeatedWrite(request.variant),
+    } as const;
+    if ((await sampler.read(request, first)) === null) return false;
     await this.#session.idle();
     const trial = sampler.episodeOf(request);
     let hasOpenTransaction = false;
@@ -145,8 +150,19 @@ export class Aftermath {
     if (areRight()) return;
     await this.#await(
       async () =>
-        (await this.#sampler.read(this.#request, { stage: 'late' })) !== null && areRight(),
+        (await this.#sampler.read(this.#request, { stage: 'late' })) !== null &&
+        areRight() &&
+        !this.#needsBackground,
     );
+  }
+
+  /**
+   * Whether this run must compare all background work with that after a request without a fault.
+   * Until then, a repair and a fee of the same size look alike.
+   */
+  get #needsBackground(): boolean {
+    const trial = this.#sampler.episodeOf(this.#request);
+    return this.#session.table === null && hasForeignSteps(trial, this.#model);
   }
 
   /** Waits until the reads work and show the request. Returns whether they work. */
@@ -184,8 +200,13 @@ export class Aftermath {
     const hasBrokenRead = brokenReads(trial, model).length > 0;
     const { isSame, isNothing } = changesOf(trial, model).difference;
     const isStale = staleReads(trial, model).length > 0;
+    const needsBackground = this.#needsBackground;
     const mayHaveAged =
-      isHalfApplied(trial, model) || (!isSame && faultOf(trial)?.effect === 'late-reply');
+      needsBackground ||
+      isHalfApplied(trial, model) ||
+      (!isSame && faultOf(trial)?.effect === 'late-reply');
+    // A periodic job must run as often after the control as it did during the trial.
+    const trialMs = needsBackground ? Math.round((sampler.stepper.now - request.beganAt) / 1e6) : 0;
     const differs = !(isSame || isNothing) || mayHaveAged;
     if (!isRefused && !hasBrokenRead && !isStale && !differs) return;
     const control = await sampler.control(request.variant);
@@ -194,7 +215,9 @@ export class Aftermath {
     if (isStale) await this.#read(control);
     if (mayHaveAged && this.#session.table === null) {
       // Background work has had time to change the trial's rows, so it gets time for the control's.
-      await this.#withoutRecoveryLimit(() => sampler.stepper.sleep(PATIENCE_MS.final));
+      await this.#withoutRecoveryLimit(() =>
+        sampler.stepper.sleep(Math.max(PATIENCE_MS.final, trialMs)),
+      );
       await sampler.read(control, { stage: 'late' });
     }
     if (isRefused) await sampler.repeat(request);

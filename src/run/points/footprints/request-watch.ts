@@ -27,6 +27,8 @@ export class RequestWatch {
   writeCount = 0;
   /** The database writes during that request, including those of jobs. */
   readonly statements = new Map<string, Statement>();
+  /** How often each of those with a shape was sent. */
+  readonly sendings = new Map<string, number>();
   /** The names of those of all requests so far. */
   readonly allWriteNames = new Set<string>();
   readonly deliveries = new DeliveryLog();
@@ -51,6 +53,7 @@ export class RequestWatch {
     this.#transactions.clear();
     this.#written.clear();
     this.statements.clear();
+    this.sendings.clear();
     this.hasCommitted = false;
     this.isOpen = true;
     try {
@@ -78,7 +81,9 @@ export class RequestWatch {
     const isWrite = mayWrite(call);
     if (isWrite && from !== CLIENT) this.writeCount++;
     if (isOwn && isWrite && DATABASES.includes(call.protocol)) {
-      this.statements.set(name, { name }).set(`${name} ${shape}`, { name, shape });
+      const key = `${name} ${shape}`;
+      this.statements.set(name, { name }).set(key, { name, shape });
+      this.sendings.set(key, (this.sendings.get(key) ?? 0) + 1);
       this.allWriteNames.add(name);
     }
     if (isOwn && call.canFail && this.failing?.to === to && this.failing.name === name) {

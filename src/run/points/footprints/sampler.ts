@@ -40,6 +40,8 @@ export interface PreparedRequest {
   readonly variant: Variant;
   readonly id: string;
   readonly op: OpTemplate;
+  /** When its episode began, in nanoseconds. */
+  readonly beganAt: number;
 }
 
 export function variantKey({ action, values }: Variant): string {
@@ -55,6 +57,8 @@ export class Sampler {
   readonly #tracker: CallTracker;
   readonly #writes = new Map<string, readonly WrittenCall[]>();
   readonly #constantWrites = new Map<string, readonly [string, Statement][]>();
+  /** By variant, how often its latest sample sent each write. */
+  readonly #sendings = new Map<string, ReadonlyMap<string, number>>();
   /** The variants whose reads disturb their request, as by replacing a token or doing its work. */
   readonly #withoutEarlyReads = new Set<string>();
   readonly #withEarlyReads = new Set<string>();
@@ -86,7 +90,12 @@ export class Sampler {
     if ((await this.#perform({ f: PREPARE, key: action, value: op.value ?? null })) === null)
       return null;
     await this.awaitQuiet();
-    const request = { variant, id: String(objectIn(op.value)['id']), op };
+    const request = {
+      variant,
+      id: String(objectIn(op.value)['id']),
+      op,
+      beganAt: this.stepper.now,
+    };
     const key = variantKey(variant);
     const reading = await this.read(request, {
       stage: 'begin',
@@ -175,6 +184,14 @@ export class Sampler {
       .filter(({ name }) => this.writesOf(variant)?.some((each) => each.name === name));
   }
 
+  /** Whether the latest request under test sent a write of every sample more often than usual. */
+  hasRepeatedWrite(variant: Variant): boolean {
+    const usual = this.#sendings.get(variantKey(variant));
+    return (this.#constantWrites.get(variantKey(variant)) ?? []).some(
+      ([key]) => (this.watch.sendings.get(key) ?? 0) > (usual?.get(key) ?? 0),
+    );
+  }
+
   /** Returns the reason if there is no stable footprint. */
   async learn(variant: Variant): Promise<Model | string> {
     const model = await this.#learn(variant);
@@ -226,6 +243,7 @@ export class Sampler {
     const earlier = this.#constantWrites.get(variantKey(variant)) ?? [...watch.statements];
     const writes = earlier.filter(([key]) => watch.statements.has(key));
     this.#constantWrites.set(variantKey(variant), writes);
+    this.#sendings.set(variantKey(variant), new Map(watch.sendings));
     const hasOpenTransaction = !(await stepper.until(
       () => !watch.hasOpenTransaction,
       TRANSACTION_MS,
