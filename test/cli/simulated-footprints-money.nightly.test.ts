@@ -1,7 +1,10 @@
 // Sweeps without checks, on transfers, charges, caches and an outbox.
 
-import { expect, it } from 'vitest';
-import { idsOf, LONG, MONEY, sweep } from './support/footprints.ts';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { temporaryFolder } from '../support/temporary-folder.ts';
+import { idsOf, LONG, MONEY, ordeal, sweep } from './support/footprints.ts';
 
 it('finds half a transfer, a double charge and a stale cache', LONG, async () => {
   const { violations } = await sweep(`broken ${MONEY}`);
@@ -35,4 +38,36 @@ it('accepts a row that a worker deletes during a late reply', LONG, async () => 
   const { verdict, footprints } = await sweep(`outbox ${MONEY}`);
   expect(verdict).toBe('valid');
   expect(idsOf(footprints.review)).toContain('unconfirmed-not-stored:enqueue');
+});
+
+describe('a balance that a fee moves after each debit', () => {
+  it('fails if the debit is repeated', LONG, async () => {
+    const { violations } = await sweep(`fee-doubled ${MONEY}`);
+    expect(idsOf(violations)).toEqual(['stored-twice:after-clean-close', 'stored-twice:withdraw']);
+    expect(violations[0].damage.actual[0]).toBe('accounts.balance changed by -60 in 1 row');
+  });
+
+  it.each([
+    ['checked', []],
+    [
+      'refunded',
+      ['unconfirmed-stored-twice:after-clean-close', 'unconfirmed-stored-twice:withdraw'],
+    ],
+  ])('passes if the second debit is %s', LONG, async (name, suspects) => {
+    const { verdict, footprints } = await sweep(`fee-${name} ${MONEY}`);
+    expect(verdict).toBe('valid');
+    expect(idsOf(footprints.review).filter((id) => id.includes('twice'))).toEqual(suspects);
+  });
+
+  it('is unknown if the refund has another size, until that is accepted', LONG, async () => {
+    const known = join(temporaryFolder('known'), 'known.yaml');
+    writeFileSync(
+      known,
+      'known: [{ signature: "footprints/unattributed:withdraw", reason: Bonus, expires: 2999-01-01 }]',
+    );
+    const { exitCode, stdout } = await ordeal(`sweep fee-generous ${MONEY} --known ${known}`);
+    const { verdict, reasons } = JSON.parse(stdout).results;
+    expect([verdict, exitCode]).toEqual(['unknown', 0]);
+    expect(reasons).toEqual([expect.stringContaining('cannot tell whether it repaired')]);
+  });
 });

@@ -30,6 +30,24 @@ async function reset(name, onCacheError) {
   await cache.del(`balance:${name}`).catch(onCacheError);
 }
 
+const add = (name, amount) =>
+  pool.query('UPDATE accounts SET balance = balance + $2 WHERE name = $1', [name, amount]);
+
+/** A fee follows each withdrawal. `onError` handles a debit whose outcome is unknown. */
+async function withdraw(name, onError) {
+  const debit = () =>
+    pool.query('UPDATE accounts SET balance = balance - 30 WHERE name = $1', [name]);
+  await debit().catch(() => onError(debit));
+  setTimeout(() => add(name, -2).catch(ignore), 2_000);
+}
+
+/** Debits again, and later refunds that if the first debit was stored too. */
+async function debitAndReconcile(name, debit, refund) {
+  await debit();
+  const { rows } = await pool.query('SELECT balance FROM accounts WHERE name = $1', [name]);
+  if (rows[0].balance < 70) setTimeout(() => add(name, refund).catch(ignore), 4_000);
+}
+
 const routes = {
   open: (name) => pool.query('INSERT INTO accounts VALUES ($1, 100)', [name]).then(ignore),
   async balance(name) {
@@ -57,6 +75,13 @@ const routes = {
       throw error;
     }
   },
+  withdraw: (name) => withdraw(name, (debit) => debit()),
+  'checked-withdraw': (name) =>
+    withdraw(name, () =>
+      pool.query('UPDATE accounts SET balance = 70 WHERE name = $1 AND balance = 100', [name]),
+    ),
+  'refunded-withdraw': (name) => withdraw(name, (debit) => debitAndReconcile(name, debit, 30)),
+  'generous-withdraw': (name) => withdraw(name, (debit) => debitAndReconcile(name, debit, 45)),
   work: () => void setInterval(() => pool.query('DELETE FROM gifts').catch(ignore), 5_000),
   enqueue: (name) => pool.query('INSERT INTO gifts (name) VALUES ($1)', [name]).then(ignore),
   gift: (name) => gift(name, {}),

@@ -35,3 +35,27 @@ systems:
     setup: [{ post: /work }]
     actions:
       enqueue: { post: "/enqueue/{id}" }
+  fee-doubled:
+    compose: ./compose.yaml
+    clientServices: [app]
+    actions:
+      withdraw:
+        steps: [{ post: "/open/{id}" }, { post: "/withdraw/{id}" }]
+  fee-checked:
+    compose: ./compose.yaml
+    clientServices: [app]
+    actions:
+      withdraw:
+        steps: [{ post: "/open/{id}" }, { post: "/checked-withdraw/{id}" }]
+  fee-refunded:
+    compose: ./compose.yaml
+    clientServices: [app]
+    actions:
+      withdraw:
+        steps: [{ post: "/open/{id}" }, { post: "/refunded-withdraw/{id}" }]
+  fee-generous:
+    compose: ./compose.yaml
+    clientServices: [app]
+    actions:
+      withdraw:
+        steps: [{ post: "/open/{id}" }, { post: "/generous-withdraw/{id}" }]
