@@ -44,12 +44,15 @@ interface Reads {
   readonly newestShown: number;
 }
 
-/** Adds the partial commits to `report`. It is `unknown` if a lagging replica may explain one. */
+/**
+ * Adds the partial commits to `report`. One that a lagging replica may explain is only a warning,
+ * because these models allow such a replica.
+ */
 export function withFinalState(
   report: TransactionReport,
   table: TransactionTable,
   demands: Demands,
-): TransactionReport {
+): TransactionReport & { readonly warning?: string } {
   if (!needsFinalState(demands) || report.verdict === 'unknown') return report;
   const last = lastReads(table);
   const splits = splitsOf(table, last);
@@ -57,7 +60,7 @@ export function withFinalState(
   const reads = readsOf(table, splits);
   const findings = new Findings();
   const reported = new Set<number>();
-  let reason: string | undefined;
+  let warning: string | undefined;
   for (const split of splits) {
     const txn = table.mops.txn[split.missing]!;
     const proof = reported.has(txn) ? undefined : proofOf(table, reads, split);
@@ -70,9 +73,9 @@ export function withFinalState(
       `#${ops[1]} read its append of ${describe(table, split.kept)}, but its append of ` +
       `${describe(table, split.missing)} is missing from #${ops[2]}, the last read of that key`;
     if (proof === 'weak') {
-      reason ??=
+      warning ??=
         `#${ops[0]} may have taken effect only in part: ${evidence}. That is a partial commit, ` +
-        'unless a lagging replica served that read; send final reads to a current copy';
+        'unless that read was stale, or the commit was still in progress';
       continue;
     }
     reported.add(txn);
@@ -87,9 +90,7 @@ export function withFinalState(
     const counts = { ...report.counts, ...findings.counts() };
     return { ...report, verdict: 'invalid', anomalies, counts };
   }
-  return reason === undefined || report.verdict === 'invalid'
-    ? report
-    : { ...report, verdict: 'unknown', reason };
+  return warning === undefined ? report : { ...report, warning };
 }
 
 /** Whether a model has atomic commits. With snapshots in real time, it finds a partial one itself. */
@@ -194,7 +195,10 @@ function proofOf(
   const reads = byKey.get(mops.key[missing]!)!;
   const reader = mops.txn[reads.at(-1)!]!;
   if (invoked[reader]! < since) return undefined;
-  if (isMarkedFinal(table, reader) || newestIn(reads.at(-1)!) > since) return 'strong';
+  if (isMarkedFinal(table, reader)) return 'strong';
+  // A part of an indeterminate transaction may still be prepared, and later appends need not wait for it.
+  const hasEnded = table.outcome[mops.txn[missing]!] === OK || invoked[reader]! > lastWrite;
+  if (newestIn(reads.at(-1)!) > since) return hasEnded ? 'strong' : 'weak';
   const isFinal = invoked[reader]! > lastWrite && lastWrite > since;
   if (isFinal && newestShown > since) return 'weak';
   const seesKept = mops.txn[byKey.get(mops.key[kept]!)!.at(-1)!] === reader;

@@ -2,6 +2,7 @@
 // Kingsbury and Alvaro, "Elle: Inferring Isolation Anomalies from Experimental Observations" (VLDB
 // 2020).
 
+import { objectIn } from '../../src/base/json.ts';
 import type { Events } from '../../src/history/events.ts';
 import { acceptsEvents } from '../accepts-events.ts';
 import type { Checker, CheckResult } from '../checker.ts';
@@ -200,8 +201,10 @@ function diagnosableCheck(history: Events, options: TransactionCheckOptions): Ch
     return table;
   });
   if (first === undefined) return checkResult(report);
-  const complete = withFinalState(report, first, demandsOf(options));
-  return withClassifier(checkResult(complete), listClassifier(first, complete, options));
+  const { warning, ...complete } = withFinalState(report, first, demandsOf(options));
+  const result = checkResult(complete);
+  const statistics = { ...objectIn(result.statistics), ...(warning && { warnings: [warning] }) };
+  return withClassifier({ ...result, statistics }, listClassifier(first, complete, options));
 }
 
 function listClassifier(
@@ -215,9 +218,7 @@ function listClassifier(
     const pulse = pulseOf({ ...budget, timeMsMax: budget.deadline - budget.now() });
     const check = (edited: TransactionTable): TransactionReport => {
       const report = guarded(() => checkTable(edited, options, demands, pulse));
-      const complete = withFinalState(report, edited, demands);
-      // A partial commit without proof is no anomaly, and must not end the diagnosis of the others.
-      return complete.verdict === 'unknown' ? report : complete;
+      return withFinalState(report, edited, demands);
     };
     return classifyLists({ table, anomalies, counts, demands, check }, budget);
   };

@@ -104,20 +104,26 @@ describe('the verdict on a partial commit that no dependency cycle shows', () =>
 
   it.each([
     ['invalid', 'a final read lacks the part', 'n1 x+1 y+1; n2 x=1; n3 y= final'],
-    ['unknown', 'the last three reads lack it', 'n1 x+1 y+1; n2 x=1; n3 y=; n3 y=; n3 y='],
-    ['unknown', 'a read after all writes lacks it', 'n1 x+1 y+1; n2 x=1; n2 z+1; n3 y='],
+    ['a warning', 'the last three reads lack it', 'n1 x+1 y+1; n2 x=1; n3 y=; n3 y=; n3 y='],
+    ['a warning', 'a read after all writes lacks it', 'n1 x+1 y+1; n2 x=1; n2 z+1; n3 y='],
     [
-      'unknown',
+      'a warning',
       'later writes were read before',
       'n1 x+1 y+1; n2 z+1; n2 z=1; n2 z+2; n3 y=; n3 x=1',
+    ],
+    [
+      'a warning',
+      'its list continues before the end',
+      'n1 x+1 y+1 info; n2 x=1; n3 y+2; n4 y=2; n5 z+1',
     ],
     ['valid', 'one read lacks it', 'n1 x+1 y+1; n2 x=1 y='],
     ['valid', 'all of it may have appeared later', 'n1 x+1 y+1; n3 y=; n3 y=; n3 y=; n2 x=1'],
     ['valid', 'another node has it', 'n1 x+1 y+1; n2 x=1 y=1; n3 y=; n3 y=; n3 y='],
     ['valid', 'the other append was concurrent', 'n1 x+1 y+1 | n2 y+2; n3 x=1 y=2'],
     ['valid', 'its key is not read again', 'n3 y=; n1 x+1 y+1; n2 y+2; n3 x=1'],
-  ])('is %s under read-committed if %s', async (verdict, _, script) => {
-    expect((await check(historyOf(script), 'read-committed')).verdict).toBe(verdict);
+  ])('is %s under read-committed if %s', async (expected, _, script) => {
+    const { verdict, statistics } = await check(historyOf(script), 'read-committed');
+    expect(verdict === 'valid' && statistics.warnings ? 'a warning' : verdict).toBe(expected);
   });
 
   it.each(['read-uncommitted', 'monotonic-reads'])('is valid under %s', async (model) => {
@@ -162,7 +168,7 @@ describe.each(['read-committed', 'snapshot-isolation', 'strict-serializable'])(
       for (const seed of seeds) {
         const { history } = shardedHistory(seed, { fractures: true, losses: seed % 2 === 0 });
         expect((await findings(history, options)).join()).not.toContain('partial-commit');
-        expect((await check(history, model)).verdict).not.toBe('unknown');
+        expect((await check(history, model)).statistics.warnings).toBeUndefined();
       }
     });
   },
