@@ -74,8 +74,12 @@ export function typescriptForm(path: string): string {
 
 export function configurationTables(): Texts {
   // Actions and checks also have all the fields of a step.
+  const isOfStep = (path: string): boolean =>
+    (/^(?:actions|checks)\.NAME\.(\w+)/.exec(path)?.[1] ?? '') in stepProperties;
+  // A part and its compensation have the fields of a check's observation.
+  const isOfPart = (path: string): boolean => /\.parts\.NAME\.(?!compensation$)/.test(path);
   const yaml = fieldsOf(yamlSchema, shared).filter(
-    ({ path }) => !((/^(?:actions|checks)\.NAME\.(\w+)/.exec(path)?.[1] ?? '') in stepProperties),
+    ({ path }) => !isOfStep(path) && !isOfPart(path),
   );
   const isInYaml = (name: string): boolean =>
     yaml.some(({ path }) => path === name && typescriptForm(path) === 'same') &&

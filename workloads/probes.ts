@@ -135,6 +135,10 @@ export interface SymptomReader {
   readonly mustAlwaysHold: boolean;
   /** The check describes a state, which a later request may overwrite. */
   readonly isOverwritable: boolean;
+  /** It awaits the effects of an `allOrNothing` action, so it fails until a recovery has finished. */
+  readonly isAtomic?: boolean;
+  /** It is the `allOrNothing` check itself. */
+  readonly hasParts?: boolean;
   readonly probe: OpTemplate;
   /** Whether the requests since the latest observation may have left a wrong sum or a missing effect. */
   mayLackEffect(): boolean;

@@ -82,6 +82,8 @@ export interface OperationShape {
   readonly refused?: string;
   /** The client repeats it with the same id if its connection breaks. */
   readonly retried?: boolean;
+  /** It must take effect in several stores or in none, so a sweep tests its commit protocol. */
+  readonly isAtomic?: boolean;
   /** Clients may omit it. It then fails with the code `not-offered` and is skipped. */
   readonly optional?: boolean;
   /** The time limit of this operation, if it is longer than the run's. */

@@ -11,7 +11,7 @@ import { type Action, isAcknowledged } from './rule-log.ts';
 import { eventsOf, faultsBetween, NAMED_MAX, traceOf } from './trace.ts';
 
 /** `details` lists this many ids. */
-const LISTED_MAX = 1_000;
+export const LISTED_MAX = 1_000;
 
 /** The rows with one id, and the actions that have it. A server that lost data may reuse an id. */
 export interface Tally {
@@ -42,7 +42,10 @@ export function requiresEffect({ kind }: EffectCondition): boolean {
   return kind === 'exactlyOnce' || kind === 'atLeastOnce';
 }
 
-export function hasConstantId({ by }: EffectCondition, actions: readonly Action[]): boolean {
+export function hasConstantId(
+  { by }: Pick<EffectCondition, 'by'>,
+  actions: readonly Action[],
+): boolean {
   return by !== undefined && actions.length > 2 && actions.every(({ id }) => id === actions[0]?.id);
 }
 
@@ -164,7 +167,7 @@ function whyUnseen(
   return `${none} (it has ${got}); check that it selects the {${by}} of ${action}, and that ${action} takes effect`;
 }
 
-function rowText(row: unknown): string {
+export function rowText(row: unknown): string {
   return clip(JSON.stringify(row), 120);
 }
 
@@ -203,7 +206,7 @@ function anomalyOf(
 }
 
 /** The faults during the request, or else those between its response and the observation. */
-function faultClause(
+export function faultClause(
   action: Action,
   observation: Observation,
   faults: readonly RecordedFault[],
@@ -222,7 +225,10 @@ function faultClause(
  * Prefers the first action of each fault, so that one fault does not hide the others, and then the
  * last action, which is closest to a crash that lost all earlier ones.
  */
-function examplesOf(found: readonly Action[], faults: readonly RecordedFault[]): readonly Action[] {
+export function examplesOf(
+  found: readonly Action[],
+  faults: readonly RecordedFault[],
+): readonly Action[] {
   const firsts = faults.flatMap(
     (fault) => found.find((action) => faultsDuring(action, [fault]).length > 0) ?? [],
   );

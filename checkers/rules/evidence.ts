@@ -5,11 +5,19 @@ import { formatDuration } from '../../src/base/duration.ts';
 import { type JsonObject, objectIn } from '../../src/base/json.ts';
 import { count, formatNumber } from '../../src/base/text.ts';
 import type { CheckResult } from '../checker.ts';
+import { type AtomicCounts, PARTIAL_EFFECT } from './all-or-nothing.ts';
 import type { EffectCounts } from './effects.ts';
-import type { EffectCondition, Observation, Rule } from './rule.ts';
+import { labelOf } from './part-rows.ts';
+import type { AtomicCondition, EffectCondition, Observation, Rule } from './rule.ts';
 import type { RuleLog } from './rule-log.ts';
 
 const USUAL_PAGE_SIZES = [10, 20, 25, 30, 50, 100, 200, 250, 500, 1_000];
+/** A limit cuts off the newest or the oldest requests. A saga rarely cancels this many in a row. */
+const CUT_REQUESTS_MIN = 10;
+/** Few configs make more than nine of ten requests fail on purpose. */
+const ABSENT_PER_COMPLETE_MAX = 10;
+/** More rows could explain a missing id or amount, but no other violation. */
+const EXPLAINED_BY_MORE_ROWS = ['lost-effect', 'sum-not-conserved', PARTIAL_EFFECT];
 
 interface Evidence {
   /** Follows "saw". */
@@ -35,7 +43,7 @@ export function withEvidence(
   const counts = objectIn(result.statistics);
   const holds = result.verdict === 'valid';
   const { saw, warning, doubt } = evidenceOf(rule, log, observation, counts, holds);
-  const { stderr } = observation.notes;
+  const { stderr, unlisted } = observation.notes;
   const warnings = [
     warning ?? [],
     partialListWarning(result, rule, log, observation) ?? [],
@@ -43,6 +51,7 @@ export function withEvidence(
       ? []
       : `${count(Number(counts['unclaimed']), 'row')} with an unknown id may be from indeterminate requests, or duplicates; observe {id} to be sure`,
     stderr === undefined ? [] : `the command wrote to stderr: ${stderr}`,
+    unlisted === undefined ? [] : `the prepared transactions of ${unlisted} could not be listed`,
   ].flat();
   const watched = holds && rule.watchMs ? `, and watched for ${formatDuration(rule.watchMs)}` : '';
   const statistics = {
@@ -50,10 +59,9 @@ export function withEvidence(
     judged: `${rule.name} saw ${saw}${watched}`,
     ...(warnings.length > 0 && { warnings }),
   };
-  // More rows could explain a missing id or amount, but no other violation.
   const isDefinite =
     result.verdict === 'invalid' &&
-    result.anomalies.some(({ kind }) => kind !== 'lost-effect' && kind !== 'sum-not-conserved');
+    result.anomalies.some(({ kind }) => !EXPLAINED_BY_MORE_ROWS.includes(kind));
   return doubt === undefined || isDefinite
     ? { ...result, statistics }
     : { verdict: 'unknown', reason: doubt, statistics };
@@ -91,7 +99,7 @@ function looksLimited(rows: number, acknowledged: number): boolean {
 }
 
 function evidenceOf(
-  { name, condition }: Rule,
+  { name, condition, isUnlimited }: Rule,
   log: RuleLog,
   observation: Observation,
   counts: JsonObject,
@@ -101,8 +109,11 @@ function evidenceOf(
   if (condition.kind === 'noRows') return rowEvidence(observations);
   if (condition.kind === 'passes') return passEvidence(observations);
   if (condition.kind === 'change') return amountEvidence(counts, observation, holds);
+  const pageSizes = isUnlimited ? [] : USUAL_PAGE_SIZES;
+  if (condition.kind === 'allOrNothing')
+    return atomicEvidence(condition, counts as AtomicCounts, observation, pageSizes);
   if (condition.kind !== 'sum')
-    return idEvidence(condition, counts as EffectCounts, observation, holds);
+    return idEvidence(condition, counts as EffectCounts, observation, holds, pageSizes);
   const saw = `a sum of ${counts['sum']} over ${count(observation.size, 'row')}`;
   return holds
     ? { saw, ...changeEvidence(observations, log.baseline(name)) }
@@ -114,6 +125,7 @@ function idEvidence(
   { acknowledged, observedAcknowledged, failed }: EffectCounts,
   observation: Observation,
   holds: boolean,
+  pageSizes: readonly number[],
 ): Evidence {
   const { size: rows, notes } = observation;
   const failures = kind === 'notIfFailed' ? `, and looked for ${count(failed, 'failed id')}` : '';
@@ -124,7 +136,7 @@ function idEvidence(
   if (observedAcknowledged === acknowledged) return { saw };
   // The rest of the list may hold the missing ids, or duplicates.
   const hasMore = mayHideIds(observation, acknowledged - observedAcknowledged);
-  const isCut = holds && USUAL_PAGE_SIZES.includes(rows) && observedAcknowledged * 2 < acknowledged;
+  const isCut = holds && pageSizes.includes(rows) && observedAcknowledged * 2 < acknowledged;
   if (hasMore || isCut) {
     const sign = hasMore ? `of a total of ${notes.total}` : 'and most ids are missing';
     return {
@@ -134,7 +146,7 @@ function idEvidence(
         `the list seems to be a first page: it has ${count(rows, 'row')} ${sign}; add next, {page} or {offset}, or query the database`,
     };
   }
-  if (USUAL_PAGE_SIZES.includes(rows)) {
+  if (pageSizes.includes(rows)) {
     return {
       saw,
       warning: `exactly ${count(rows, 'row')} were returned; check that the list has no limit`,
@@ -145,6 +157,37 @@ function idEvidence(
     saw,
     warning: `${kind} allows missing ids; check that the observation returns all rows`,
   };
+}
+
+function atomicEvidence(
+  { parts }: AtomicCondition,
+  { complete, absent, partial, compensated, acknowledgedAbsent, missingInRow }: AtomicCounts,
+  { rows, notes }: Observation,
+  pageSizes: readonly number[],
+): Evidence {
+  const undone = compensated > 0 ? ` (${formatNumber(compensated)} compensated)` : '';
+  const some = partial > 0 ? `, ${formatNumber(partial)} in some` : '';
+  const saw = `${count(complete, 'request')} in all ${parts.length} parts${some} and ${formatNumber(absent)} in none${undone}`;
+  const sizeOf = (label: string): number =>
+    rows.filter((pair) => Array.isArray(pair) && pair[0] === label).length;
+  const unused = parts.find(
+    ({ name, hasCompensation }) => hasCompensation && sizeOf(labelOf(name, 'compensation')) === 0,
+  );
+  const limited = parts.find(({ name }) => pageSizes.includes(sizeOf(name)));
+  // The unread rows may be those of a request that timed out, or a compensation.
+  if (notes.mayBePartial !== undefined) return { saw, doubt: notes.mayBePartial };
+  if (partial + acknowledgedAbsent > 0 && limited !== undefined) {
+    const text = `the part ${limited.name} returned exactly ${count(sizeOf(limited.name), 'row')}; check that its list has no limit`;
+    const isCut = partial > complete || missingInRow >= CUT_REQUESTS_MIN;
+    return isCut ? { saw, doubt: text } : { saw, warning: text };
+  }
+  if (acknowledgedAbsent > ABSENT_PER_COMPLETE_MAX * complete)
+    return {
+      saw,
+      warning: 'nearly all acknowledged requests are in no part; check the filters of the parts',
+    };
+  if (unused === undefined || partial === 0) return { saw };
+  return { saw, warning: `the compensation of ${unused.name} had no rows; check its observation` };
 }
 
 function rowEvidence(observations: readonly Observation[]): Evidence {

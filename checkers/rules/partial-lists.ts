@@ -17,7 +17,8 @@ export function checkPartialLists(
 ): CheckResult | null {
   const { partial, final } = log.observed(name);
   const events = partial.filter(({ completed }) => everyMs !== null || completed === final?.index);
-  if (!('action' in condition) || events.length === 0) return null;
+  if (!('action' in condition) || condition.kind === 'allOrNothing' || events.length === 0)
+    return null;
   const actions = log.identified(condition);
   if (hasConstantId(condition, actions)) return null;
   const tallies = talliesOf(actions);

@@ -6,6 +6,7 @@ import { objectIn } from '../../src/base/json.ts';
 import type { Checker, CheckResult } from '../checker.ts';
 import { type RecordedFault, recordedFaults } from '../fault-windows.ts';
 import { firstOfEachKind } from '../first-of-each-kind.ts';
+import { checkAllOrNothing } from './all-or-nothing.ts';
 import { checkEffects, showsEffect } from './effects.ts';
 import { withEvidence } from './evidence.ts';
 import { checkNoRows } from './no-rows.ts';
@@ -68,7 +69,7 @@ export function checkRule(rule: Rule, log: RuleLog, faults: readonly RecordedFau
     const reason = `the final observation failed: ${response}`;
     return { verdict: 'unknown', reason, cause: 'observation-failed', response };
   }
-  const result = withEvidence(checkObservation(rule, log, last, faults), rule, log, last);
+  const result = withEvidence(checkLast(rule, log, last, faults), rule, log, last);
   if (result.verdict !== 'valid') return result;
   const isDuringRun = (each: Observation): boolean =>
     each.invoked > log.firstAction && each.phase === 'main';
@@ -80,6 +81,19 @@ export function checkRule(rule: Rule, log: RuleLog, faults: readonly RecordedFau
     verdict: 'unknown',
     reason: `the run ended before the watch of ${formatDuration(watchMs)} did`,
   };
+}
+
+function checkLast(
+  rule: Rule,
+  log: RuleLog,
+  last: Observation,
+  faults: readonly RecordedFault[],
+): CheckResult {
+  const { name, condition } = rule;
+  if (condition.kind !== 'allOrNothing') return checkObservation(rule, log, last, faults);
+  // One observation cannot tell a request that is stuck from one in progress.
+  const previous = log.observed(name).observations.at(-2) ?? { ...last, rows: [] };
+  return checkAllOrNothing(name, condition, log, last, faults, previous);
 }
 
 /** Adds the other kinds of anomaly in the last observation, so that the first cannot hide them. */
@@ -98,6 +112,7 @@ function withLaterKinds(
 export function scanOf({ name, condition }: Rule, log: RuleLog): Scan {
   if (condition.kind === 'sum') return sumScan(condition.total, log.baseline(name));
   if (condition.kind === 'change') return changeScan(name, condition.terms, log);
+  if (condition.kind === 'allOrNothing') return () => 'unchecked';
   if (!('action' in condition)) return ({ size }) => (size === 0 ? 'passed' : 'violated');
   return showsEffect(log.observed(name).observations, log.identified(condition))
     ? effectScan(name, condition, log)
@@ -119,6 +134,8 @@ export function checkObservation(
     return checkNoRows(condition.kind, log, observation, faults, heldAt);
   if (condition.kind === 'change')
     return checkChange(name, condition.terms, log, observation, faults, heldAt);
+  if (condition.kind === 'allOrNothing')
+    return checkAllOrNothing(name, condition, log, observation, faults);
   if (condition.kind !== 'sum') {
     const { observations } = log.observed(name);
     const result = checkEffects(

@@ -133,7 +133,7 @@ export class RuleLog {
   }
 
   /** The actions of a condition, each with the id by which rows name it. */
-  identified({ action, by }: EffectCondition): readonly Action[] {
+  identified({ action, by }: Pick<EffectCondition, 'action' | 'by'>): readonly Action[] {
     if (by === undefined) return this.actions(action);
     return this.actions(action).flatMap((each) => {
       const id = idOfAction(each.invocation, each.completion, by);

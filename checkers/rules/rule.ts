@@ -26,6 +26,20 @@ export interface EffectCondition {
   readonly by?: string;
 }
 
+/** One store's share of a request's effect. */
+export interface AtomicPart {
+  readonly name: string;
+  /** The service that its observation reads, if the config names one. */
+  readonly service?: string;
+  readonly hasCompensation?: true;
+}
+
+/** Each request's id must be among the rows of all parts, or of none. */
+export interface AtomicCondition extends Omit<EffectCondition, 'kind'> {
+  readonly kind: 'allOrNothing';
+  readonly parts: readonly AtomicPart[];
+}
+
 /** What one action adds to a sum: one of its values, or else 1. */
 export interface SumTerm {
   readonly action: string;
@@ -35,6 +49,7 @@ export interface SumTerm {
 
 export type Condition =
   | EffectCondition
+  | AtomicCondition
   /** `unchanged`: the sum before the first action. */
   | { readonly kind: 'sum'; readonly total: number | 'unchanged' }
   | { readonly kind: 'change'; readonly terms: readonly SumTerm[] }
@@ -51,6 +66,8 @@ export interface Rule {
   readonly withinMs: number;
   /** Set if `withinMs` is only the default: how long after a fault an effect is late, but not lost. */
   readonly lateMs?: number;
+  /** Its rows come from SQL without a limit, so their number is no sign of a first page. */
+  readonly isUnlimited?: true;
   /** How long after recovery it is observed at least, even if it holds. */
   readonly watchMs?: number;
 }

@@ -141,6 +141,8 @@ export { httpClientSchema } from '../config/mapping/http-schema.ts';
 export type {
   ActionDefinition,
   CheckDefinition,
+  ObservationDefinition,
+  PartDefinition,
   RulesDefinition,
   SessionDefinition,
   StepList,

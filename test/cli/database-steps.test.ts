@@ -29,13 +29,11 @@ function withServer(name, kind, ping, tests) {
     const read = async (
       query,
       scope = {},
-      { signal = new AbortController().signal, ...fields } = {},
-    ) =>
-      databaseStep({ [kind]: query, ...fields }, { db: SERVICES[name] }).read(
-        clusterAt(server.address),
-        scope,
-        signal,
-      );
+      { signal = new AbortController().signal, listsPrepared = false, ...fields } = {},
+    ) => {
+      const step = databaseStep({ [kind]: query, ...fields }, { db: SERVICES[name] });
+      return (listsPrepared ? step.prepared : step).read(clusterAt(server.address), scope, signal);
+    };
     beforeAll(async () => {
       server = await startDatabase(name);
       await vi.waitFor(() => read(ping), 60_000);
@@ -89,6 +87,15 @@ withServer('postgres', 'sql', 'SELECT 1', (read) => {
 });
 
 function mysqlTests(read) {
+  it('lists a prepared XA transaction', async () => {
+    const list = () => read('SELECT 1', {}, { listsPrepared: true });
+    await read(`CREATE TABLE xa (id int); XA START '${UUID}'; INSERT INTO xa VALUES (1);
+      XA END '${UUID}'; XA PREPARE '${UUID}'`);
+    expect(await list()).toEqual([UUID]);
+    // The server detaches the transaction once it has noticed the closed connection.
+    await vi.waitFor(() => read(`XA ROLLBACK '${UUID}'`));
+    expect(await list()).toEqual([]);
+  });
   sqlTests(read);
   it('returns exact values', async () => {
     const sql = `CREATE TABLE v (a bigint, b decimal(30, 2), c binary(16), d bit(9), e datetime(6));

@@ -19,3 +19,10 @@ export function isChecked(
     return true;
   return rules.some(({ condition }) => !('action' in condition) || condition.action === name);
 }
+
+/** Whether an `allOrNothing` check names the action. */
+export function isAtomic(action: string | null, rules: readonly Rule[]): boolean {
+  return rules.some(
+    ({ condition }) => condition.kind === 'allOrNothing' && condition.action === action,
+  );
+}

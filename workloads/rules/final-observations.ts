@@ -57,7 +57,10 @@ function outdatedRules(rules: readonly Rule[], log: RuleLog): readonly Rule[] {
     if (observation === undefined) return false;
     return checkObservation(rule, log, observation).verdict === 'invalid' && holds(rule, log);
   });
-  return rules.filter((rule) => late.some((other) => other !== rule) && holds(rule, log));
+  // A request that was in no part may have begun to take effect while another rule was awaited.
+  const isOutdated = (rule: Rule): boolean =>
+    (rule.condition.kind === 'allOrNothing' ? rules : late).some((other) => other !== rule);
+  return rules.filter((rule) => isOutdated(rule) && holds(rule, log));
 }
 
 /** Late work may start further work, so the rule gets its `within` again. */
@@ -179,10 +182,13 @@ class Backlog {
     const observation = this.#log.observed(this.#rule.name).observations.at(-1);
     if (observation === undefined) return;
     const counts = objectIn(checkObservation(this.#rule, this.#log, observation).statistics);
+    const { kind } = this.#rule.condition;
     const size =
-      this.#rule.condition.kind === 'noRows'
+      kind === 'noRows'
         ? observation.size
-        : Number(counts['acknowledged']) - Number(counts['observedAcknowledged']);
+        : kind === 'allOrNothing'
+          ? Number(counts['partial']) + Number(counts['prepared'])
+          : Number(counts['acknowledged']) - Number(counts['observedAcknowledged']);
     if (Number.isNaN(size)) return;
     if (size < (this.#smallest ?? size)) this.#shrankAt = observation.time;
     this.#smallest = Math.min(size, this.#smallest ?? size);

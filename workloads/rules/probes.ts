@@ -70,7 +70,7 @@ export function ruleProbes(
         ),
       );
     },
-    readSymptoms: () => rules.map((rule) => symptomReader(rule, log)),
+    readSymptoms: () => rules.map((rule) => symptomReader(rule, log, rules)),
     rehearse: (limitMs, concurrency = 1) =>
       rehearsal(
         { actions, rules, log, observationMs, proven, request: requestsFrom(FIRST_REHEARSED) },

@@ -12,6 +12,8 @@ import type { Generator } from '../../src/generator/generator.ts';
 import type { ProbedRun } from '../probes.ts';
 import type { OperationShape, Workload } from '../workload.ts';
 import { type ActionLoad, pickAction, valuesOf, withFreshIds } from './actions.ts';
+import { isAtomic } from './dependence.ts';
+import { warnOfDisagreement } from './disagreement.ts';
 import { FAILING_GRACE_MS, finalObservations, recorded } from './final-observations.ts';
 import { warnOfLateSetup } from './late-setup.ts';
 import { ruleProbes } from './probes.ts';
@@ -53,7 +55,9 @@ export function rulesWorkload(
   // Renewals are sent at the start of each round instead.
   const sampled = actions.filter((action) => consumersOf(actions, action.name).length === 0);
   const checkerOf = (rule: Rule): Checker =>
-    hasSetup && isSum(rule) ? warnOfLateSetup(ruleChecker(rule)) : ruleChecker(rule);
+    hasSetup && isSum(rule)
+      ? warnOfLateSetup(ruleChecker(rule))
+      : warnOfDisagreement(ruleChecker(rule), rule, rules);
   const withinMs = Math.max(
     ...rules.map((rule) => Math.max(rule.withinMs, rule.watchMs ?? 0, rule.lateMs ?? 0)),
   );
@@ -64,7 +68,7 @@ export function rulesWorkload(
     summary: `the actions and checks of a config: ${rules.map((rule) => rule.name).join(', ')}`,
     promise: 'its business rules hold',
     operations: {
-      ...Object.fromEntries(actions.map((action) => [action.name, shapeOf(action)])),
+      ...Object.fromEntries(actions.map((action) => [action.name, shapeOf(action, rules)])),
       [OBSERVE]: { ...observation, optional: true, timeoutMs: observationMs },
       [OBSERVE_FINAL]: { ...observation, timeoutMs: Math.max(observationMs, FINAL_TIMEOUT_MS) },
       [OBSERVE_PROGRESS]: { ...progress, timeoutMs: observationMs },
@@ -85,7 +89,10 @@ export function rulesWorkload(
   };
 }
 
-function shapeOf({ request, timeoutMs, retried }: ActionLoad): OperationShape {
+function shapeOf(
+  { name, request, timeoutMs, retried }: ActionLoad,
+  rules: readonly Rule[],
+): OperationShape {
   return {
     summary: `sends ${request}`,
     key: false,
@@ -93,6 +100,7 @@ function shapeOf({ request, timeoutMs, retried }: ActionLoad): OperationShape {
     gives: null,
     timeoutMs,
     ...(retried && { retried }),
+    ...(isAtomic(name, rules) && { isAtomic: true }),
     refused: 'the status is one of those in `fail`',
   };
 }

@@ -10,6 +10,7 @@ import { type Json, objectIn } from '../../src/base/json.ts';
 import { requestIdsIn } from '../../src/base/request-ids.ts';
 import type { Symptom, SymptomReader } from '../probes.ts';
 import { awaitedAction } from './background.ts';
+import { isAtomic } from './dependence.ts';
 
 /** Whether the rule describes a state, which a later request may overwrite. */
 export function isOverwritable({ condition }: Rule): boolean {
@@ -20,8 +21,14 @@ export function isSum({ condition }: Rule): boolean {
   return condition.kind === 'sum' || condition.kind === 'change';
 }
 
-export function symptomReader(rule: Rule, log: RuleLog): SymptomReader {
+/** `rules` are all rules of the workload. */
+export function symptomReader(
+  rule: Rule,
+  log: RuleLog,
+  rules: readonly Rule[] = [rule],
+): SymptomReader {
   const { name, withinMs, lateMs } = rule;
+  const hasParts = rule.condition.kind === 'allOrNothing';
   const drift = isSum(rule) ? new Drift(rule, log) : null;
   return {
     check: name,
@@ -29,12 +36,13 @@ export function symptomReader(rule: Rule, log: RuleLog): SymptomReader {
     lateMs,
     mustAlwaysHold: rule.everyMs !== null,
     isOverwritable: isOverwritable(rule),
+    isAtomic: hasParts || isAtomic(awaitedAction(rule), rules),
+    hasParts,
     probe: { f: OBSERVE, key: name },
     mayLackEffect() {
       const acknowledged = log.lastAcknowledged(awaitedAction(rule) ?? '')?.completion?.index ?? -1;
-      return (
-        drift !== null || acknowledged > (log.observed(name).observations.at(-1)?.invoked ?? 0)
-      );
+      const observed = log.observed(name).observations.at(-1)?.invoked ?? 0;
+      return drift !== null || hasParts || acknowledged > observed;
     },
     read(quietMs = Number.POSITIVE_INFINITY) {
       const { observations, finalSince = Number.POSITIVE_INFINITY } = log.observed(name);
@@ -53,11 +61,17 @@ function symptomsIn(rule: Rule, log: RuleLog, observation: Observation): readonl
   const ids = new Map(log.allActions().map(({ id, invocation }) => [invocation.index, id]));
   const known = new Set(ids.values());
   return result.anomalies.flatMap(({ kind, details }): readonly Symptom[] => {
-    const { actions } = objectIn(details);
+    const { actions, transactions } = objectIn(details);
     const symptom = (request: string | undefined): Symptom =>
       request === undefined
         ? { kind, key: kind, hidesOthers: true }
         : { kind, key: `${kind} ${request}`, request };
+    if (Array.isArray(transactions)) {
+      return transactions.map(String).map((gid) => {
+        const request = requestIdsIn(gid).find((id) => known.has(id));
+        return request === undefined ? { kind, key: `${kind} ${gid}` } : symptom(request);
+      });
+    }
     if (Array.isArray(actions))
       return actions.map((each: Json) => symptom(ids.get(Number(objectIn(each)['operation']))));
     if (rule.condition.kind !== 'noRows') return [symptom(undefined)];

@@ -63,7 +63,7 @@ export function observers(
       };
     }
     // Part of a list can still show a row that must not exist.
-    const forbidsRows = 'action' in condition && condition.kind !== 'atLeastOnce';
+    const forbidsRows = ['exactlyOnce', 'atMostOnce', 'notIfFailed'].includes(condition.kind);
     if (forbidsRows && rows.length > 0 && (isFinal || everyMs !== null))
       return { ...fail('client-error', incomplete), notes: { pages } };
     throw new Error(incomplete);

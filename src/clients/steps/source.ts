@@ -16,4 +16,6 @@ export interface RowSource {
    * wrong, so that retrying is useless.
    */
   read(cluster: HookLinks, scope: Scope, signal: AbortSignal): Promise<readonly Json[]>;
+  /** For SQL: its rows are the names of the prepared transactions in the same database. */
+  readonly prepared?: RowSource | undefined;
 }

@@ -75,6 +75,8 @@ export interface StepKind {
   readonly isUserCode?: true;
   /** An error counts as an indeterminate result. */
   perform(input: StepInput): Promise<StepResult>;
+  /** For SQL: returns the names of the prepared transactions in its database. */
+  readonly listPrepared?: Perform | undefined;
 }
 
 export interface LocatedPlaceholder extends FieldPlaceholder {

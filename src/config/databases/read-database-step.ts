@@ -4,6 +4,7 @@ import { assert, InputError } from '../../base/errors.ts';
 import type { Json, JsonObject } from '../../base/json.ts';
 import { databaseSource } from '../../clients/databases/database-source.ts';
 import { fillMongo } from '../../clients/databases/mongo-template.ts';
+import { preparedSource } from '../../clients/databases/prepared-source.ts';
 import { fillRedis } from '../../clients/databases/redis-template.ts';
 import type { RowSource } from '../../clients/steps/source.ts';
 import { tlsSchema } from '../../clients/tls/settings.ts';
@@ -72,13 +73,9 @@ export function readDatabaseStep(at: LocatedValue, context: StepContext): RowSou
   const overrides = ['user', 'password', 'database']
     .flatMap((name) => at.field(name) ?? [])
     .map((field) => [field.key, field.text()] as const);
-  return databaseSource({
-    ...access,
-    isAction: role === 'action',
-    overrides,
-    template: query.value as Json,
-    expectsNoRows,
-  });
+  const step = { ...access, isAction: role === 'action', overrides, expectsNoRows };
+  const source = databaseSource({ ...step, template: query.value as Json });
+  return query.key === 'sql' ? { ...source, prepared: preparedSource(step) } : source;
 }
 
 /** Finds the mistakes that show without a server. */

@@ -41,24 +41,38 @@ export interface ActionDefinition extends StepDefinition {
   readonly renewedBy?: string;
 }
 
-/** A condition, and the step or `steps` that observe its rows. */
-export interface CheckDefinition extends StepDefinition {
+/** The step or `steps` that return rows. */
+export interface ObservationDefinition extends StepDefinition {
   readonly steps?: StepList;
-  readonly exactlyOnce?: string;
-  readonly atLeastOnce?: string;
-  readonly atMostOnce?: string;
-  readonly notIfFailed?: string;
-  /** The capture that identifies an effect. Default: `id`. */
-  readonly by?: string;
-  /** A total, `'unchanged'`, or the amounts that change it: `['pay.amount', '-refund.amount']`. */
-  readonly sum?: number | string | readonly string[];
-  readonly noRows?: 'always' | 'eventually';
   readonly value?: ValueSelector;
   /** The link to the next page, or its `{cursor}`. */
   readonly next?: ValueSelector;
   readonly firstPage?: number;
   /** The statuses that mean "no rows", or `missing` for a list that is omitted or null. */
   readonly absent?: number | 'missing' | readonly (number | 'missing')[];
+}
+
+/** Returns the ids of the requests that took effect in one store. */
+export interface PartDefinition extends ObservationDefinition {
+  /** Returns the ids of the requests whose effect there was undone. */
+  readonly compensation?: ObservationDefinition;
+}
+
+/** A condition, and the observation of its rows. */
+export interface CheckDefinition extends ObservationDefinition {
+  readonly exactlyOnce?: string;
+  readonly atLeastOnce?: string;
+  readonly atMostOnce?: string;
+  readonly notIfFailed?: string;
+  /** An action whose every request is in all `parts` or in none. */
+  readonly allOrNothing?: string;
+  /** By name, or the names of other checks whose observations are the parts. */
+  readonly parts?: Readonly<Record<string, PartDefinition>> | readonly string[];
+  /** The capture that identifies an effect. Default: `id`. */
+  readonly by?: string;
+  /** A total, `'unchanged'`, or the amounts that change it: `['pay.amount', '-refund.amount']`. */
+  readonly sum?: number | string | readonly string[];
+  readonly noRows?: 'always' | 'eventually';
   readonly every?: string;
   readonly within?: string;
   readonly watch?: string;

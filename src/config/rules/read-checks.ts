@@ -1,8 +1,9 @@
 // Reads `checks`. The values have passed the schema.
 
-import type { Rule } from '../../../checkers/rules/rule.ts';
+import type { Condition, Rule } from '../../../checkers/rules/rule.ts';
 import { METHODS, targetOf } from '../../clients/mapping/http-mapping.ts';
 import { type Observe, observeRows, observeVerdict } from '../../clients/rules/observe.ts';
+import { observeParts } from '../../clients/rules/observe-parts.ts';
 import type { PageSettings } from '../../clients/rules/pages.ts';
 import type { Step } from '../../clients/steps/step.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
@@ -14,6 +15,7 @@ import type { CheckDefinition } from './definition.ts';
 import { checkName, durationOf } from './fields.ts';
 import type { ReadAction } from './read-actions.ts';
 import { readCondition } from './read-condition.ts';
+import { partsOf } from './read-parts.ts';
 
 export interface ReadCheck {
   readonly rule: Rule;
@@ -24,6 +26,8 @@ export interface ReadCheck {
   /** Where it is defined. */
   readonly at: LocatedValue;
 }
+
+type Rows = Pick<ReadCheck, 'steps' | 'observe' | 'timeoutMs'>;
 
 const EVERY_MS = 1_000;
 const WITHIN_MS = 15_000;
@@ -37,36 +41,95 @@ const PAGE_NAMES = ['cursor', 'page', 'offset'];
 /** Throws an `InputError` with the position. */
 export function readCheck(
   at: LocatedValue,
+  checks: LocatedValue,
   actions: readonly ReadAction[],
   context: SystemContext,
 ): ReadCheck {
-  const { noRows, every, within } = at.value as CheckDefinition;
+  const { noRows, every, allOrNothing } = at.value as CheckDefinition;
   checkName(at, RESERVED);
+  if (allOrNothing !== undefined) return readAtomicCheck(at, partsOf(at, checks), actions, context);
+  refuse(at, ['parts'], 'without allOrNothing');
   if (noRows === 'eventually' && every !== undefined) {
     throw at.problem(
       `${at.key}: every cannot be combined with noRows: eventually`,
       'use noRows: always, or remove every',
     );
   }
-  const steps = readFlow(at, {
-    ...context,
-    role: 'check',
-    expectsNoRows: noRows !== undefined,
-    names: [...context.names, ...PAGE_NAMES],
+  const steps = readObservedSteps(at, context);
+  const rule = ruleOf(at, readCondition(at, actions, steps.at(-1)?.isUserCode === true));
+  if (rule.condition.kind !== 'passes')
+    return { rule: withLimits(rule, steps), at, ...readRows(at, steps, rule, context) };
+  refuse(at, ['value', 'next', 'firstPage', 'absent'], 'without a condition');
+  return { rule, steps, observe: observeVerdict(steps), timeoutMs: neededMs(steps), at };
+}
+
+function readAtomicCheck(
+  at: LocatedValue,
+  parts: readonly LocatedValue[],
+  actions: readonly ReadAction[],
+  context: SystemContext,
+): ReadCheck {
+  const described = parts.map((part) => {
+    const service = (part.field('steps')?.items().at(-1) ?? part).field('service')?.text();
+    return {
+      name: part.key,
+      ...(service !== undefined && { service }),
+      ...(part.field('compensation') !== null && { hasCompensation: true as const }),
+    };
   });
-  const last = steps.at(-1) as Step;
-  const rule: Rule = {
+  const rule = ruleOf(at, readCondition(at, actions, false, described));
+  const lists: Rows[] = [];
+  const read = (list: LocatedValue): Rows => {
+    lists.push(readRows(list, readObservedSteps(list, context), rule, context));
+    return lists.at(-1) as Rows;
+  };
+  const observe = observeParts(
+    parts.map((part) => {
+      const { steps, observe: own } = read(part);
+      const undo = part.field('compensation');
+      const query = steps.findLast(({ listPrepared }) => listPrepared !== undefined) ?? null;
+      return { name: part.key, observe: own, compensation: undo && read(undo).observe, query };
+    }),
+  );
+  const timeoutMs = Math.max(...lists.map((each) => each.timeoutMs));
+  const all = lists.flatMap(({ steps }) => steps);
+  return { rule: withLimits(rule, all), at, observe, timeoutMs, steps: all };
+}
+
+function withLimits(rule: Rule, steps: readonly Step[]): Rule {
+  const isUnlimited = ({ at }: Step): boolean =>
+    at.field('sql') !== null && !/\b(limit|fetch|call)\b/i.test(at.field('sql')?.text() ?? '');
+  return steps.every(isUnlimited) ? { ...rule, isUnlimited: true } : rule;
+}
+
+function ruleOf(at: LocatedValue, condition: Condition): Rule {
+  const { noRows, every, within } = at.value as CheckDefinition;
+  return {
     name: at.key,
-    condition: readCondition(at, actions, last.isUserCode === true),
+    condition,
     everyMs: durationOf(at.field('every')) ?? (noRows === 'always' ? EVERY_MS : null),
     withinMs: durationOf(at.field('within')) ?? WITHIN_MS,
     ...(within === undefined && every === undefined && noRows !== 'always' && { lateMs: LATE_MS }),
     watchMs: durationOf(at.field('watch')) ?? 0,
   };
-  if (rule.condition.kind === 'passes') {
-    refuse(at, ['value', 'next', 'firstPage', 'absent'], 'without a condition');
-    return { rule, steps, observe: observeVerdict(steps), timeoutMs: neededMs(steps), at };
-  }
+}
+
+function readObservedSteps(at: LocatedValue, context: SystemContext): readonly Step[] {
+  return readFlow(at, {
+    ...context,
+    role: 'check',
+    expectsNoRows: at.field('noRows') !== null,
+    names: [...context.names, ...PAGE_NAMES],
+  });
+}
+
+function readRows(
+  at: LocatedValue,
+  steps: readonly Step[],
+  rule: Rule,
+  context: SystemContext,
+): Rows {
+  const last = steps.at(-1) as Step;
   refuse(last.at, ['fail'], 'in an observation of rows');
   const captured = [...context.names, ...(context.sessionNames ?? []), ...capturedBy(steps)];
   const settings = readPageSettings(
@@ -86,7 +149,7 @@ export function readCheck(
   // In text, only the matches show whether a page is empty.
   const isText = settings.value !== null && settings.value.path == null;
   if (
-    noRows !== undefined &&
+    rule.condition.kind === 'noRows' &&
     isText &&
     settings.uses.length > 0 &&
     !settings.uses.includes('cursor')
@@ -97,7 +160,7 @@ export function readCheck(
     );
   }
   const timeoutMs = Math.max(neededMs(steps), isPaged ? PAGED_MS : 0);
-  return { rule, steps, observe: observeRows(steps, settings), timeoutMs, at };
+  return { steps, observe: observeRows(steps, settings), timeoutMs };
 }
 
 function readPageSettings(

@@ -1,23 +1,30 @@
 // Reads the condition of a check. Each error is an `InputError` with the position.
 
-import { type Condition, EFFECT_KINDS, type SumTerm } from '../../../checkers/rules/rule.ts';
+import {
+  type AtomicPart,
+  type Condition,
+  EFFECT_KINDS,
+  type SumTerm,
+} from '../../../checkers/rules/rule.ts';
 import { hintFor } from '../../base/suggest.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
 import { capturedBy } from '../steps/read-step.ts';
 import { theOneOf } from './fields.ts';
 import type { ReadAction } from './read-actions.ts';
 
-const KINDS = [...EFFECT_KINDS, 'sum', 'noRows'] as const;
+const ID_KINDS = [...EFFECT_KINDS, 'allOrNothing'] as const;
+const KINDS = [...ID_KINDS, 'sum', 'noRows'] as const;
 
 /** `canDecide`: the observation is a script or a function, which needs no condition. */
 export function readCondition(
   at: LocatedValue,
   actions: readonly ReadAction[],
   canDecide: boolean,
+  parts: readonly AtomicPart[] = [],
 ): Condition {
   const by = at.field('by');
-  if (by !== null && EFFECT_KINDS.every((kind) => at.field(kind) === null)) {
-    throw by.problem(`by needs one of ${EFFECT_KINDS.join(', ')}`, 'remove it');
+  if (by !== null && ID_KINDS.every((kind) => at.field(kind) === null)) {
+    throw by.problem(`by needs one of ${ID_KINDS.join(', ')}`, 'remove it');
   }
   if (canDecide && KINDS.every((kind) => at.field(kind) === null)) return { kind: 'passes' };
   const kind = theOneOf(at, KINDS);
@@ -30,7 +37,8 @@ export function readCondition(
     return { kind: 'change', terms };
   }
   const { load, steps } = actionOf(field, field.text(), actions);
-  const condition = { kind, action: load.name, request: load.request };
+  const subject = { action: load.name, request: load.request };
+  const condition = kind === 'allOrNothing' ? { kind, ...subject, parts } : { kind, ...subject };
   if (by !== null && by.text() !== 'id') {
     if (capturedBy(steps).includes(by.text())) return { ...condition, by: by.text() };
     throw by.problem(

@@ -65,7 +65,8 @@ export function readRules(
     sessionNames: null,
   });
   const actions = readActions(actionsAt, context);
-  const checks = checksAt?.fields().map(([, at]) => readCheck(at, actions, context)) ?? [];
+  const checks =
+    checksAt?.fields().map(([, at]) => readCheck(at, checksAt, actions, context)) ?? [];
   const source = findChangeSource(system, targets);
   const footprints = source && { workload: `${system.key}-${FOOTPRINTS}`, source };
   const workloads = workloadsOf(system.key, { footprints, setup, actions, checks });

@@ -62,6 +62,43 @@ const action: JsonObject = {
   },
 };
 
+/** The fields that say which rows a check or a part reads. */
+export const observationSchemas: JsonObject = {
+  ...stepProperties,
+  steps: stepsSchema('several steps instead of one; the last returns the rows'),
+  value: selectorSchema(
+    'where the rows are in the response, such as $.charges[*].orderId; default: $',
+  ),
+  next: selectorSchema('where the link or {cursor} of the next page is; default: the Link header'),
+  firstPage: { enum: [0, 1], description: 'the first value of {page}; default: 1' },
+  absent: {
+    description: 'the statuses that mean no rows, or missing for a list that is omitted or null',
+    oneOf: [...absence, { type: 'array', items: { oneOf: absence }, minItems: 1 }],
+  },
+};
+
+const observation = (description: string, more: JsonObject = {}): JsonObject => ({
+  type: 'object',
+  description,
+  additionalProperties: false,
+  properties: { ...observationSchemas, ...more },
+});
+
+const parts: JsonObject = {
+  description:
+    'for allOrNothing: an observation of ids for each store, or the names of checks of ids',
+  oneOf: [
+    {
+      type: 'object',
+      minProperties: 2,
+      additionalProperties: observation('returns the ids of the requests that took effect here', {
+        compensation: observation('returns the ids of the requests whose effect was undone'),
+      }),
+    },
+    { type: 'array', items: text('the name of a check'), minItems: 2, uniqueItems: true },
+  ],
+};
+
 const check: JsonObject = {
   type: 'object',
   additionalProperties: false,
@@ -70,6 +107,8 @@ const check: JsonObject = {
     atLeastOnce: text('an action: each acknowledged id is returned'),
     atMostOnce: text('an action: no id is returned twice'),
     notIfFailed: text('an action: no id of a failed request is returned'),
+    allOrNothing: text("an action: each request's id is in all parts or in none"),
+    parts,
     by: text("the action's capture that identifies its effect; default: id"),
     sum: {
       description:
@@ -81,19 +120,7 @@ const check: JsonObject = {
       ],
     },
     noRows: { enum: ['always', 'eventually'], description: 'the observation returns no rows' },
-    ...stepProperties,
-    steps: stepsSchema('several steps instead of one; the last returns the rows'),
-    value: selectorSchema(
-      'where the rows are in the response, such as $.charges[*].orderId; default: $',
-    ),
-    next: selectorSchema(
-      'where the link or {cursor} of the next page is; default: the Link header',
-    ),
-    firstPage: { enum: [0, 1], description: 'the first value of {page}; default: 1' },
-    absent: {
-      description: 'the statuses that mean no rows, or missing for a list that is omitted or null',
-      oneOf: [...absence, { type: 'array', items: { oneOf: absence }, minItems: 1 }],
-    },
+    ...observationSchemas,
     every: text('a duration: the check runs at this interval and must hold each time'),
     within: text(
       'a duration: how long after recovery the check may take to hold; default: 15s, and for a missing effect until 100s after the last fault',

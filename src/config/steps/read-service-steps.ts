@@ -35,5 +35,6 @@ export function readSourceStep(
     usesTls: source.usesTls,
     packages: source.packages,
     perform: sourceStep(source),
+    listPrepared: source.prepared && sourceStep(source.prepared),
   };
 }

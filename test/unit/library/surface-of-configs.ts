@@ -54,6 +54,8 @@ export const ordealNames: Names = {
     'Call',
     'CheckBudget',
     'CheckDefinition',
+    'ObservationDefinition',
+    'PartDefinition',
     'CheckResult',
     'Checker',
     'ClientDefinition',

@@ -3,14 +3,16 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { createRandom } from '../../../../src/base/random.ts';
 import { loadConfig } from '../../../../src/config/load-config.ts';
 import { root } from '../../../support/imports.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 const ACTION = '{ post: /orders, body: "{id}" }';
 const CHECK = '{ exactlyOnce: order, sql: SELECT 1 }';
+const PARTS = 'parts: { a: { sql: x }, b: { get: /b } }';
 
-async function load({ action = ACTION, check = CHECK, more = '', image = 'postgres' }) {
+async function loadAll({ action = ACTION, check = CHECK, more = '', image = 'postgres' }) {
   const path = join(temporaryFolder('rules'), 'ordeal.yaml');
   const text = `systems:
   shop:
@@ -20,8 +22,10 @@ async function load({ action = ACTION, check = CHECK, more = '', image = 'postgr
     ${more}
 `;
   writeFileSync(path, text);
-  return (await loadConfig(path)).systems.get('shop');
+  return await loadConfig(path);
 }
+
+const load = async (parts) => (await loadAll(parts)).systems.get('shop');
 
 it('without nodes, every long-running service gets faults', async () => {
   const { nodes, workloads, usualNemeses } = await load({});
@@ -40,6 +44,25 @@ it('without nodes, every long-running service gets faults', async () => {
 
 it('without checks, a stack with a database uses footprints', async () => {
   expect((await load({ check: null })).workloads).toEqual(['shop-footprints']);
+});
+
+it.each([
+  ['SELECT id FROM charges', 'valid'],
+  ['SELECT id FROM charges LIMIT 10', 'unknown'],
+])('ten rows of `%s` for thirty requests are %s', async (sql, expected) => {
+  const config = await loadAll({ check: `{ atMostOnce: order, sql: ${sql} }` });
+  const [checker] = config.workloads.get('shop-rules').create({ random: createRandom(1) }).checkers;
+  const ids = Array.from({ length: 30 }, (_, id) => id);
+  const pair = (op, value) => [
+    { ...op, type: 'invoke' },
+    { ...op, type: 'ok', value },
+  ];
+  const events = [
+    ...ids.flatMap((id) => pair({ f: 'order', value: { id } }, { id })),
+    ...pair({ f: 'observe-final', key: 'once' }, ids.slice(0, 10)),
+  ];
+  const history = events.map((op, index) => ({ ...op, process: 0, index, time: index }));
+  expect((await checker.check(history)).verdict).toBe(expected);
 });
 
 it('reads examples/shop', async () => {
@@ -107,6 +130,18 @@ it.each([
     { check: '{ noRows: eventually, sql: x, every: 1s }' },
     5,
     'every cannot be combined with noRows: eventually',
+  ],
+  [{ check: '{ allOrNothing: order }' }, 5, 'allOrNothing needs parts'],
+  [{ check: '{ allOrNothing: order, parts: { a: { sql: x } } }' }, 5, 'parts'],
+  [{ check: `{ allOrNothing: order, ${PARTS}, every: 1s }` }, 5, 'not one snapshot'],
+  [{ check: `{ allOrNothing: order, ${PARTS}, sql: x }` }, 5, 'sql cannot be used beside parts'],
+  [{ check: `{ allOrNothing: order, ${PARTS}, sum: 1 }` }, 5, 'got allOrNothing and sum'],
+  [{ check: `{ exactlyOnce: order, sql: x, ${PARTS} }` }, 5, 'without allOrNothing'],
+  [{ check: '{ allOrNothing: order, parts: [once, twice] }' }, 5, 'name of a check of ids'],
+  [
+    { check: '{ allOrNothing: order, parts: { a: { sql: x }, b: { sql: x } } }' },
+    5,
+    'the parts a and b have the same observation',
   ],
   [{ more: 'client: postgresql' }, 6, 'client cannot be combined'],
 ])('%j', async (parts, line, message) => {
