@@ -270,6 +270,12 @@ export type Fault = {
           | 'read-only'
           | 'outage'
           | 'kill'
+          | 'callee-kill'
+          | 'callee-power'
+          | 'late-request'
+          | 'slow-long'
+          | 'slow-medium'
+          | 'slow-short'
           | 'power-lost'
           | 'power-torn'
           | 'sync-error';
@@ -284,6 +290,7 @@ export type Fault = {
           readonly to: string;
           readonly decrypt?: true;
         }[];
+        readonly timeoutMs?: number;
         readonly startWithinMs?: number;
       };
     }

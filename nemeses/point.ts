@@ -28,7 +28,10 @@ export const point = defineNemesis<{ readonly params: PointParams }, PointParams
   },
   schema: { params: paramsSchema },
   problems: ({ params }) => problemsOf(params),
-  needs: ({ params }) => needsByKind[params.point.kind],
+  needs: ({ params: { point, effect } }) => [
+    ...needsByKind[point.kind],
+    ...(effect === 'callee-power' ? (['power-loss'] as const) : []),
+  ],
   atPoint: ({ params }) => params,
   resolve: ({ params: { point, effect } }) => ({ point, effect }),
   resolvedSchema: { point: pointSchema, effect: effectSchema },
@@ -57,6 +60,8 @@ function scopeOf({ point, effect }: PointParams): Asks {
   const node = serviceOf(point);
   if (effect === 'sync-error') return { disks: [{ node }] };
   if (point.kind === 'files' || effect === 'kill') return { nodes: [{ node, status: 'down' }] };
+  if (effect === 'callee-kill' || effect === 'callee-power')
+    return { nodes: [{ node: point.call.to, status: 'down' }] };
   return { links: [{ from: node, to: point.call.to }] };
 }
 

@@ -49,6 +49,7 @@ export const paramsSchema: JsonObject = objectSchema(
       type: 'array',
       items: objectSchema({ from: nameSchema, to: nameSchema }, { decrypt: { const: true } }),
     },
+    timeoutMs: { type: 'integer', minimum: 1 },
     startWithinMs: { type: 'integer', minimum: 1 },
   },
 );

@@ -59,6 +59,7 @@ export function faultText({ point, effect }: PointFault): string {
   if (point.kind === 'events') return eventFaultText(point, effect);
   const step = stepText(point);
   const node = point.kind === 'files' ? point.node : callerOf(point);
+  const callee = point.kind === 'calls' && point.call.to;
   const clauses: Partial<Record<PointEffect, string>> = {
     'lost-request': `${step} is lost`,
     'lost-reply': `the reply to ${step} is lost`,
@@ -76,6 +77,12 @@ export function faultText({ point, effect }: PointFault): string {
     outage: `a long outage begins at ${step}`,
     'read-only': `the open connections turn read-only at ${step}`,
     kill: `${node} is killed ${point.kind === 'files' ? 'before' : 'on completing'} ${step}`,
+    'callee-kill': `${callee} is killed after its reply to ${step}`,
+    'callee-power': `${callee} loses power after its reply to ${step}`,
+    'late-request': `${step} arrives after its caller has given up`,
+    'slow-long': `${step} succeeds after a long delay`,
+    'slow-medium': `${step} succeeds after a medium delay`,
+    'slow-short': `${step} succeeds after a short delay`,
     'power-lost': `${node} loses power and all unsynced data before ${step}`,
     'power-torn': `${node} loses power and tears unsynced data before ${step}`,
     'sync-error': `${step} returns EIO`,

@@ -43,6 +43,8 @@ export interface OpNotes {
   readonly total?: number;
   /** Why the rows may not be the whole list, and the remedy. */
   readonly mayBePartial?: string;
+  /** The part of an `allOrNothing` check whose database did not list its prepared transactions, and why. */
+  readonly unlisted?: string;
   /** The title of a page without matches. */
   readonly title?: string;
   /** The rows of each page of an observation that failed because its list was incomplete. */

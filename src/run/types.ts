@@ -290,6 +290,7 @@ export interface RunWarning {
     | 'node-behind'
     | 'copies-unread'
     | 'rule-untested'
+    | 'timeout-untested'
     | 'guarantee-unchecked'
     | 'late-effect'
     | 'mostly-failed'

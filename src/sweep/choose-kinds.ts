@@ -47,6 +47,8 @@ export interface SweptKinds {
   readonly events?: PlannedEvents | undefined;
   /** The default faults that the runtime lacks, with the reasons. */
   readonly unavailable?: readonly SweepWarning[] | undefined;
+  /** Set if an action has `allOrNothing`, and the runtime can cut the power of its stores. */
+  readonly cutsPower?: boolean | undefined;
   readonly notes: readonly string[];
 }
 
@@ -111,10 +113,14 @@ export function chooseKinds(request: KindRequest): SweptKinds {
     (isAll || wantsEvents(chosen, spec, selection))
   )
     notes.push(NO_EVENTS);
+  const wantsPower = kinds.includes('calls') && hasAtomicAction(chosen.workload);
+  const noPower = wantsPower ? missingFor('power-loss', capabilities) : null;
   return {
     kinds,
     events,
+    cutsPower: wantsPower && !noPower,
     unavailable: [
+      ...(noPower ? [withoutPower(noPower.reason)] : []),
       ...(wantedEvents?.warnings ?? []),
       ...(events?.races?.warnings ?? []),
       ...unswept,
@@ -122,6 +128,15 @@ export function chooseKinds(request: KindRequest): SweptKinds {
     ],
     notes: [...notes, ...(skipsFiles ? [NO_FILES] : []), ...(events?.notes ?? [])],
   };
+}
+
+export function hasAtomicAction({ operations }: Chosen['workload']): boolean {
+  return Object.values(operations).some(({ isAtomic }) => isAtomic);
+}
+
+function withoutPower(reason: string): SweepWarning {
+  const text = `no store lost power during a commit: ${reason}`;
+  return { code: 'nemesis-unavailable', text, subject: 'power' };
 }
 
 function footprintKinds({

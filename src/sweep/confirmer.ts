@@ -6,7 +6,7 @@ import { FOOTPRINTS } from '../../checkers/footprints/reading.ts';
 import { POINT } from '../../nemeses/index.ts';
 import type { Point, PointFault } from '../faults/vocabulary/point.ts';
 import { serviceFindings } from '../run/points/footprints/service-findings.ts';
-import { keyOf } from '../run/points/selection.ts';
+import { keyOf, timeoutParamOf } from '../run/points/selection.ts';
 import { startLimitMs } from '../run/points/start-watch.ts';
 import type { Suspicion } from '../run/points/types.ts';
 import type { RunSpec } from '../run/types.ts';
@@ -238,6 +238,10 @@ export class Confirmer {
       params: {
         ...fault,
         ...(index > 0 && { follows: true }),
+        ...timeoutParamOf(
+          ledger.points.find(({ point }) => point.id === fault.point.id) ?? {},
+          fault.effect,
+        ),
         ...(isQuiet && index === faults.length - 1 && { quiet: true }),
         ...(index === 0 && background.length > 0 && { jobs: { background, heads } }),
         ...(learned?.plaintext && { plaintext: learned.plaintext }),

@@ -16,7 +16,8 @@ export function mustWait(group: GroupTurn, groups: readonly GroupTurn[], jobs: n
   if (wouldDelayCore(group, groups, jobs)) return true;
   // With one cluster, long faults go last, because a simple fault names a bug's step more directly.
   const goesFirst = (other: GroupTurn): boolean =>
-    other !== group && (other.isDriving || (other.hasWork && !wouldDelayCore(other, groups, jobs)));
+    other !== group &&
+    (other.isDriving || (other.hasWork && !other.isSlow && !wouldDelayCore(other, groups, jobs)));
   return jobs === 1 && group.isSlow === true && groups.some(goesFirst);
 }
 

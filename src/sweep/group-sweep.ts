@@ -70,7 +70,7 @@ export class GroupSweep implements GroupTurn {
   }
 
   get isSlow(): boolean {
-    return this.#group === 'waits';
+    return this.#group === 'waits' || this.#group === 'delays';
   }
 
   get priority(): NonNullable<GroupTurn['priority']> {

@@ -6,6 +6,11 @@ import { availableParallelism, freemem } from 'node:os';
 const JOBS_MAX = { steps: 4, scenarios: 8 };
 /** For a stack that has not been measured. Two cores did not carry eight clusters of seven nodes. */
 const ASSUMED = { memoryBytes: 2 ** 31, coresPerNode: 1 / 12 };
+/**
+ * A commit protocol has timeouts of seconds, which an overloaded host trips without any fault. Two cores
+ * carried four stacks of three services, but not four stacks of six.
+ */
+const CORES_PER_COMMITTING_NODE = 1 / 7;
 /** A cluster is measured when it is new. Its heaps and data grow, and storage faults add a process. */
 const MEMORY_GROWTH = 2;
 
@@ -36,6 +41,12 @@ export function affordableJobs(
   return hasScenarios
     ? fitting({ memoryBytes, cores: nodes * coresPerNode }, host, JOBS_MAX.scenarios)
     : fitting({ memoryBytes, cores: 0 }, host, JOBS_MAX.steps);
+}
+
+/** For an application with an `allOrNothing` check. A confirmation needs a second stack. */
+export function committingJobs(nodes: number, host: Host = localHost()): number {
+  const byCores = Math.floor(host.cores / (nodes * CORES_PER_COMMITTING_NODE));
+  return Math.min(affordableJobs(false, nodes, host), Math.max(2, byCores));
 }
 
 /** A cluster needs no less processor time under faults, because its nodes restart and clients reconnect. */

@@ -137,11 +137,13 @@ export class LevelPlan {
 
 /** Whether a pool, a buffer or an election decides if the fault is possible, so that no action can reach it. */
 function isAccidental({
-  seen: { point, isMinor, occasion, cause },
+  seen: { point, isMinor, occasion, cause, isRecovery },
   effect,
   level,
 }: Trial): boolean {
   if (point.phase === 'session' || accidentalEffects.includes(effect)) return true;
+  // Which of several retries and jobs finishes a request is a race.
+  if (isRecovery) return true;
   // A gate has too few attempts to require that a moment recurs.
   if (point.kind === 'events')
     return level === 'scenarios' || splitEvent(point.event ?? '')[0] !== 'moment';

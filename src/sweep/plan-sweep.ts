@@ -13,9 +13,9 @@ import type { Chosen } from '../spec/choose-parts.ts';
 import { gateWorkloadsOf } from '../spec/gate-workloads.ts';
 import { makeSpec, type PlannedRun, settingNotes } from '../spec/make-spec.ts';
 import { requireVariables } from '../system/variables.ts';
-import { chooseKinds, type SweptKinds, withStepLevels } from './choose-kinds.ts';
+import { chooseKinds, hasAtomicAction, type SweptKinds, withStepLevels } from './choose-kinds.ts';
 import { type ClusterMeter, createMeter } from './cluster-meter.ts';
-import { affordableJobs } from './jobs.ts';
+import { affordableJobs, committingJobs } from './jobs.ts';
 import type { SweepRequest } from './request.ts';
 import { isScenarioLevel, resumedLevels } from './required-levels.ts';
 import { openSweep, requireSameSettings, requireSameWorkloads } from './resume.ts';
@@ -77,7 +77,7 @@ export async function planSweep(
   if (earlier !== null && usesList) requireSameWorkloads(listed, earlier);
   const workloads = listed.map((each) => planWorkload(each, runtime, seed));
   const [{ chosen, planned } = usual] = workloads;
-  const { kinds, events, unavailable, notes } = chooseKinds({
+  const { kinds, events, unavailable, cutsPower, notes } = chooseKinds({
     chosen,
     spec: planned.spec,
     capabilities,
@@ -92,7 +92,7 @@ export async function planSweep(
   for (const text of events?.notes ?? []) observer.warning?.(text);
   const derivesJobs = events !== undefined && settings.jobs === undefined && runtime.name !== 'sim';
   return {
-    ...{ chosen, runtime, signal, planned, kinds, events, unavailable, isApplication },
+    ...{ chosen, runtime, signal, planned, kinds, events, unavailable, cutsPower, isApplication },
     ...(workloads.length > 0 && { workloads }),
     ...opened,
     prepare: snapshotSource(request, planned),
@@ -117,13 +117,20 @@ export async function planSweep(
     timeLimitMs:
       settings.timeLimitMs ?? (String(levels) === 'scenarios' ? SCENARIOS_LIMIT_MS : TIME_LIMIT_MS),
     meter: derivesJobs ? createMeter(runtime) : undefined,
-    jobs:
-      runtime.name === 'sim'
-        ? 1
-        : (settings.jobs ?? affordableJobs(Boolean(events), planned.spec.nodes)),
+    jobs: runtime.name === 'sim' ? 1 : (settings.jobs ?? defaultJobs(chosen, planned, events)),
     policy: request.policy,
     bail: settings.bail === true,
   };
+}
+
+function defaultJobs(
+  { workload }: Chosen,
+  { spec }: PlannedRun,
+  events: SweptKinds['events'],
+): number {
+  return events === undefined && hasAtomicAction(workload)
+    ? committingJobs(spec.nodes)
+    : affordableJobs(Boolean(events), spec.nodes);
 }
 
 function snapshotSource(

@@ -284,6 +284,7 @@ export class SweepState {
       exploration: {
         ...{ kinds, group, selection, points, learned },
         ...(isRestored && { isRestored }),
+        ...(this.sweep.cutsPower && { cutsPower: true }),
         ...(tlsServers && { tlsServers }),
         ...(undecryptable && { undecryptable }),
         ...((this.levels.triesAll || this.levels.required.includes('second-faults')) && {

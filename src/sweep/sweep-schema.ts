@@ -45,7 +45,7 @@ const counts: Record<Exclude<TrialStatus, 'review'>, JsonObject> = {
 
 const call = object(
   { from: text, to: text, name: text, reply: { enum: ['ok', 'empty', 'error', 'none'] } },
-  { fault: effectSchema, isDelivery: flag, isConcurrent: flag },
+  { fault: effectSchema, isDelivery: flag, isConcurrent: flag, isDelayed: flag },
 );
 
 const damage = object({

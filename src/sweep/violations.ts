@@ -15,6 +15,7 @@ import {
   serviceOf,
   type TracedCall,
 } from '../faults/vocabulary/point.ts';
+import { callsAround, callsOfRequest } from '../faults/vocabulary/traced-calls.ts';
 import { findingsOfRun } from '../run/findings.ts';
 import type { CallSite } from '../run/origin.ts';
 import { callKey } from '../run/points/calls/call-names.ts';
@@ -295,7 +296,6 @@ export class Violations {
       ? mainFindingsOf(results)
       : findingsOfRun(results),
   ): readonly SweepViolation[] {
-    const { calls = [] } = objectIn(results.faults.at(-1)?.evidence.measurements);
     const ids = findings.map(idOf);
     return findings
       .filter((each, index) => ids.indexOf(idOf(each)) === index)
@@ -316,7 +316,7 @@ export class Violations {
           faults,
           isConfirmed: false,
           similar: [],
-          calls: faults.length <= FAULTS_LISTED_MAX ? (calls as unknown as TracedCall[]) : [],
+          calls: faults.length <= FAULTS_LISTED_MAX ? callsOf(results, signature) : [],
           run: name,
           ...(workload !== undefined && { workload }),
           foundAfterMs: this.#elapsedMs(),
@@ -324,6 +324,22 @@ export class Violations {
         };
       });
   }
+}
+
+/** Those of a request that the anomaly names, with its recovery, or else those around the last fault. */
+function callsOf(
+  { checkers, faults }: FinishedRun['results'],
+  signature: string,
+): readonly TracedCall[] {
+  const result = checkers[checkOf(signature)];
+  const anomalies = result?.verdict === 'invalid' ? result.anomalies : [];
+  const { requests } = objectIn(
+    anomalies.find(({ kind }) => signature.endsWith(`/${kind}`))?.details,
+  );
+  const traces = [requests ?? []]
+    .flat()
+    .map((each) => callsOfRequest(String(objectIn(each)['id']), faults));
+  return traces.find(({ length }) => length > 0) ?? faults.slice(-1).flatMap(callsAround);
 }
 
 /** The scenarios in which a violation appeared, if none has confirmed it. */

@@ -9,6 +9,13 @@ describe('a fault at a call', () => {
     expect([verdict, measurements.reaction], stdout).toEqual(['valid', 'none']);
   });
 
+  it('does not count as a late request if its caller has no timeout', LONG, async () => {
+    const unstated = await run('late-request', 'store', PUSH, false);
+    expect(unstated.stdout).toMatch(/^valid .*not tested: .*timeouts on app-to-redis/);
+    const stated = await run('late-request', 'store', PUSH, false, { timeoutMs: 1_000 });
+    expect(stated.verdict, stated.stdout).toBe('unknown');
+  });
+
   for (const effect of ['outage', 'repeated-loss']) {
     it(`${effect} allows a service to exit and restart`, LONG, async () => {
       const { verdict, stdout } = await run(effect, 'exit', PUSH, false);

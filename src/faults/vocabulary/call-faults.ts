@@ -51,6 +51,13 @@ export const callFaults = {
   'read-only': [{ as: 'combined', effect: { type: 'read-only' } }],
   outage: [{ as: 'closing', effect: { type: 'outage' }, durationMs: OUTAGE_MS }],
   kill: [{ as: 'implied', nemesis: 'kill' }],
+  'callee-kill': [{ as: 'implied', nemesis: 'kill' }],
+  'callee-power': [{ as: 'implied', nemesis: 'power' }],
+  // A paused callee gets its requests late, whether or not their callers are still waiting.
+  'late-request': [{ as: 'implied', nemesis: 'pause' }],
+  'slow-long': [{ as: 'implied', nemesis: 'pause' }],
+  'slow-medium': [{ as: 'implied', nemesis: 'pause' }],
+  'slow-short': [{ as: 'implied', nemesis: 'pause' }],
 } as const satisfies Readonly<Record<string, readonly [UnderLoad, ...UnderLoad[]]>>;
 
 export type CallEffect = keyof typeof callFaults;
@@ -66,6 +73,21 @@ export const lastingEffects: readonly string[] = [
   'read-only',
   'outage',
 ] satisfies CallEffect[];
+
+/** `late-request` comes first, because it measures the timeout from which the others take their length. */
+export const delayEffects: readonly string[] = [
+  'late-request',
+  'slow-long',
+  'slow-medium',
+  'slow-short',
+] satisfies CallEffect[];
+
+/** A sweep tries these only at the writes of an action that changes several stores. */
+export const commitEffects = [
+  'callee-kill',
+  'callee-power',
+  ...delayEffects,
+] as readonly CallEffect[];
 
 /** The state of a pool or a buffer decides whether these are possible at a call. */
 export const accidentalEffects: readonly string[] = [

@@ -133,6 +133,14 @@ export interface TracedCall extends CallName {
   readonly isDelivery?: true;
   /** Set if another action made it while a call was held. */
   readonly isConcurrent?: true;
+  /** Set if this is the arrival of an earlier call, which a fault had delayed. */
+  readonly isDelayed?: true;
+}
+
+/** All calls for one request. The evidence of a plan's fault lists them as `measurements.requests`. */
+export interface RequestCalls {
+  readonly id: string;
+  readonly calls: readonly TracedCall[];
 }
 
 /** The `params` of a planned fault at a point. */
@@ -142,6 +150,8 @@ export interface PointParams extends PointFault {
   readonly follows?: true;
   /** While a `noRows` or script check fails after it, no request is sent. */
   readonly quiet?: true;
+  /** The caller's timeout for this call, of which a slow call takes a share, and which a late request outlasts. */
+  readonly timeoutMs?: number;
   /** How long the cluster may take to come up after a fault in its first start. */
   readonly startWithinMs?: number;
   /** The links on which the run declines database TLS, or with `decrypt` decrypts it. */

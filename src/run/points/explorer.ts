@@ -28,5 +28,7 @@ export interface Explorer {
    * once `stepper.isOver`, and may return earlier to get a fresh cluster.
    */
   explore(driving: Driving): Promise<void>;
+  /** Called after the final observations. */
+  end?(): void;
   learned?(): Partial<Learned>;
 }

@@ -1,6 +1,6 @@
 // Assigns each fault to a level of the sweep, and to the group of runs that tries it.
 
-import { lastingEffects } from '../../faults/vocabulary/call-faults.ts';
+import { delayEffects, lastingEffects } from '../../faults/vocabulary/call-faults.ts';
 import type { PointEffect } from '../../faults/vocabulary/point.ts';
 import type { FaultGroup, Scope, SeenPoint, SweepLevel } from './types.ts';
 
@@ -15,12 +15,13 @@ export const BASIC_EFFECTS: readonly PointEffect[] = [
 
 /** The level of a point's faults, apart from the equivalent ones. */
 export function levelOfPoint(
-  { point, cause, isEarly, occasion }: SeenPoint,
+  { point, cause, isEarly, occasion, isRecovery }: SeenPoint,
   { isApplication, hasEvents }: Pick<Scope, 'isApplication' | 'hasEvents'>,
 ): SweepLevel {
   if (point.kind === 'events') return point.phase === 'race' ? 'races' : 'core';
   if (isEarly || point.phase === 'start' || cause?.point.phase === 'start') return 'startup';
   if (point.kind === 'files' && (isApplication || hasEvents)) return 'files';
+  if (cause !== undefined && isRecovery) return 'core';
   if (cause !== undefined || point.phase === 'restart') return 'second-faults';
   if (occasion === undefined) return hasEvents ? 'calls' : 'core';
   return occasion === 'warm-up' ? 'startup' : 'second-faults';
@@ -45,18 +46,24 @@ export function levelOf(
   if (level === 'races' || (level === 'core' && isRepresentative)) return level;
   if (seen.point.kind === 'events') return 'more-events';
   if (seen.point.kind === 'calls' && !BASIC_EFFECTS.includes(effect)) return null;
-  return level === 'core' ? 'equivalent' : level;
+  if (level !== 'core') return level;
+  return seen.cause === undefined ? 'equivalent' : 'second-faults';
 }
 
 export function groupOf(
-  { point, cause }: SeenPoint,
+  { point, cause, isRecovery }: SeenPoint,
   effect: PointEffect,
   { hasSlowJobs, hasCostlyRuns }: Pick<Scope, 'hasSlowJobs' | 'hasCostlyRuns'>,
 ): FaultGroup {
   if (point.kind === 'events') return 'events';
   if (point.kind === 'files') return point.phase === 'start' ? 'first-files' : 'files';
   if (point.phase === 'start' || cause?.point.phase === 'start') return 'first-start';
-  if (point.phase === 'restart' || [effect, cause?.effect].includes('kill')) return 'restarts';
+  const effects = [effect, cause?.effect];
+  if (effects.includes('callee-power')) return 'power';
+  if (cause !== undefined && isRecovery) return 'recoveries';
+  if (point.phase === 'restart' || effects.includes('kill') || effects.includes('callee-kill'))
+    return 'restarts';
+  if (delayEffects.includes(effect)) return 'delays';
   if (lastingEffects.includes(effect) && !hasCostlyRuns) return 'waits';
   return hasSlowJobs && point.phase === 'background' ? 'jobs' : 'calls';
 }

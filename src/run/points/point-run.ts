@@ -89,7 +89,11 @@ export class PointRun {
 
   constructor(session: PointSession, kinds: readonly StepKind[]) {
     this.session = session;
-    this.needs = kinds.flatMap((kind) => needsByKind[kind]);
+    const cutsPower = session.spec.exploration?.group === 'power';
+    this.needs = [
+      ...kinds.flatMap((kind) => needsByKind[kind]),
+      ...(cutsPower ? ['power-loss' as const] : []),
+    ];
     this.#explorers = kinds.map((kind) => explorers[kind](session));
     this.#footprints = this.#explorers.find((each) => each instanceof FootprintExplorer);
     const common: PointGate<NodeExit> = {
@@ -133,6 +137,7 @@ export class PointRun {
   /** Called before the cluster stops. */
   end(): void {
     this.session.start.stop();
+    if (this.session.stage !== 'end') for (const explorer of this.#explorers) explorer.end?.();
     this.session.stage = 'end';
   }
 

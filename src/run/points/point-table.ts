@@ -5,7 +5,7 @@ import type { Point, PointEffect, PointFault, PointKind } from '../../faults/voc
 import { CLIENT } from '../../runtime/abilities/points.ts';
 import type { PlannedFault } from '../../runtime/faults.ts';
 import { BASIC_EFFECTS, classOf, groupOf, levelOf, levelOfPoint } from './levels.ts';
-import { combined, isSelected, keyOf } from './selection.ts';
+import { combined, isSelected, keyOf, timeoutParamOf } from './selection.ts';
 import type { Target, Targets } from './targets.ts';
 import { type Exploration, type Scope, type SeenPoint, sweepLevels } from './types.ts';
 
@@ -67,6 +67,10 @@ export class PointTable implements Targets {
 
   markSporadic({ id }: Point): void {
     this.#points.set(id, { ...(this.#points.get(id) as SeenPoint), occasion: 'later' });
+  }
+
+  noteTimeout({ id }: Point, timeoutMs: number): void {
+    this.#points.set(id, { ...(this.#points.get(id) as SeenPoint), timeoutMs });
   }
 
   see(sighting: SeenPoint): readonly PointEffect[] {
@@ -140,7 +144,12 @@ export class PointTable implements Targets {
     }
     this.#settled.add(key);
     this.missed.delete(key);
-    const params = { point, effect, ...(cause && { follows: true }) };
+    const params = {
+      point,
+      effect,
+      ...(cause && { follows: true }),
+      ...timeoutParamOf(seen, effect),
+    };
     const fault = { id, kind: POINT, at: isEarly ? 0 : 1, until: this.#timeLimitMs, params };
     this.plan.push(fault);
     return fault;

@@ -2,12 +2,16 @@
 
 import { pointText } from '../../../nemeses/parts/point-words.ts';
 import { shortHash } from '../../base/short-hash.ts';
+import { delayEffects } from '../../faults/vocabulary/call-faults.ts';
 import type { Point, PointEffect, PointFault } from '../../faults/vocabulary/point.ts';
 import { BASIC_EFFECTS } from './levels.ts';
-import type { PointSelection, SeenPoint } from './types.ts';
+import { NO_TIMEOUT, type PointSelection, type SeenPoint } from './types.ts';
 
 /** What `PointLabels` appends. It depends on the other points, so it cannot select one. */
 const DIFFERENCE = /(?<=\)) \[.*\]$/;
+
+/** Without a timeout, `late-request` has already been a long slow call, so the others can be short. */
+const ASSUMED_TIMEOUT_MS = 1_000;
 
 export function pointId(...parts: readonly unknown[]): string {
   return shortHash(JSON.stringify(parts)).slice(0, 10);
@@ -68,10 +72,31 @@ export function combined(known: SeenPoint | undefined, seen: SeenPoint): SeenPoi
     ...(other.step !== undefined && { step: other.step }),
     ...(other.classes && { classes: other.classes }),
     ...rest,
+    ...shorterTimeout(known, seen),
     ...(occasion && !isUsual && { occasion }),
     ...(better.classes && { classes: { ...other.classes, ...better.classes } }),
-    effects: [...new Set([...known.effects, ...seen.effects])],
+    // A recovery's poll finds work only after a fault, so its further faults need that cause.
+    effects:
+      other.cause && !better.cause
+        ? better.effects
+        : [...new Set([...known.effects, ...seen.effects])],
     ...(known.isUnsharded && { isUnsharded: true }),
     ...((known.needsPatience || seen.needsPatience) && { needsPatience: true }),
   };
+}
+
+/** A plan repeats a delayed request with the timeout that its caller had in the sweep. */
+export function timeoutParamOf(
+  { timeoutMs }: Pick<SeenPoint, 'timeoutMs'>,
+  effect: PointEffect,
+): Pick<SeenPoint, 'timeoutMs'> {
+  if (timeoutMs === undefined || !delayEffects.includes(effect)) return {};
+  if (timeoutMs !== NO_TIMEOUT) return { timeoutMs };
+  return effect === 'late-request' ? {} : { timeoutMs: ASSUMED_TIMEOUT_MS };
+}
+
+function shorterTimeout(...points: readonly SeenPoint[]): Pick<SeenPoint, 'timeoutMs'> {
+  const known = points.flatMap(({ timeoutMs }) => timeoutMs ?? []);
+  const real = known.filter((timeoutMs) => timeoutMs !== NO_TIMEOUT);
+  return known.length === 0 ? {} : { timeoutMs: Math.min(...(real.length > 0 ? real : known)) };
 }

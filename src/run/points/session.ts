@@ -13,7 +13,7 @@ import type { FaultPlan, PowerFate } from '../../runtime/faults.ts';
 import { restartDelayMs } from '../../runtime/lifecycle/restart-policy.ts';
 import type { NodeExit } from '../../runtime/types.ts';
 import type { RunDependencies } from '../dependencies.ts';
-import type { Doubt, FaultRecord, RunSpec } from '../types.ts';
+import type { Doubt, FaultRecord, RunSpec, RunWarning } from '../types.ts';
 import { PlannedPoints } from './planned-points.ts';
 import { PointTable } from './point-table.ts';
 import { StartWatch } from './start-watch.ts';
@@ -27,6 +27,8 @@ export interface Injection extends PointFault {
   readonly isEarly: boolean;
   /** Its plan forbids requests until the checks hold again. */
   readonly isQuiet: boolean;
+  /** See `PointParams.timeoutMs`. */
+  readonly timeoutMs: number | undefined;
   /** The ids of the requests that it may have affected. */
   readonly requests: ReadonlySet<string>;
 }
@@ -60,6 +62,8 @@ export class PointSession {
   /** The faults after which the checkers accepted a read of all data. */
   readonly cleared: Injection[] = [];
   readonly doubts: Doubt[] = [];
+  /** By the service or link that they concern. */
+  readonly warnings = new Map<string, RunWarning>();
   readonly records: FaultRecord[] = [];
   /** The faults of the trial in progress. */
   trial: readonly Injection[] = [];
@@ -152,8 +156,9 @@ export class PointSession {
     const planned = this.targets.take({ point, effect, ...this.#circumstances });
     const { id, kind } = planned;
     const time = this.clock.now();
-    const isQuiet = pointOf(planned)?.quiet === true;
-    const injection = { id, point, effect, time, requests, isQuiet, isEarly: this.faults === null };
+    const { quiet: isQuiet = false, timeoutMs } = pointOf(planned) ?? {};
+    const isEarly = this.faults === null;
+    const injection = { id, point, effect, time, requests, isQuiet, timeoutMs, isEarly };
     const resolved = { kind, point, effect };
     this.injections.push(injection);
     this.trial = [...this.trial, injection];

@@ -16,6 +16,11 @@ import type { Suspicion } from './types.ts';
 const PROMPT_MS = 700;
 const MARGIN_MS = 200;
 const PAUSE_MS = { minimum: 15, maximum: 500 };
+/**
+ * An `allOrNothing` observation queries several stores. Repeated at once, it would take the processors
+ * from the recovery that it awaits, so the pause is this multiple of its own duration.
+ */
+const ATOMIC_PAUSE = { factor: 3, minimumMs: 100, maximumMs: 2_000 };
 /** The extra time for a worker to reconnect before the next request. It saves a second trial. */
 const RECONNECT_MS = 1_000;
 /** After this long without a request or a fault, only time can have repaired a symptom. */
@@ -95,7 +100,7 @@ export class SymptomWatch {
     const stepper = this.#stepper;
     const isQuiet = this.#session.trial.at(-1)?.isQuiet === true;
     const from = stepper.now;
-    for (const check of this.#checks) {
+    for (const check of this.#checks.toSorted(byCost)) {
       const { reader, lasting } = check;
       const awaitsEffects = isQuiet || this.#awaitsEffects(check);
       const isWanted =
@@ -112,7 +117,7 @@ export class SymptomWatch {
           stepper.isFrozen = isQuiet && isOver;
           if (isOver) break;
         } else if (isOver && elapsedMs >= INSPECTION_MS) break;
-        await stepper.sleep(pauseMs(elapsedMs));
+        await stepper.sleep(this.#pauseMs([check], from, elapsedMs));
       }
     }
   }
@@ -121,7 +126,7 @@ export class SymptomWatch {
   #awaitsEffects({ lagMs, reader }: Check): boolean {
     const { table, trial, spec } = this.#session;
     if (table === null) return false;
-    if (this.#isPatient || lagMs <= PROMPT_MS) return true;
+    if (this.#isPatient || reader.isAtomic || lagMs <= PROMPT_MS) return true;
     const mayLoseWakeUp = trial.some(
       ({ point, effect }) =>
         point.kind === 'calls' && point.call.from !== CLIENT && effect !== 'hold',
@@ -139,7 +144,8 @@ export class SymptomWatch {
 
   #inspectionMs({ reader, lagMs, lasting }: Check): number {
     if (this.#session.table === null) return 0;
-    if (this.#isPatient) return reader.withinMs;
+    // A further fault would overlap with the recovery of a commit protocol.
+    if (this.#isPatient || reader.isAtomic) return reader.withinMs;
     const extraMs = reader.isOverwritable || lasting.size > 0 ? 0 : RECONNECT_MS;
     return Math.min(reader.withinMs, patienceMs(lagMs) + extraMs);
   }
@@ -194,8 +200,10 @@ export class SymptomWatch {
     const open = new Set(this.#checks);
     while (open.size > 0 && !stepper.isStopped) {
       const elapsedMs = (stepper.now - from) / 1e6;
-      for (const check of open) {
+      for (const check of [...open].sort(byCost)) {
         const { reader, lasting } = check;
+        // Its stores are still changing while another check of its action is awaited.
+        if (reader.hasParts && [...open].some(awaitsWhole)) continue;
         const isObserved = (await stepper.perform(reader.probe))?.type === 'ok';
         if (!isObserved && !check.isUnanswered && elapsedMs < reader.withinMs) continue;
         check.isUnanswered = !isObserved;
@@ -213,8 +221,20 @@ export class SymptomWatch {
         this.#update(check, symptoms);
         open.delete(check);
       }
-      if (open.size > 0) await stepper.sleep(pauseMs(elapsedMs));
+      if (open.size > 0) await stepper.sleep(this.#pauseMs([...open], from, elapsedMs));
     }
+  }
+
+  /** `elapsedMs` is the time from `from` to the start of the latest observations. */
+  #pauseMs(awaited: readonly Check[], from: number, elapsedMs: number): number {
+    if (!awaited.some(({ reader }) => reader.isAtomic)) return pauseMs(elapsedMs);
+    const { factor, minimumMs, maximumMs } = ATOMIC_PAUSE;
+    const tookMs = (this.#stepper.now - from) / 1e6 - elapsedMs;
+    return Math.max(
+      pauseMs(elapsedMs),
+      minimumMs,
+      Math.min(maximumMs, Math.round(factor * tookMs)),
+    );
   }
 
   #update(check: Check, symptoms: readonly Symptom[], wasQuiet = false): void {
@@ -338,6 +358,15 @@ export class SymptomWatch {
     );
     return [...this.#deferred, ...this.#session.injections.slice(Math.min(...masks))];
   }
+}
+
+/** The cheaper checks go first, so that most of a wait is over before the parts are observed. */
+function byCost(a: Check, b: Check): number {
+  return Number(a.reader.hasParts === true) - Number(b.reader.hasParts === true);
+}
+
+function awaitsWhole({ reader }: Check): boolean {
+  return reader.isAtomic === true && !reader.hasParts;
 }
 
 function wasAwaited({ lagMs }: Check, { request, isEarly }: Lasting): boolean {

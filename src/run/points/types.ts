@@ -13,13 +13,17 @@ import type { Link } from '../../runtime/faults.ts';
 
 /**
  * Each group has its own runs, cheapest first. Restarts can repair the damage of other faults, and
- * the faults of `jobs` and `waits` would keep the others waiting.
+ * the faults of `jobs`, `waits`, `delays` and `recoveries` would keep the others waiting. Only `power`
+ * and the groups of files need the file system for storage faults.
  */
 export const faultGroups = [
   'calls',
   'restarts',
   'jobs',
   'waits',
+  'delays',
+  'power',
+  'recoveries',
   'first-start',
   'files',
   'first-files',
@@ -41,6 +45,9 @@ export const ordinaryLevels = [
 /** `races` runs only if it is named, because it traces the servers and may need a compiler. */
 export const sweepLevels = [...ordinaryLevels, 'races'] as const;
 export type SweepLevel = (typeof sweepLevels)[number];
+
+/** The `timeoutMs` of a point whose caller never gave up. */
+export const NO_TIMEOUT = 0;
 
 /** A point that a run has seen. */
 export interface SeenPoint {
@@ -69,6 +76,10 @@ export interface SeenPoint {
   readonly needsPatience?: boolean;
   /** For background work on a failed request, such as a retry: its time after `cause`. */
   readonly delayMs?: number;
+  /** It is a write of the recovery from `cause` in an action that changes several stores. */
+  readonly isRecovery?: true;
+  /** The shortest time after which its caller gave up on it, or `NO_TIMEOUT`. */
+  readonly timeoutMs?: number;
 }
 
 /** What earlier runs have learned about the system. */
@@ -125,6 +136,8 @@ export interface Scope {
 export interface Exploration {
   /** Whether to wait for each point's `delayMs`. That is too slow for an optional level. */
   readonly awaitsDelays?: boolean;
+  /** Whether the runtime can cut a callee's power. */
+  readonly cutsPower?: boolean;
   readonly kinds: readonly StepKind[];
   /** Null for a run that finds points without any fault. Only the first one lacks `learned`. */
   readonly group: FaultGroup | null;

@@ -153,6 +153,7 @@ async function pointPhase(
   run.phases.enter('main', 'one operation at a time', live.cluster.clock);
   await points.drive(live, run.work, faults);
   run.doubts.push(...points.session.doubts);
+  run.warnings.push(...points.session.warnings.values());
   storeExploredPlan(run);
 }
 

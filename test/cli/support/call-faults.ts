@@ -11,7 +11,7 @@ export const PUSH = { to: 'redis', name: 'RPUSH orders' };
 export const STORE = { to: 'peer', name: 'POST /store' };
 export const QUOTE = { to: 'peer', name: 'POST /quote' };
 
-export async function run(effect, route, call, isFlawed) {
+export async function run(effect, route, call, isFlawed, params = {}) {
   const service = {
     image: 'node:20',
     command: 'node /app/app.mjs',
@@ -42,7 +42,9 @@ export async function run(effect, route, call, isFlawed) {
     call: { from: 'app', ...call },
     path: [],
   };
-  const plan = [{ id: 'f1', kind: 'point', at: 1, until: 5_000, params: { point, effect } }];
+  const plan = [
+    { id: 'f1', kind: 'point', at: 1, until: 5_000, params: { point, effect, ...params } },
+  ];
   const words = ['run', '--runtime', 'sim', '--seed', '1', '--plan', JSON.stringify(plan)];
   const { stdout, stderr } = await startOrdeal(words, {}, folder);
   expect(stdout, stderr).not.toBe('');

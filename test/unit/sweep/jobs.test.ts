@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { totalmem } from 'node:os';
 import { expect, it, onTestFinished } from 'vitest';
 import { createMeter } from '../../../src/sweep/cluster-meter.ts';
-import { affordableJobs } from '../../../src/sweep/jobs.ts';
+import { affordableJobs, committingJobs } from '../../../src/sweep/jobs.ts';
 
 it.each([
   [3, 2, 8],
@@ -12,6 +12,15 @@ it.each([
   [30, 2, 1],
 ])('runs clusters of %i nodes on %i cores %i at a time', (nodes, cores, jobs) => {
   expect(affordableJobs(true, nodes, { cores, freeBytes: 2 ** 36 })).toBe(jobs);
+});
+
+it.each([
+  [3, 2, 4],
+  [6, 2, 2],
+  [20, 2, 2],
+  [6, 8, 4],
+])('runs commit protocols of %i services on %i cores %i at a time', (nodes, cores, jobs) => {
+  expect(committingJobs(nodes, { cores, freeBytes: 2 ** 36 })).toBe(jobs);
 });
 
 const GIB = 2 ** 30;

@@ -64,6 +64,10 @@ export class CallExplorer implements Explorer {
     this.#calls.op(op);
   }
 
+  end(): void {
+    this.#calls.end();
+  }
+
   learned(): Partial<Learned> {
     return this.#calls.learned;
   }
@@ -241,9 +245,17 @@ export class CallExplorer implements Explorer {
     const { spec, table, dependencies } = this.#session;
     const hasCome = (): boolean => this.#session.trial.length > 1;
     await stepper.until(hasCome, this.#jobMs);
-    const delayMs = table?.get(point.id)?.delayMs;
-    if (delayMs === undefined || !spec.exploration?.awaitsDelays) return;
+    const { delayMs, isRecovery } = table?.get(point.id) ?? {};
+    if (delayMs === undefined || !(isRecovery || spec.exploration?.awaitsDelays)) return;
     await stepper.until(() => hasCome() || dependencies.observer.isHurried?.() === true, delayMs);
+  }
+
+  /** A plan does not mark such faults, so all second faults of an `allOrNothing` action count. */
+  #isOfRecovery({ isRecovery, cause, point }: Target): boolean {
+    const { table, dependencies } = this.#session;
+    const { action = '' } = (cause?.point ?? {}) as CallPoint;
+    const isAtomic = table === null && dependencies.workload.operations[action]?.isAtomic === true;
+    return point.phase !== 'action' && (isRecovery ?? isAtomic);
   }
 
   /** Waits for the recovery from the trial in progress, if there is one. */
@@ -257,6 +269,11 @@ export class CallExplorer implements Explorer {
       await session.idle();
       await this.#calls.idle();
       if (target?.cause === undefined || faults > 1) await this.#inspect({ stepper, symptoms });
+      else if (this.#isOfRecovery(target)) {
+        // The calls of a recovery would be attributed to any request that overlaps with them.
+        await this.#awaitSecondFault(stepper, target);
+        if (session.trial.length > faults) continue;
+      }
       const { point } = session.trial[0] as Target;
       served = await stepper.awaitService((target?.cause ? target.point : point) as Request);
       await stepper.until(
@@ -264,7 +281,7 @@ export class CallExplorer implements Explorer {
         RESTART_MS,
       );
       await this.#awaitQuiet(stepper);
-      if (target?.cause !== undefined && target.point.phase !== 'action')
+      if (target?.cause !== undefined && target.point.phase !== 'action' && !target.isRecovery)
         await this.#awaitSecondFault(stepper, target);
     }
     const [first, ...rest] = session.trial;

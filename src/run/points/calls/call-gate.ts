@@ -6,14 +6,15 @@ import { type Json, type JsonObject, objectIn } from '../../../base/json.ts';
 import type { CallName, CallPoint, PointEffect } from '../../../faults/vocabulary/point.ts';
 import type { Op } from '../../../history/types.ts';
 import type { NodeId } from '../../../node/types.ts';
-import type { HeldCall } from '../../../runtime/abilities/points.ts';
+import type { CallReply, HeldCall } from '../../../runtime/abilities/points.ts';
+import type { PowerFate } from '../../../runtime/faults.ts';
 import { keyOf } from '../selection.ts';
-import type { PointSession } from '../session.ts';
+import type { Injection, PointSession } from '../session.ts';
 import type { Stepper } from '../stepper.ts';
 import type { Learned, SeenPoint } from '../types.ts';
 import { CallNames, callKey } from './call-names.ts';
 import { CallPoints, type LocatedCall } from './call-points.ts';
-import { CallTracker, type TrackedCall } from './call-tracker.ts';
+import { CallTracker, isSession, type TrackedCall } from './call-tracker.ts';
 import { Connections } from './connections.ts';
 import { FaultLoad } from './fault-load.ts';
 import type { FaultSite, Interceptor, Reaction } from './faults/call-fault.ts';
@@ -21,8 +22,10 @@ import { callFault } from './faults/index.ts';
 import { asPlanned } from './former-names.ts';
 import { asNumbered, UNCERTAIN_NUMBER } from './numbered-http2.ts';
 import { EXTENDED, effectsOf, ON_REPLY } from './possible-effects.ts';
+import { RequestLog } from './request-log.ts';
 import { StartChain } from './start-chain.ts';
-import type { Strand } from './strand.ts';
+import type { Strand, Traced } from './strand.ts';
+import { PreparedCount } from './two-phase.ts';
 
 const PASS_ALL: Interceptor = () => false;
 /** A quicker retry can occur while its own request is still open. */
@@ -37,11 +40,16 @@ export class CallGate {
   readonly names: CallNames;
   readonly #session: PointSession;
   readonly #points: CallPoints;
-  /** The calls of services that are being killed. */
+  /** The calls from and to services that are being killed. */
   readonly #doomed = new Map<NodeId, HeldCall[]>();
+  /** Set while a callee is being killed. A call to it could make it sync its data. */
+  #doomedCallee: NodeId | null = null;
   readonly #chain = new StartChain();
   readonly #connections = new Connections();
   readonly #load: FaultLoad;
+  readonly #prepared = new PreparedCount();
+  /** Only a plan's run has one. A sweep confirms each finding in such a run. */
+  readonly #log: RequestLog | null;
   readonly #reactions = new Map<string, Reaction>();
   /** The ids of the requests during extended faults. */
   readonly #disturbed = new Set<string>();
@@ -59,6 +67,7 @@ export class CallGate {
     this.tracker = new CallTracker(session);
     this.#points = new CallPoints(session);
     this.#planned = plannedCalls(session);
+    this.#log = session.table === null ? new RequestLog() : null;
     const merged = session.spec.exploration?.learned?.merged ?? mergedNames(this.#planned);
     this.names = new CallNames(merged, ({ name, to }, members) => {
       session.notes.add(`too many names of calls to ${to} match \`${name}\`, so they were merged`);
@@ -103,16 +112,27 @@ export class CallGate {
     return this.#load.idle();
   }
 
+  /** Completes the evidence, which now includes the recovery from each fault. */
+  end(): void {
+    const { records, injections, notes } = this.#session;
+    for (const text of this.#prepared.notes) notes.add(text);
+    for (const { id, requests } of this.#log === null ? [] : injections) {
+      const measurements = records.find((record) => record.id === id)?.evidence.measurements;
+      if (requests.size > 0)
+        Object.assign(objectIn(measurements), { requests: this.#log?.callsOf(requests) });
+    }
+  }
+
   take(decoded: HeldCall): void {
     const held = asNumbered(decoded, this.#planned) ?? decoded;
-    const doomed = this.#doomed.get(held.from);
+    const doomed = this.#doomed.get(held.to === this.#doomedCallee ? held.to : held.from);
     if (doomed !== undefined) return void doomed.push(held);
     const name = this.names.nameOf(asPlanned(held, this.#planned, this.tracker.background));
     // Only `--only` uses former ids, so other sweeps neither compute nor store them.
     if (this.#session.spec.exploration?.selection.only?.length)
       this.#points.ids.noteFormerName(held, name);
     const tracked = this.tracker.track(held, name);
-    const call = this.#connections.watch(held, tracked?.strand);
+    const call = this.#connections.watch(held, tracked?.strand, this.#follow(held, name, tracked));
     if (held !== decoded) this.#numbered.add(call);
     if (this.#interceptor?.(call, tracked)) return;
     if (tracked === null || this.#isIgnored(tracked))
@@ -131,6 +151,25 @@ export class CallGate {
       const isEmpty = tracked.finish(reply);
       if (holdsReply && reply !== null) this.#takeReply(call, tracked, located, isEmpty);
     });
+  }
+
+  /** Returns the function that takes the call's reply. */
+  #follow(
+    call: HeldCall,
+    name: CallName,
+    tracked: TrackedCall | null,
+  ): (reply: CallReply | null) => void {
+    const traced = tracked?.traced ?? { ...name, reply: 'none' };
+    const strand = tracked !== null && (traced.fault || !isSession(call)) ? tracked.strand : null;
+    const entry = this.#log?.add(traced, call.requestIds, strand);
+    return (reply) => {
+      this.#prepared.note(call, reply);
+      if (reply === null) return;
+      this.#points.commits.note(call, tracked);
+      // An observation lists all ids, but does nothing for their requests.
+      if (tracked !== null) entry?.ids.push(...reply.requestIds);
+      else if (call.hasReply) traced.reply = reply.status;
+    };
   }
 
   #siteOf(call: HeldCall, tracked: TrackedCall): FaultSite {
@@ -197,6 +236,7 @@ export class CallGate {
     const wanted = this.#session.see({
       ...located,
       ...this.#causeOf(strand),
+      ...(located.isRecovery && this.#sinceCause),
       ...(formerId && { formerId }),
     });
     if (phase !== 'start') {
@@ -214,6 +254,11 @@ export class CallGate {
   #resemblesRetry({ id }: CallPoint, { requests }: Strand): boolean {
     const { delayMs = 0 } = this.#session.table?.get(id) ?? {};
     return delayMs > SLOW_RETRY_MS && requests.has(this.tracker.action?.request ?? '');
+  }
+
+  get #sinceCause(): Pick<SeenPoint, 'delayMs'> {
+    const { trial, clock } = this.#session;
+    return { delayMs: Math.ceil((clock.now() - (trial[0]?.time ?? 0)) / 1e6) };
   }
 
   /** A job may deal with a failed request long after the trial of its fault. */
@@ -234,7 +279,10 @@ export class CallGate {
     traced.fault = effect;
     strand.fault = { point, effect };
     if (effect === 'kill') this.#doomed.set(call.from, [call]);
-    else if (point.phase === 'start' || point.phase === 'restart') session.allowExit(call.from);
+    else if (effect === 'callee-kill' || effect === 'callee-power') {
+      this.#doomed.set(call.to, []);
+      this.#doomedCallee = call.to;
+    } else if (point.phase === 'start' || point.phase === 'restart') session.allowExit(call.from);
     if (point.phase === 'start')
       this.#chain.noteFault(point.call, effect, ['write', 'commit'].includes(call.role));
     if (EXTENDED.includes(effect)) {
@@ -257,7 +305,7 @@ export class CallGate {
     const measurements: JsonObject = {};
     if (fault.at === 'reply' && !call.hasReply) await sleep(this.#session.clock, DELIVERY_MS);
     const site = this.#siteOf(call, tracked);
-    const id = this.#session.injections.at(-1)?.id ?? '';
+    const { id, point, timeoutMs } = this.#session.injections.at(-1) as Injection;
     const withdraw = (reason: string): void => this.#withdraw(id, reason);
     // A connection may have closed or become busy since the fault was chosen.
     if (!fault.isPossible(site)) withdraw(`${effect} came too late to have an effect`);
@@ -269,12 +317,23 @@ export class CallGate {
       },
       measure: (measured) => void Object.assign(measurements, measured),
       withdraw,
+      timeoutMs,
+      noteTimeout: (measuredMs) => this.#session.table?.noteTimeout(point, measuredMs),
+      traceDelivery: () => this.#traceDelivery(call, tracked),
       crash: () => this.#crash(call.from),
+      crashCallee: (power) => this.#crash(call.to, power),
     });
     if (!fault.isExtended) return measurements;
     this.#interceptor = null;
     if (this.#load.isHurried) withdraw(`${effect} was cut short`);
     return measurements;
+  }
+
+  #traceDelivery({ requestIds }: HeldCall, { name, strand }: TrackedCall): Traced {
+    const traced: Traced = { ...name, reply: 'none', isDelayed: true };
+    strand.record(traced);
+    this.#log?.add(traced, requestIds, strand);
+    return traced;
   }
 
   /** Keeps a fault from passing: a sweep tries it again, and a plan's run is `unknown`. */
@@ -284,8 +343,9 @@ export class CallGate {
     else table.tried.delete(id);
   }
 
-  async #crash(service: NodeId): Promise<void> {
-    await this.#session.kill(service);
+  async #crash(service: NodeId, power?: PowerFate): Promise<void> {
+    await this.#session.kill(service, power);
+    if (service === this.#doomedCallee) this.#doomedCallee = null;
     for (const each of this.#doomed.get(service) ?? []) each.reset();
     this.#doomed.delete(service);
     await this.#session.restart(service);

@@ -9,6 +9,7 @@ import type { PointSession } from '../session.ts';
 import type { SeenPoint } from '../types.ts';
 import { callKey } from './call-names.ts';
 import { isSession, type TrackedCall } from './call-tracker.ts';
+import { CommitPoints } from './commit-points.ts';
 import { classify } from './fault-classes.ts';
 import { Interleaving } from './interleaving.ts';
 import { Loops } from './loops.ts';
@@ -23,10 +24,12 @@ import type { Strand } from './strand.ts';
  */
 const PATHS_MAX = { action: 64, background: 16 };
 
+const CRASHES: readonly PointEffect[] = ['kill', 'callee-kill', 'callee-power'];
+
 /** Such a statement is the same step wherever it occurs. */
 const SCHEMA_CHANGE = /^(CREATE|ALTER|DROP) /;
 
-export interface LocatedCall extends Pick<SeenPoint, 'classes' | 'step'> {
+export interface LocatedCall extends Pick<SeenPoint, 'classes' | 'step' | 'isRecovery'> {
   readonly point: CallPoint;
   readonly effects: readonly PointEffect[];
   readonly isMinor: boolean;
@@ -35,6 +38,7 @@ export interface LocatedCall extends Pick<SeenPoint, 'classes' | 'step'> {
 export class CallPoints {
   readonly ids: PointIds = new PointIds();
   readonly interleaving: Interleaving;
+  readonly commits: CommitPoints;
   readonly #loops: Loops;
   readonly #branches: OpaqueBranches;
   readonly #session: PointSession;
@@ -43,6 +47,7 @@ export class CallPoints {
 
   constructor(session: PointSession) {
     this.#session = session;
+    this.commits = new CommitPoints(session);
     this.#branches = new OpaqueBranches(session, this.ids);
     this.#loops = new Loops(session, this.ids);
     this.interleaving = new Interleaving(session.spec.exploration?.learned?.interleaved);
@@ -64,8 +69,13 @@ export class CallPoints {
     const branch = held.protocol === 'opaque' ? this.#branches.idOf(common, strand) : undefined;
     const point = branch === undefined ? common : { ...common, id: branch };
     if (this.#session.table === null) return { ...located, point };
+    const recovery = located.isMinor ? null : this.commits.recoveryOf(held, tracked, point);
+    if (recovery !== null) {
+      const effects = located.effects.filter((each) => BASIC_EFFECTS.includes(each));
+      return { ...located, ...recovery, effects, isRecovery: true };
+    }
     const known = this.#session.table.get(point.id);
-    const { classes, step } =
+    const { classes: usual, step } =
       known?.classes !== undefined && known.step !== undefined
         ? { classes: known.classes, step: known.step }
         : classify({
@@ -75,6 +85,7 @@ export class CallPoints {
             writes: this.interleaving.writesIn(point.path),
             transactional: point.path.filter((each) => strand.transactional.has(callKey(each))),
           });
+    const classes = { ...usual, ...this.commits.classesOf(held, tracked, step) };
     const effects = located.effects.filter(
       (each) => BASIC_EFFECTS.includes(each) || each in classes,
     );
@@ -113,9 +124,15 @@ export class CallPoints {
     const isKnown = [context, contextOf({ phase: 'start', call })].some((each) =>
       this.#usual.has(each),
     );
-    const effect =
-      ON_REPLY.includes(fault.effect) && fault.effect !== 'kill' ? 'lost-reply' : fault.effect;
-    if (!isKnown && held.role !== 'rollback') {
+    const isReplyLost = ON_REPLY.includes(fault.effect) && !CRASHES.includes(fault.effect);
+    const effect = isReplyLost ? 'lost-reply' : fault.effect;
+    // The caller relies on a write that a power loss may have undone, so its next steps are new states.
+    const reliesOnLoss =
+      effect === 'callee-power' &&
+      boundary === 'commit' &&
+      fault.point.kind === 'calls' &&
+      call.to !== fault.point.call.to;
+    if ((!isKnown || reliesOnLoss) && held.role !== 'rollback') {
       const id = this.ids.create((naming) => [
         contextOf(base, naming),
         keyOf({ point: { ...fault.point, id: naming.id(fault.point.id) }, effect }),

@@ -16,6 +16,7 @@ import { Boundaries, type Boundary } from './boundaries.ts';
 import { callKey } from './call-names.ts';
 import { OpaqueCalls } from './opaque-calls.ts';
 import { type Origin, Strand, type Traced } from './strand.ts';
+import { commitPhaseOf } from './two-phase.ts';
 
 const OBSERVATIONS: readonly string[] = [OBSERVE, OBSERVE_FINAL, OBSERVE_PROGRESS];
 /** Once the cluster is ready, a service has finished its start after a pause this long. */
@@ -227,9 +228,14 @@ export class CallTracker {
     return this.#startCalls.has(callKey(name)) ? restart.strand : null;
   }
 
-  #noteUse({ role, to }: HeldCall, connection: string, strand: Strand | null): void {
+  #noteUse(call: HeldCall, connection: string, strand: Strand | null): void {
+    const { role, to } = call;
+    const phase = commitPhaseOf(call);
+    // A prepared transaction no longer belongs to its connection.
+    const ends =
+      role === 'commit' || role === 'rollback' || phase === 'prepare' || phase === 'finish';
     if (role === 'begin') this.#transactions.set(connection, null);
-    else if (role === 'commit' || role === 'rollback') this.#transactions.delete(connection);
+    else if (ends) this.#transactions.delete(connection);
     else if (role !== 'session') {
       this.#lastUsers.set(connection, strand);
       if (this.#transactions.has(connection)) this.#transactions.set(connection, strand);

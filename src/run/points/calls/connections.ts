@@ -1,7 +1,7 @@
 // The open connections between services, and the requests in progress on each.
 
 import type { NodeId } from '../../../node/types.ts';
-import type { HeldCall } from '../../../runtime/abilities/points.ts';
+import type { CallReply, HeldCall } from '../../../runtime/abilities/points.ts';
 import type { Strand } from './strand.ts';
 
 export interface PendingCall {
@@ -20,8 +20,12 @@ export interface Connection {
 export class Connections {
   readonly #known = new Map<string, Connection>();
 
-  /** Returns the same call, which now records its progress. */
-  watch(call: HeldCall, strand: Strand | undefined): HeldCall {
+  /** Returns the same call, which now records its progress. `observe` gets its reply first. */
+  watch(
+    call: HeldCall,
+    strand: Strand | undefined,
+    observe?: (reply: CallReply | null) => void,
+  ): HeldCall {
     const connection = this.of(call);
     const { pending } = connection;
     const ends = call.role === 'commit' || call.role === 'rollback';
@@ -34,6 +38,7 @@ export class Connections {
         call.send(holdsReply, (reply) => {
           pending.delete(entry);
           entry.isAnswered = reply !== null;
+          observe?.(reply);
           onReply(reply);
         }),
       fail: (error, onRefusal) => {

@@ -122,7 +122,7 @@ function ofService(placed: PlacedCall, { path, state, kind, link }: Extents): Cl
   };
 }
 
-function keysOf(calls: readonly CallName[]): readonly string[] {
+export function keysOf(calls: readonly CallName[]): readonly string[] {
   return calls
     .map((call) => callKey({ ...call, from: serviceName(call.from), to: serviceName(call.to) }))
     .sort();

@@ -2,7 +2,7 @@
 
 import { formatDuration } from '../../../base/duration.ts';
 import type { CallTracker } from '../calls/call-tracker.ts';
-import { LATE_REPLY_MS } from '../calls/faults/late-reply.ts';
+import { LATE_REPLY_MS } from '../calls/faults/caller-reaction.ts';
 import type { Injection, PointSession, ReplyDelays } from '../session.ts';
 import type { Stepper } from '../stepper.ts';
 

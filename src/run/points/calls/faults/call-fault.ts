@@ -2,10 +2,12 @@
 
 import type { JsonObject } from '../../../../base/json.ts';
 import { type CallError, CLIENT, type HeldCall } from '../../../../runtime/abilities/points.ts';
+import type { PowerFate } from '../../../../runtime/faults.ts';
 import type { PointSession } from '../../session.ts';
 import type { CallTracker, TrackedCall } from '../call-tracker.ts';
 import type { Connections } from '../connections.ts';
 import type { FaultLoad } from '../fault-load.ts';
+import type { Traced } from '../strand.ts';
 
 /** Why a caller gave up on a late reply. `cancelled`: its own caller had disconnected. */
 export type Reaction = 'timeout' | 'cancelled' | 'none';
@@ -32,8 +34,15 @@ export interface ActiveFault extends FaultSite {
   measure(measurements: JsonObject): void;
   /** Records that the fault had no effect, so that it does not pass. */
   withdraw(reason: string): void;
+  /** The caller's timeout for this call, if a plan states it or an earlier fault has measured it. */
+  readonly timeoutMs: number | undefined;
+  noteTimeout(timeoutMs: number): void;
+  /** Adds the arrival of the held request to the evidence. */
+  traceDelivery(): Traced;
   /** Kills and restarts the caller. */
   crash(): Promise<void>;
+  /** Kills and restarts the callee, which gets no further call before that. */
+  crashCallee(power?: PowerFate): Promise<void>;
 }
 
 export interface CallFault {

@@ -4,6 +4,8 @@ import type { CallEffect } from '../../../../faults/vocabulary/call-faults.ts';
 import type { PointEffect } from '../../../../faults/vocabulary/point.ts';
 import { CLIENT, type ReplacedStatus } from '../../../../runtime/abilities/points.ts';
 import { type CallFault, injectError, isAfterStart, isFromService } from './call-fault.ts';
+import { calleeCrash } from './callee-crash.ts';
+import { lateRequest, slowCall } from './delayed-request.ts';
 import { earlyRetry } from './early-retry.ts';
 import { idleDrop } from './idle-drop.ts';
 import { lateReply } from './late-reply.ts';
@@ -75,6 +77,14 @@ const callFaults: Readonly<Record<CallEffect, CallFault>> = {
     isPossible: ({ call }) => call.from !== CLIENT,
     perform: ({ crash }) => crash(),
   },
+  'callee-kill': calleeCrash(),
+  'callee-power': calleeCrash('lost'),
+  'late-request': lateRequest,
+  // A lease or a recovery job may have any limit below the timeout, and a longer delay may abort the call
+  // by another one. The longest delay leaves time for the call itself.
+  'slow-long': slowCall(0.85),
+  'slow-medium': slowCall(0.5),
+  'slow-short': slowCall(0.2),
 };
 
 /** `effect` must be one of `effectsByKind.calls`. */
