@@ -215,10 +215,21 @@ export function accusedNode({ details }: Anomaly): string | null {
   return text(objectOf(details)?.['node']) || null;
 }
 
+export interface RuleRequest {
+  readonly id: string;
+  readonly operation: number;
+  /** For `allOrNothing`: its outcome in each part. */
+  readonly parts: readonly {
+    readonly part: string;
+    readonly service: string | undefined;
+    readonly outcome: string;
+  }[];
+}
+
 /** A violated business rule (checkers/rules/trace.ts). */
 export interface RuleDetails {
   /** The requests that the anomaly names; `operation` is the index of the invocation. */
-  readonly requests: readonly { readonly id: string; readonly operation: number }[];
+  readonly requests: readonly RuleRequest[];
   readonly faultsUntilObservation: readonly string[];
 }
 
@@ -228,7 +239,17 @@ export function ruleDetails({ details }: Anomaly): RuleDetails | null {
   return {
     requests: list(requests)
       .map(objectOf)
-      .map((each) => ({ id: text(each?.['id']), operation: number(each?.['operation']) })),
+      .map((each) => ({
+        id: text(each?.['id']),
+        operation: number(each?.['operation']),
+        parts: list(each?.['parts'])
+          .map(objectOf)
+          .map((part) => ({
+            part: text(part?.['part']),
+            service: text(part?.['service']) || undefined,
+            outcome: text(part?.['outcome']),
+          })),
+      })),
     faultsUntilObservation: list(faultsUntilObservation).map(text),
   };
 }

@@ -32,6 +32,7 @@ import {
 } from '../operations.ts';
 import { logsOfRequests } from '../request-logs.ts';
 import { faultGroupsOf } from '../rule-faults.ts';
+import { requestBlocks } from './calls-section.ts';
 import { cycleDrawing } from './drawings/cycle.ts';
 import { holdsDrawing } from './drawings/holds.ts';
 import { intervalsDrawing } from './drawings/intervals.ts';
@@ -79,7 +80,7 @@ function anomalyBlock(
   return markup`
 <details class="anomaly" id="anomaly-${index + 1}"${isOpen ? markup` open` : nothing}>
 <summary><b>${anomaly.kind}</b> <span class="hint">${checker}</span> ${shortly(anomaly, linear)}</summary>
-${special ?? drawingOf(anomaly, linear, operations, data, results)}
+${requestBlocks(anomaly, results.faults)}${special ?? drawingOf(anomaly, linear, operations, data, results)}
 ${linear?.indexed === true || special !== null ? nothing : operationsTable(operations, !data.isFile)}
 ${lostWrites(operations, results.faults).map(({ text }) => markup`<p>${capital(text)}.</p>`)}
 ${faultGroupsOf(anomaly, operations, results.faults).map(faultGroup)}${logBlock('Log lines of these requests', byId)}

@@ -31,7 +31,9 @@ interface Drawing {
     | 'held-request'
     | 'held-reply'
     | 'cut-after-reply'
-    | 'killed';
+    | 'delayed'
+    | 'killed'
+    | 'callee-crashed';
 }
 
 const DRAWINGS: Readonly<Record<CallEffect, Drawing>> = {
@@ -51,20 +53,40 @@ const DRAWINGS: Readonly<Record<CallEffect, Drawing>> = {
   'read-only': { remark: 'connections turn read-only', shape: 'rejected' },
   outage: { remark: 'outage begins', shape: 'lost-request' },
   kill: { remark: 'killed', shape: 'killed' },
+  'callee-kill': { remark: 'killed after its reply', shape: 'callee-crashed' },
+  'callee-power': { remark: 'loses power after its reply', shape: 'callee-crashed' },
+  'late-request': { remark: 'delayed past its timeout', shape: 'delayed' },
+  'slow-long': { remark: 'delayed', shape: 'delayed' },
+  'slow-medium': { remark: 'delayed', shape: 'delayed' },
+  'slow-short': { remark: 'delayed', shape: 'delayed' },
 };
 
-export function sequenceDiagram(calls: readonly TracedCall[], caption: Content): Markup {
+/** What a store holds of the request in the end. */
+export interface StoreOutcome {
+  readonly part: string;
+  readonly service?: string | undefined;
+  readonly outcome: string;
+}
+
+export function sequenceDiagram(
+  calls: readonly TracedCall[],
+  caption: Content,
+  outcomes: readonly StoreOutcome[] = [],
+): Markup {
   if (calls.length === 0) return nothing;
   const rows = rowsOf(calls);
   const shown = rows.filter((row) => typeof row !== 'number');
-  const nodes = [...new Set(shown.flatMap(({ from, to }) => [from, to]))].sort(
+  const stores = outcomes.flatMap(({ service }) => service ?? []);
+  const nodes = [...new Set([...shown.flatMap(({ from, to }) => [from, to]), ...stores])].sort(
     (a, b) => Number(b === CLIENT) - Number(a === CLIENT),
   );
   const xOf = (node: string): number => (nodes.indexOf(node) + 0.5) * LANE_WIDTH;
   const labelX = (nodes.length - 0.25) * LANE_WIDTH;
-  const columns = Math.max(...rows.map((row) => displayWidth(labelOf(row))));
+  const columns = Math.max(
+    ...[...rows.map(labelOf), ...outcomes.map(outcomeText)].map((text) => displayWidth(text)),
+  );
   const width = Math.ceil(labelX + columns * CHARACTER_WIDTH + 32);
-  const height = HEAD_HEIGHT + rows.length * ROW_HEIGHT;
+  const height = HEAD_HEIGHT + (rows.length + outcomes.length) * ROW_HEIGHT;
   const top = (index: number): number => HEAD_HEIGHT + index * ROW_HEIGHT;
   const highlights = rows.map(
     (row, index) =>
@@ -75,9 +97,16 @@ export function sequenceDiagram(calls: readonly TracedCall[], caption: Content):
     (row, index) => markup`
 <g class="call ${styleOf(row)}" transform="translate(0 ${top(index)})">${typeof row !== 'number' && markup`<title>${row.name}</title>${arrows(row, xOf(row.from), xOf(row.to))}`}<text class="label" x="${labelX}" y="19">${labelOf(row)}</text></g>`,
   );
-  const description = shown.map((call) => `${nodeText(call.from)} to ${call.to}: ${labelOf(call)}`);
+  const ends = outcomes.map(
+    (each, index) => markup`
+<g class="call" transform="translate(0 ${top(rows.length + index)})">${each.service !== undefined && box(each.outcome, xOf(each.service), 3)}<text class="label" x="${labelX}" y="19">${outcomeText(each)}</text></g>`,
+  );
+  const description = [
+    ...shown.map((call) => `${nodeText(call.from)} to ${call.to}: ${labelOf(call)}`),
+    ...outcomes.map(outcomeText),
+  ];
   return markup`<figure><div class="scroll" tabindex="0" role="group" aria-label="Sequence diagram">
-<svg class="sequence" width="${width}" height="${height}" role="img" aria-label="${description.join('; ')}">${highlights}${nodes.map((node) => lifeline(node, xOf(node), height))}${drawn}</svg></div>
+<svg class="sequence" width="${width}" height="${height}" role="img" aria-label="${description.join('; ')}">${highlights}${nodes.map((node) => lifeline(node, xOf(node), height))}${drawn}${ends}</svg></div>
 <figcaption>${caption} A solid arrow is a request, and the dashed arrow below it is its eventual reply.</figcaption></figure>`;
 }
 
@@ -94,13 +123,17 @@ function rowsOf(calls: readonly TracedCall[]): readonly Row[] {
   return rows;
 }
 
+function outcomeText({ part, outcome }: StoreOutcome): string {
+  return `in the end: ${sanitize(part)} ${sanitize(outcome)}`;
+}
+
 function nodeText(node: string): string {
   return node === CLIENT ? 'client' : node;
 }
 
 function styleOf(row: Row): string {
   if (typeof row === 'number') return '';
-  if (row.fault !== undefined) return 'faulted';
+  if (row.fault !== undefined || row.isDelayed) return 'faulted';
   return row.isConcurrent ? 'concurrent' : '';
 }
 
@@ -110,12 +143,14 @@ function drawingOf({ fault }: TracedCall): Drawing | undefined {
 
 function labelOf(row: Row): string {
   if (typeof row === 'number') return `… ${count(row, 'more call')}`;
-  const { name, from, fault, reply, isConcurrent } = row;
+  const { name, from, to, fault, reply, isConcurrent, isDelayed } = row;
   const drawing = drawingOf(row);
-  const subject = fault === 'kill' ? `${nodeText(from)} ` : '';
+  const crashed = fault === 'kill' ? from : drawing?.shape === 'callee-crashed' ? to : undefined;
+  const subject = crashed === undefined ? '' : `${nodeText(crashed)} `;
   const isInjected = drawing?.shape === 'rejected' || drawing?.shape === 'replaced-reply';
   const remarks = [
     ...(drawing === undefined ? [] : [subject + drawing.remark]),
+    ...(isDelayed ? ['arrives now'] : []),
     ...(isConcurrent ? ['concurrent request'] : []),
     ...(!isInjected && (reply === 'error' || reply === 'empty') ? [`${reply} reply`] : []),
   ];
@@ -126,17 +161,22 @@ function labelOf(row: Row): string {
 function lifeline(node: string, x: number, height: number): Markup {
   const name = nodeText(node);
   return markup`
-<g><title>${name}</title><path class="rule" d="M${x} 26V${height}"/><rect class="frame" x="${x - LANE_WIDTH / 2 + 4}" y="1" width="${LANE_WIDTH - 8}" height="25" rx="5"/><text class="label" x="${x}" y="18" text-anchor="middle">${clipToWidth(sanitize(name), NODE_COLUMNS_MAX)}</text></g>`;
+<g><title>${name}</title><path class="rule" d="M${x} 26V${height}"/>${box(name, x, 1)}</g>`;
+}
+
+function box(text: string, x: number, y: number): Markup {
+  return markup`<rect class="frame" x="${x - LANE_WIDTH / 2 + 4}" y="${y}" width="${LANE_WIDTH - 8}" height="25" rx="5"/><text class="label" x="${x}" y="${y + 17}" text-anchor="middle">${clipToWidth(sanitize(text), NODE_COLUMNS_MAX)}</text>`;
 }
 
 function arrows(call: TracedCall, caller: number, callee: number): Content {
-  const { reply, isDelivery } = call;
+  const { reply, isDelivery, isDelayed } = call;
   const shape = drawingOf(call)?.shape;
   const peer = callee === caller ? caller + 24 : callee;
   const [from, to] = isDelivery ? [peer, caller] : [caller, peer];
   // Off the centre, which may be the lifeline of another node.
   const between = from + (to - from) * 0.4;
-  const request = (end: number): Markup => markup`<path class="arrow" d="M${from} 10H${end}"/>`;
+  const origin = isDelayed ? between : from;
+  const request = (end: number): Markup => markup`<path class="arrow" d="M${origin} 10H${end}"/>`;
   const response = (start: number, end: number): Markup =>
     markup`<path class="arrow reply" d="M${start} 20H${end}"/>`;
   const sent = [request(to), arrowhead(to, 10, from)];
@@ -147,10 +187,12 @@ function arrows(call: TracedCall, caller: number, callee: number): Content {
     return [request(between), cross(between, 15), response(between, from), received];
   if (shape === 'replaced-reply') return [sent, response(to, from), cross(between, 20), received];
   if (shape === 'held-reply') return [sent, response(to, from), pause(between, 20), received];
+  if (shape === 'delayed') return [request(between), pause(between, 10)];
   if (shape === 'killed') return [sent, cross(caller, 20)];
   return [
     sent,
-    shape === 'held-request' && pause(between, 10),
+    shape === 'callee-crashed' && cross(callee, 26),
+    (shape === 'held-request' || isDelayed === true) && pause(between, 10),
     shape === 'cut-after-reply' && cross(between, 27),
     reply !== 'none' && !isDelivery && [response(to, from), received],
   ];
