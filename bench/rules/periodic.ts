@@ -45,9 +45,12 @@ const AMOUNTS: Condition = {
 };
 const addId: Apply = (rows, { id }) => rows.push(id);
 const addEntries: Apply = (rows, { amount }) => rows.push(amount, -amount);
+const PARTS = [{ name: 'debit' }, { name: 'credit' }];
+const addParts: Apply = (rows, { id }) => rows.push(...PARTS.map(({ name }) => [name, id]));
 const ROWS: readonly Row[] = [
   ...EFFECT_KINDS.map((kind): Row => [kind, { kind, ...ORDER }, addId]),
   ['exactlyOnce, by', { kind: 'exactlyOnce', ...ORDER, by: 'id' }, addId],
+  ['allOrNothing', { kind: 'allOrNothing', ...ORDER, parts: PARTS }, addParts],
   ['sum: 0', { kind: 'sum', total: 0 }, addEntries],
   ['sum: unchanged', { kind: 'sum', total: 'unchanged' }, addEntries],
   ['amounts, list', AMOUNTS, (rows, { amount }) => rows.push(amount)],
@@ -113,7 +116,13 @@ try {
     `${`${seconds} s to ${10 * seconds} s`.padEnd(18)}${'CPU'.padStart(30)}${'disk'.padStart(30)}`,
   );
   for (const [name, condition, apply] of ROWS) {
-    const rule = { name, condition, everyMs: 1_000, withinMs: 0 };
+    // `allOrNothing` has no `every`, but a sweep observes it as often.
+    const rule = {
+      name,
+      condition,
+      everyMs: condition.kind === 'allOrNothing' ? null : 1_000,
+      withinMs: 0,
+    };
     const [small, large] = [join(folder, `${name} small`), join(folder, `${name} large`)];
     record(small, rule, apply, seconds);
     record(large, rule, apply, 10 * seconds);

@@ -141,6 +141,12 @@ export const FEATURES: readonly Feature[] = [
     levels: ['equivalent', 'second-faults', 'startup', 'files'],
   },
   {
+    name: 'distributed transactions',
+    sources: ['examples/transfer'],
+    always: { 'cli/simulated-transfer': ALL },
+    variants: [],
+  },
+  {
     name: "sweeps of a project's tests",
     sources: ['src/record', 'src/clients/{changes,footprints}', 'checkers/footprints'],
     always: { 'docker/sweep-command': ALL, 'cli/simulated-footprints': ALL },

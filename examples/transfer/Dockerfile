@@ -1,0 +1,6 @@
+FROM node:22-alpine
+WORKDIR /transfer
+COPY package.json .
+RUN npm install --omit=dev
+COPY coordinator.js .
+USER node
