@@ -31,7 +31,6 @@ import { wholeNumber, wordsOf } from '../support/words.ts';
 const ORDERS_PER_SECOND = 100;
 const RATIO_MAX = 12;
 const ROUNDS = 7;
-const BUDGET = { timeMsMax: Infinity, memoryBytesMax: Infinity, now: () => 0 };
 
 type Order = { readonly id: string; readonly amount: number };
 /** Changes the observed rows for an order that takes effect. */
@@ -95,7 +94,7 @@ async function checkMs(path: string, rule: Rule, times: number): Promise<number>
   // Ten short histories are held at once, so that both sizes fill the same heap. A single one would
   // never leave V8's young generation in a warm process.
   for (const history of Array.from({ length: times }, () => readHistoryFile(path))) {
-    const result = await ruleChecker(rule).check(history, BUDGET);
+    const result = await ruleChecker(rule).check(history);
     if (result.verdict !== 'valid') throw new Error(`${rule.name}: ${JSON.stringify(result)}`);
   }
   const { user, system } = process.cpuUsage(start);

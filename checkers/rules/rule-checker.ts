@@ -3,6 +3,7 @@
 
 import { formatDuration } from '../../src/base/duration.ts';
 import { objectIn } from '../../src/base/json.ts';
+import type { History } from '../../src/history/types.ts';
 import type { Checker, CheckResult } from '../checker.ts';
 import { type RecordedFault, recordedFaults } from '../fault-windows.ts';
 import { firstOfEachKind } from '../first-of-each-kind.ts';
@@ -21,7 +22,11 @@ import { checkChange } from './sum-change.ts';
 import { traceOf } from './trace.ts';
 import { checkUnclaimed } from './unclaimed-rows.ts';
 
-export function ruleChecker(rule: Rule): Checker {
+export interface RuleChecker extends Checker {
+  check(history: History): CheckResult;
+}
+
+export function ruleChecker(rule: Rule): RuleChecker {
   return {
     name: rule.name,
     promise: null,

@@ -142,7 +142,7 @@ export const FEATURES: readonly Feature[] = [
   },
   {
     name: 'distributed transactions',
-    sources: ['examples/transfer'],
+    sources: ['examples/transfer', 'src/run/points/calls/{commit-points,two-phase}.ts'],
     always: { 'cli/simulated-transfer': ALL },
     variants: [],
   },

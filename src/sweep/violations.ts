@@ -15,12 +15,12 @@ import {
   serviceOf,
   type TracedCall,
 } from '../faults/vocabulary/point.ts';
-import { callsAround, callsOfRequest } from '../faults/vocabulary/traced-calls.ts';
 import { findingsOfRun } from '../run/findings.ts';
 import type { CallSite } from '../run/origin.ts';
 import { callKey } from '../run/points/calls/call-names.ts';
 import { keyOf } from '../run/points/selection.ts';
 import { violationsOf } from '../run/signature.ts';
+import { callsAround, callsOfRequest } from '../run/traced-calls.ts';
 import { INSIDE } from '../system/invariant.ts';
 import { scenarioOfViolation } from '../verdict/assess/attribution.ts';
 import { type Finding, idOf } from '../verdict/outcome.ts';

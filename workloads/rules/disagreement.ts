@@ -1,9 +1,9 @@
 // Two checks of one action each allow either outcome of a request that timed out, so neither fails if
 // that request took effect in only one of their stores.
 
-import type { Checker } from '../../checkers/checker.ts';
 import { countIds } from '../../checkers/rules/ids.ts';
 import type { EffectCondition, Rule } from '../../checkers/rules/rule.ts';
+import type { RuleChecker } from '../../checkers/rules/rule-checker.ts';
 import { RuleLog } from '../../checkers/rules/rule-log.ts';
 import { objectIn } from '../../src/base/json.ts';
 import { count } from '../../src/base/text.ts';
@@ -11,7 +11,11 @@ import { awaitedAction } from './background.ts';
 import { isAtomic } from './dependence.ts';
 
 /** Adds a warning to the result of `rule` if a later rule of its action has other requests. */
-export function warnOfDisagreement(checker: Checker, rule: Rule, rules: readonly Rule[]): Checker {
+export function warnOfDisagreement(
+  checker: RuleChecker,
+  rule: Rule,
+  rules: readonly Rule[],
+): RuleChecker {
   const action = awaitedAction(rule);
   const others = rules
     .slice(rules.indexOf(rule) + 1)
@@ -19,8 +23,8 @@ export function warnOfDisagreement(checker: Checker, rule: Rule, rules: readonly
   if (action === null || isAtomic(action, rules) || others.length === 0) return checker;
   return {
     ...checker,
-    async check(history, ...rest) {
-      const result = await checker.check(history, ...rest);
+    check(history) {
+      const result = checker.check(history);
       if (result.verdict !== 'valid') return result;
       const log = new RuleLog();
       for (const op of history) log.push(op);

@@ -16,7 +16,7 @@ import { entriesOf } from '../../../src/clients/footprints/numbers.ts';
 function historyOf({ usual = { own: -30 }, control, first, late, ...options }) {
   const { effect = 'error', statuses = [200], second = 200, isTentative = false } = options;
   const maker = new FactMaker();
-  const scaled = (times) =>
+  const multiplied = (times) =>
     Object.fromEntries(
       Object.entries(usual).map(([name, step]) => [
         name,
@@ -25,7 +25,7 @@ function historyOf({ usual = { own: -30 }, control, first, late, ...options }) {
     );
   const sample = [
     ['first', usual, [200]],
-    ['repeat', scaled(second === 200 ? 2 : 1), [second]],
+    ['repeat', multiplied(second === 200 ? 2 : 1), [second]],
   ];
   const fault = { id: 'f', effect, isTentative };
   const episodes = [

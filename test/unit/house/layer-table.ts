@@ -815,6 +815,7 @@ export const layers: readonly Layer[] = [
       'src/faults/punctuality.ts',
       'src/run/attempt-results.ts',
       'src/run/signature.ts',
+      'src/run/traced-calls.ts',
       'src/spec/request-of-spec.ts',
       'src/spec/settings.ts',
     ],

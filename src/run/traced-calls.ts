@@ -1,8 +1,8 @@
 // Reads the calls in a fault's evidence. Measurements have no schema, and a custom nemesis may store
 // anything under the same names.
 
-import { type Json, objectIn } from '../../base/json.ts';
-import type { TracedCall } from './point.ts';
+import { type Json, objectIn } from '../base/json.ts';
+import type { TracedCall } from '../faults/vocabulary/point.ts';
 
 interface Evidenced {
   readonly evidence: { readonly measurements: Json };
