@@ -7,7 +7,7 @@ import type { Anomaly, CheckResult } from '../checker.ts';
 import type { RecordedFault } from '../fault-windows.ts';
 import { examplesOf, faultClause, hasConstantId, LISTED_MAX, rowText } from './effects.ts';
 import { idOf, idOfAction, idsInside } from './ids.ts';
-import { type PartOutcome, PartRows } from './part-rows.ts';
+import { type PartOutcome, PartRows, type RequestState } from './part-rows.ts';
 import type { AtomicCondition, Observation } from './rule.ts';
 import { type Action, isAcknowledged, type RuleLog } from './rule-log.ts';
 import { eventsOf, NAMED_MAX, traceOf } from './trace.ts';
@@ -55,10 +55,11 @@ export function checkAllOrNothing(
     ({ completion }) => completion !== null && completion.index < observation.invoked,
   );
   const atStart = new PartRows(log.baseline(name)?.rows ?? [], known);
-  const partial = actions.filter(({ id }) => rows.stateOf(condition, id) === 'partial');
+  const states = actions.map(({ id }) => rows.stateOf(condition, id));
+  const partial = actions.filter((_, at) => states[at] === 'partial');
   const prepared = [...rows.prepared].filter(([gid]) => !atStart.prepared.has(gid));
   const checked = { condition, actions, observation, rows, faults };
-  const statistics = { ...countsOf(checked), prepared: prepared.length };
+  const statistics = { ...countsOf(checked, states), prepared: prepared.length };
   const unknown = (text: string): CheckResult => ({ verdict: 'unknown', reason: text, statistics });
   const before = previous && new PartRows(previous.rows, known);
   const lasting = partial.filter(
@@ -91,24 +92,22 @@ function whyUnreadable(
     : null;
 }
 
-function countsOf({
-  condition,
-  actions,
-  rows,
-  observation,
-}: Checked): Omit<AtomicCounts, 'prepared'> {
+/** `states` are those of the actions. */
+function countsOf(
+  { condition, actions, rows, observation }: Checked,
+  states: readonly RequestState[],
+): Omit<AtomicCounts, 'prepared'> {
   const counts = { complete: 0, absent: 0, partial: 0, compensated: 0, acknowledgedAbsent: 0 };
-  for (const action of actions) {
-    const state = rows.stateOf(condition, action.id);
+  const areComplete: boolean[] = [];
+  for (const [at, action] of actions.entries()) {
+    const state = states[at] as RequestState;
     counts[state]++;
+    if (isAcknowledged(action, observation)) areComplete.push(state === 'complete');
     if (state !== 'absent') continue;
     if (condition.parts.some((part) => rows.outcomeOf(part.name, action.id) === 'compensated'))
       counts.compensated++;
     else if (isAcknowledged(action, observation)) counts.acknowledgedAbsent++;
   }
-  const areComplete = actions
-    .filter((action) => isAcknowledged(action, observation))
-    .map(({ id }) => rows.stateOf(condition, id) === 'complete');
   const last = areComplete.length - 1 - areComplete.lastIndexOf(true);
   return { ...counts, missingInRow: Math.max(areComplete.indexOf(true), last) };
 }

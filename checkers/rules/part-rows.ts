@@ -8,6 +8,8 @@ import type { AtomicCondition } from './rule.ts';
 /** `prepared`: the part's database holds a prepared transaction whose name contains the id. */
 export type PartOutcome = 'applied' | 'compensated' | 'prepared' | 'missing';
 
+export type RequestState = 'complete' | 'partial' | 'absent';
+
 /** A part's own rows have its name as their label. No name contains a colon. */
 export function labelOf(part: string, list: 'compensation' | 'prepared'): string {
   return `${part}:${list}`;
@@ -73,7 +75,7 @@ export class PartRows {
     return this.has(labelOf(part, 'prepared'), id) ? 'prepared' : 'missing';
   }
 
-  stateOf({ parts }: AtomicCondition, id: string): 'complete' | 'partial' | 'absent' {
+  stateOf({ parts }: AtomicCondition, id: string): RequestState {
     let applied = 0;
     for (const { name } of parts) if (this.outcomeOf(name, id) === 'applied') applied++;
     return applied === parts.length ? 'complete' : applied === 0 ? 'absent' : 'partial';
