@@ -815,7 +815,6 @@ export const layers: readonly Layer[] = [
       'src/faults/punctuality.ts',
       'src/run/attempt-results.ts',
       'src/run/signature.ts',
-      'src/run/traced-calls.ts',
       'src/spec/request-of-spec.ts',
       'src/spec/settings.ts',
     ],
@@ -876,6 +875,7 @@ export const layers: readonly Layer[] = [
   {
     files: 'src/report/html/',
     values: [
+      'src/run/traced-calls.ts',
       'src/run/findings.ts',
       ...base,
       'src/report/*',
