@@ -39,6 +39,8 @@ export interface Diagnosis {
   readonly kinds?: readonly string[];
   /** Other hypotheses that fit some of the occurrences equally well. */
   readonly alsoFits?: readonly string[];
+  /** The ids that earlier releases gave these occurrences. Entries for all of them still accept it. */
+  readonly formerIds?: readonly string[];
   /** The kinds of fault around each occurrence, without repetitions. Only a run has them. */
   readonly faultKinds?: readonly (readonly string[])[];
 }

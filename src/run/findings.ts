@@ -46,6 +46,7 @@ export function findingsShow(
   const hypotheses: readonly string[] = hypothesesOf(id);
   const isSame = (finding: Finding): boolean =>
     [idOf(finding), finding.signature, ...signaturesOf(finding)].includes(id) ||
+    finding.formerIds?.includes(id) === true ||
     hypotheses.includes(idOf(finding));
   const mayBeSame = (finding: Finding): boolean =>
     idOf(finding).startsWith(`${checkerOf(finding.signature)}/`)
@@ -83,12 +84,13 @@ function findingsOfResult(
       : unclassified.map(({ kind, summary }) => ({ signature: `${name}/${kind}`, summary }));
   return [
     ...diagnoses.map(
-      ({ id, title, summary, kinds, alsoFits, faultKinds }): Finding => ({
+      ({ id, title, summary, kinds, alsoFits, formerIds, faultKinds }): Finding => ({
         kind: 'violation',
         ...broad(kinds?.map((kind) => `${name}/${kind}`)),
         id,
         text: `${title}. ${summary}`,
         ...(alsoFits && { alsoFits }),
+        ...(formerIds && { formerIds }),
         ...(faultKinds ? { faultKinds } : faultsOf(anomalies)),
       }),
     ),

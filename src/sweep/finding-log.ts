@@ -1,6 +1,6 @@
 // Every finding of every run of a sweep, by id. A known entry must cover all occurrences of an id.
 
-import { type Finding, idOf } from '../verdict/outcome.ts';
+import { type Finding, formerIdsOf, idOf } from '../verdict/outcome.ts';
 import type { OtherViolation } from './types.ts';
 
 export class FindingLog {
@@ -14,13 +14,13 @@ export class FindingLog {
 
   /** Adds the occurrences of its id in all other runs. */
   complete<T extends OtherViolation>(violation: T): T {
-    const { advice = [], ...union } = unionOf(
-      violation,
-      this.#findings.get(idOf(violation)) ?? violation,
-    );
+    const logged = this.#findings.get(idOf(violation)) ?? violation;
+    // The log has every occurrence, so it alone decides the former ids.
+    const { formerIds: _formerIds, ...own } = violation;
+    const { advice = [], ...union } = unionOf({ ...own, ...formerIdsOf([logged]) }, logged);
     // Advice on power losses must not read as the remedy for a loss after a partition.
     const otherAdvice = advice.filter((text) => !violation.advice?.includes(text));
-    return { ...violation, ...union, ...(otherAdvice.length > 0 && { otherAdvice }) };
+    return { ...own, ...union, ...(otherAdvice.length > 0 && { otherAdvice }) } as T;
   }
 
   /** One for each id and each signature that `listed` lacks. Older consumers read only `signature`. */
@@ -63,6 +63,7 @@ function unionOf(
     ...(signatures.length > 1 && { signatures }),
     ...(advice.length > 0 && { advice }),
     ...(alsoFits.length > 0 && { alsoFits }),
+    ...formerIdsOf(findings),
     ...(faultKinds.flat().length > 0 && { faultKinds }),
   };
 }

@@ -81,6 +81,7 @@ const occurrences = {
   id: text,
   signatures: list(text),
   alsoFits: list(text),
+  formerIds: list(text),
   faultKinds: list(list(text)),
   advice: list(text),
   otherAdvice: list(text),

@@ -95,6 +95,8 @@ interface Occurrences {
   readonly signatures?: readonly string[];
   /** Other hypotheses that fit some of its occurrences. */
   readonly alsoFits?: readonly string[];
+  /** The ids that earlier releases gave its occurrences, if all had another one. */
+  readonly formerIds?: readonly string[];
   /** The kinds of fault around each occurrence. */
   readonly faultKinds?: readonly (readonly string[])[];
   /** The settings that permit it, each with its remedy. */

@@ -44,12 +44,15 @@ export function matches(entry: KnownFailure, finding: Finding): boolean {
 
 /** The ways to accept a finding, the narrowest first. Each way needs entries for all of its names. */
 function namesOf(finding: Finding): readonly (readonly string[])[] {
-  const { id, signature } = finding;
+  const { id, signature, formerIds = [] } = finding;
   if (id === undefined) return [[signature]];
   const hypotheses = hypothesesOf(id);
   // A partial commit shows as read skew, and a signature is the only id that read skew has.
   if (hypotheses.includes('partial-commit')) return [[id], hypotheses];
-  return [[id], hypotheses, signaturesOf(finding)];
+  const formerParts = formerIds.flatMap((each) =>
+    hypothesesOf(each).length > 0 ? hypothesesOf(each) : each,
+  );
+  return [[id], hypotheses, formerIds, formerParts, signaturesOf(finding)];
 }
 
 /** Whether the entry accepts this diagnosed finding without naming its diagnosis. */

@@ -20,6 +20,8 @@ export interface Finding {
   readonly signatures?: readonly string[];
   /** Other hypotheses that fit some of its occurrences. */
   readonly alsoFits?: readonly string[];
+  /** The ids that earlier releases gave its occurrences, if all had another one. */
+  readonly formerIds?: readonly string[];
   /** The kinds of fault around each occurrence. */
   readonly faultKinds?: readonly (readonly string[])[];
   /** The settings that permit it, each with its remedy. */
@@ -114,8 +116,10 @@ function joined(first: Finding, second: Finding): Finding {
     ...new Map([first, second].flatMap(itemsOf).map((item) => [String(item), item])).values(),
   ];
   const signatures = union(signaturesOf);
+  const { formerIds: _formerIds, ...kept } = first;
   return {
-    ...first,
+    ...kept,
+    ...formerIdsOf([first, second]),
     ...(signatures.length > 1 && { signatures }),
     ...(second.advice && { advice: union(({ advice = [] }) => advice) }),
     ...(second.alsoFits && { alsoFits: union(({ alsoFits = [] }) => alsoFits) }),
@@ -123,6 +127,14 @@ function joined(first: Finding, second: Finding): Finding {
       faultKinds: union(({ faultKinds = [[]] }) => faultKinds),
     }),
   };
+}
+
+/** For one finding that stands for these. Empty if one of them has always had its id. */
+export function formerIdsOf(
+  findings: readonly Pick<Finding, 'formerIds'>[],
+): Pick<Finding, 'formerIds'> {
+  const formerIds = [...new Set(findings.flatMap((each) => each.formerIds ?? []))];
+  return formerIds.length > 0 && findings.every((each) => each.formerIds) ? { formerIds } : {};
 }
 
 export function signaturesOf({ signature, signatures = [signature] }: Finding): readonly string[] {
@@ -160,7 +172,9 @@ export function findingsOf({ violations, otherFindings }: Outcome): readonly Fin
 /** Outcomes with the same keys get the same status from any known entries without `faults`. */
 export function keysOf(outcome: Outcome): readonly string[] {
   const findings = findingsOf(outcome).flatMap((finding) =>
-    signaturesOf(finding).map((signature) => `${findingKey(finding)} ${signature}`),
+    signaturesOf(finding).map(
+      (signature) => `${findingKey(finding)} ${[signature, ...(finding.formerIds ?? [])]}`,
+    ),
   );
   return [...findings, ...outcome.gaps.map(gapKey)];
 }
