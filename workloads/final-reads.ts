@@ -34,6 +34,8 @@ export interface Errand {
   readonly attemptsMax?: number;
   /** Nanoseconds between its tries; default: 200 ms. */
   readonly pauseNs?: number;
+  /** As the successor of another errand, it also pauses before its first try. */
+  readonly waits?: boolean;
 }
 
 interface Attempt {
@@ -212,7 +214,9 @@ function attemptAfter(
   event: Op,
   time: number,
 ): Attempt | null {
-  if (event.type === 'ok' && next !== errand) return { errand: next, failed: 0, due: 0 };
+  const due = time + (errand.pauseNs ?? PAUSE_NS);
+  if (event.type === 'ok' && next !== errand)
+    return { errand: next, failed: 0, due: next.waits ? due : 0 };
   if (failed + 1 >= (errand.attemptsMax ?? ATTEMPTS_MAX)) return null;
-  return { errand: next, failed: failed + 1, due: time + (errand.pauseNs ?? PAUSE_NS) };
+  return { errand: next, failed: failed + 1, due };
 }

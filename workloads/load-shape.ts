@@ -14,6 +14,8 @@ export interface LoadShape {
   readonly readPercent?: number;
   /** The maximum number of operations in one transaction. */
   readonly txnLengthMax?: number;
+  /** For registers: some keys get one acknowledged write, and every node reads them at the end. */
+  readonly writeOnce?: true;
 }
 
 /** The place of a key among `count`. */

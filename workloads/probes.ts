@@ -15,6 +15,8 @@ export interface ProbedRun extends WorkloadRun {
   readonly only?: (actions: readonly string[]) => ProbedRun;
   /** Final operations for one node of a cluster, if repeating the final reads would not check it. */
   readonly finalOnNode?: () => { readonly generator: Generator; isComplete(): boolean };
+  /** Optional last operations, one generator after another. It takes the threads of each node. */
+  readonly confirmWrites?: (nodes: readonly (readonly number[])[]) => Iterable<Generator>;
 }
 
 export interface Probes {

@@ -15,6 +15,7 @@ import type { OpTemplate } from '../src/generator/template.ts';
 import type { Op } from '../src/history/types.ts';
 import { drawPlace, type LoadShape } from './load-shape.ts';
 import type { KeySink } from './touched-keys.ts';
+import type { WrittenOnce } from './written-once.ts';
 
 export interface RegisterOptions {
   readonly random: Random;
@@ -25,6 +26,8 @@ export interface RegisterOptions {
   /** Gets the name of every key on which an operation is invoked. */
   readonly touched: KeySink;
   readonly shape?: LoadShape | undefined;
+  /** If set, some keys are retired at their first acknowledged write. `touched` does not get them. */
+  readonly once?: WrittenOnce | undefined;
 }
 
 /**
@@ -41,6 +44,9 @@ const WRITES = 35;
 const EXPECT_LAST = 70;
 const EXPECT_ABSENT = 8;
 
+/** A crash loses only the last few writes, so about every fifth write is the only one of its key. */
+const ONCE_PERCENT = 12;
+
 /** A key in use. */
 interface Slot {
   readonly key: string;
@@ -56,13 +62,15 @@ interface State {
   readonly slots: readonly Slot[];
   /** Keys named so far. */
   readonly named: number;
+  /** The key that is written until one write succeeds, as a shard's recovery check expects of a key. */
+  readonly single?: Slot | undefined;
 }
 
 /**
  * Operations without end. `k1` … are the first keys; a retired key is replaced by the next name.
  */
 export function registerOperations(options: RegisterOptions): Generator {
-  const { random, keys, operationsPerKeyMax, touched, shape = {} } = options;
+  const { random, keys, operationsPerKeyMax, touched, shape = {}, once } = options;
   assert(
     keys >= 1 && operationsPerKeyMax >= 1,
     'a register workload needs at least one key and one operation per key',
@@ -71,10 +79,30 @@ export function registerOperations(options: RegisterOptions): Generator {
   return evolve<State>({
     random,
     start: { slots, named: keys },
-    draw: (draws, state) => drawNext(draws, state, { operationsPerKeyMax, shape }),
-    after: stateAfter,
-    onInvoke: ({ key }) => key !== undefined && touched.add(key),
+    draw: (draws, state) =>
+      once && draws.int(100) < ONCE_PERCENT
+        ? drawSingle(state, operationsPerKeyMax)
+        : drawNext(draws, state, { operationsPerKeyMax, shape }),
+    after(state, event) {
+      const { type, key } = event;
+      const isSingle = key !== undefined && key === state.single?.key;
+      if (type === 'invoke' && key !== undefined && !isSingle) touched.add(key);
+      if (type !== 'ok') return state;
+      once?.note(event, isSingle);
+      return isSingle ? { ...state, single: undefined } : stateAfter(state, event);
+    },
   });
+}
+
+function drawSingle(state: State, operationsMax: number): Drawn<State> {
+  const isUsable = state.single !== undefined && state.single.written < operationsMax;
+  const named = isUsable ? state.named : state.named + 1;
+  const slot = isUsable ? state.single : freshSlot(named);
+  const written = slot.written + 1;
+  return {
+    op: { f: 'write', key: slot.key, value: written },
+    state: { ...state, named, single: { ...slot, written } },
+  };
 }
 
 function freshSlot(name: number): Slot {
@@ -83,7 +111,7 @@ function freshSlot(name: number): Slot {
 
 function drawNext(
   random: Random,
-  { slots, named }: State,
+  { slots, named, single }: State,
   {
     operationsPerKeyMax,
     shape: { keySkew = 1, readPercent = READS },
@@ -99,7 +127,7 @@ function drawNext(
     : { key: slot.key, given: slot.given + 1, written, last: slot.last };
   return {
     op,
-    state: { slots: replaced(slots, index, after), named: retired ? named + 1 : named },
+    state: { slots: replaced(slots, index, after), named: retired ? named + 1 : named, single },
   };
 }
 
@@ -111,7 +139,8 @@ function stateAfter(state: State, event: Op): State {
   const last = valueAfter(event);
   if (slot === undefined || slot.last === last) return state;
   const { key, given, written } = slot;
-  return { slots: replaced(state.slots, index, { key, given, written, last }), named: state.named };
+  const { named, single } = state;
+  return { slots: replaced(state.slots, index, { key, given, written, last }), named, single };
 }
 
 /** As `slots.with`, which takes several times as long. */

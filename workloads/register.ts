@@ -12,9 +12,11 @@ import { asTransactions, readOf } from './alone.ts';
 import { isNumberOrNull } from './answers.ts';
 import type { OperationsOf } from './client-types.ts';
 import { readTouchedKeys } from './final-reads.ts';
+import type { ProbedRun } from './probes.ts';
 import { registerOperations } from './register-operations.ts';
 import { TouchedKeys } from './touched-keys.ts';
 import type { Workload } from './workload.ts';
+import { WrittenOnce } from './written-once.ts';
 
 /** Every key is a register that starts out absent (null), and must be linearizable. */
 export const register: Workload = {
@@ -41,13 +43,13 @@ export const register: Workload = {
       optional: true,
     },
   } satisfies OperationsOf<'register'>,
-  create: ({ random, keys, operationsPerKeyMax, shape, settings }) => {
-    // The keys that clients were asked to touch. They cannot be known beforehand: how many it takes
-    // is a matter of speed. Filled by the generator as it is told of invocations, read once when
-    // the main phase is over.
+  create: ({ random, keys, operationsPerKeyMax, shape, settings }): ProbedRun => {
+    // The number of keys depends on the system's speed, so the generator records them as it runs.
     const touched = new TouchedKeys();
+    const once = shape?.writeOnce && new WrittenOnce();
     return {
-      generator: registerOperations({ random, keys, operationsPerKeyMax, touched, shape }),
+      generator: registerOperations({ random, keys, operationsPerKeyMax, touched, shape, once }),
+      ...(once && { confirmWrites: (nodes) => once.reads(nodes) }),
       final: () => readTouchedKeys(touched),
       checkers: [checkerFor(settings?.consistency), statsChecker],
       // A compare-and-set may fail every time, if it meets the wrong value every time.

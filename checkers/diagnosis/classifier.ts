@@ -10,6 +10,11 @@ export interface Occurrence {
   readonly hypotheses: readonly Hypothesis[];
   /** Less likely hypotheses that also make the history valid. They are not part of the id. */
   readonly alsoFits?: readonly Hypothesis[];
+  /**
+   * The likeliest of `hypotheses`, which earlier releases chose without a proof. An entry for them
+   * still accepts the occurrence, and it joins no finding of a less likely hypothesis.
+   */
+  readonly formerly?: readonly Hypothesis[];
   /** The assumption and its evidence. It continues "The history is valid if ". */
   readonly assumption: string;
   readonly key?: string;

@@ -48,10 +48,11 @@ export async function diagnoseResults(
   }
   const all = [...classified.values()].flatMap(({ occurrences }) => occurrences);
   const needed = groupById(all, []).map(([id]) => id);
+  const former = formerIdsOf(all);
   return Object.fromEntries(
     Object.entries(results).map(([name, result]) => {
       const own = classified.get(name);
-      return [name, own ? { ...result, ...summarize(own, needed, faultsOf) } : result];
+      return [name, own ? { ...result, ...summarize(own, needed, former, faultsOf) } : result];
     }),
   );
 }
@@ -62,7 +63,7 @@ export async function diagnose(
   limits: CheckBudget,
 ): Promise<Diagnosed | null> {
   const classification = await classify(classifier, limits);
-  return classification && summarize(classification, []);
+  return classification && summarize(classification, [], formerIdsOf(classification.occurrences));
 }
 
 async function classify(
@@ -81,13 +82,16 @@ async function classify(
 function summarize(
   { occurrences, rest }: Classification,
   needed: readonly string[],
+  former: ReadonlyMap<Occurrence, string>,
   faultsOf?: FaultsOf,
 ): Diagnosed {
   const isOnly = occurrences.length === 1 && rest.length === 0;
   return {
-    diagnoses: groupById(occurrences, needed).map(([id, group]) =>
-      diagnosisOf(id, group, isOnly, faultsOf),
-    ),
+    diagnoses: groupById(occurrences, needed).map(([id, group]) => {
+      const formerIds = [...new Set(group.map((each) => former.get(each) ?? id))];
+      const isNew = !formerIds.includes(id) && group.some(({ formerly }) => formerly);
+      return { ...diagnosisOf(id, group, isOnly, faultsOf), ...(isNew && { formerIds }) };
+    }),
     unclassified: [...groupBy(rest, ({ kind }) => kind)].map(([kind, [first]]) => ({
       kind,
       summary: first?.summary ?? '',
@@ -117,20 +121,32 @@ export function diagnosisBudget(
 function groupById(
   occurrences: readonly Occurrence[],
   needed: readonly string[],
+  hypothesesIn = (each: Occurrence): readonly Hypothesis[] => each.hypotheses,
 ): readonly [string, Occurrence[]][] {
   const groups = new Map<string, Occurrence[]>();
   const rank = (id: string): number =>
     Object.keys(HYPOTHESES).findIndex((name) => hypothesesOf(id).includes(name as Hypothesis));
-  for (const each of occurrences.toSorted((a, b) => a.hypotheses.length - b.hypotheses.length)) {
+  const sorted = occurrences.toSorted((a, b) => hypothesesIn(a).length - hypothesesIn(b).length);
+  for (const each of sorted) {
     const id =
       [...groups.keys(), ...needed].find((other) =>
-        hypothesesOf(other).every((name) => each.hypotheses.includes(name)),
-      ) ?? idOfHypotheses(each.hypotheses);
+        hypothesesOf(other).every((name) => likeliestOf(each).includes(name)),
+      ) ?? idOfHypotheses(hypothesesIn(each));
     const group = groups.get(id);
     if (group === undefined) groups.set(id, [each]);
     else group.push(each);
   }
   return [...groups].sort(([a], [b]) => rank(a) - rank(b));
+}
+
+function likeliestOf({ hypotheses, formerly = hypotheses }: Occurrence): readonly Hypothesis[] {
+  return formerly;
+}
+
+/** The id under which earlier releases reported each occurrence. */
+function formerIdsOf(occurrences: readonly Occurrence[]): ReadonlyMap<Occurrence, string> {
+  const groups = groupById(occurrences, [], likeliestOf);
+  return new Map(groups.flatMap(([id, group]) => group.map((each) => [each, id] as const)));
 }
 
 function diagnosisOf(

@@ -1,6 +1,7 @@
 // A run, a search or a sweep as the summary of one cell, so that all commands share the reporters.
 
 import { packageVersion } from '../base/package-root.ts';
+import { POSSIBLE_LOSS } from '../verdict/entry-warnings.ts';
 import type { Gated } from '../verdict/gate.ts';
 import type { GatedFinding } from '../verdict/known.ts';
 import { idOf } from '../verdict/outcome.ts';
@@ -76,7 +77,8 @@ export function summarizeCommand(
   }
   return {
     ...{ command, name: system, version: packageVersion(), planHash: '', shard: null, exitCode },
-    ...{ counts: countStatuses([cell]), groups: [...groups.values()], cells: [cell], limits },
+    ...{ counts: countStatuses([cell]), groups: [...groups.values()], cells: [cell] },
+    limits: [...limits, ...warnings.filter(({ code }) => code === POSSIBLE_LOSS)],
     ...{ hunted: null, coverage: [], wallMs: durationMs, startedAt },
   };
 }

@@ -2,10 +2,11 @@
 
 import type { Verdict } from '../../checkers/checker.ts';
 import type { AppliedGate } from '../campaign/types.ts';
+import { POSSIBLE_LOSS } from '../verdict/entry-warnings.ts';
 import { reasonsHint, reasonsToList } from '../verdict/known.ts';
 import { type Limit, limitsClause } from '../verdict/limits.ts';
 import { type Finding, idOf, merge, PASSED, signaturesOf } from '../verdict/outcome.ts';
-import { gateOf, type Status } from '../verdict/status.ts';
+import { gateOf } from '../verdict/status.ts';
 import { acceptanceText } from './findings.ts';
 import { type Line, span } from './line.ts';
 
@@ -17,7 +18,12 @@ export function limitsSuffix(status: string, limits: readonly Limit[] = []): str
   const clause = limitsClause(
     limits.filter(({ code }) => status !== 'invalid' || code === 'state-unobserved'),
   );
-  return clause === null ? '' : `; ${clause}`;
+  return (status === 'invalid' ? '' : lossClause(limits)) + (clause === null ? '' : `; ${clause}`);
+}
+
+function lossClause(warnings: readonly Limit[]): string {
+  const isPossible = warnings.some(({ code }) => code === POSSIBLE_LOSS);
+  return isPossible ? '; accepted anomalies may be lost writes' : '';
 }
 
 export interface Headline {
@@ -27,9 +33,12 @@ export interface Headline {
 }
 
 /** Null for a status that is an ordinary verdict. */
-export function knownHeadline(status: Status, system: string): Headline | null {
-  if (status === 'known')
-    return { word: 'accepted', style: 'valid', text: `no new violation found in ${system}` };
+export function knownHeadline(gate: AppliedGate | undefined, system: string): Headline | null {
+  const { status, warnings = [] } = gate ?? {};
+  if (status === 'known') {
+    const text = `no new violation found in ${system}${lossClause(warnings)}`;
+    return { word: 'accepted', style: 'valid', text };
+  }
   if (status === 'fixed')
     return { word: 'fixed', style: 'invalid', text: `a strict known failure of ${system} is gone` };
   return null;
@@ -44,7 +53,7 @@ export function withKnownLines(
 ): readonly Line[] {
   if (gate.file === null) return [...report, ...suggestionLines(gate)];
   const { status, limits, findings, gaps } = gate;
-  const { word, style, text } = knownHeadline(status, system) ?? {
+  const { word, style, text } = knownHeadline(gate, system) ?? {
     word: status,
     style: gateOf(status),
     text: `no new violation found in ${system}, but the result is inconclusive`,
@@ -81,7 +90,10 @@ export function reasonHints(gate: AppliedGate | undefined): readonly string[] {
   const hints = gate?.findings.flatMap(
     (each) => (each.isAccepted && reasonsHint(idOf(each), gate.gaps)) || [],
   );
-  const warnings = gate?.warnings?.map(({ text }) => `warning: ${text}`) ?? [];
+  const warnings = (gate?.warnings ?? [])
+    // The verdict line has this one.
+    .filter(({ code }) => code !== POSSIBLE_LOSS)
+    .map(({ text }) => `warning: ${text}`);
   return [...new Set([...warnings, ...(hints ?? [])])];
 }
 

@@ -47,6 +47,10 @@ function hasSingleKey({ system, workload }: Chosen): boolean {
   return system.singleKeyWorkloads?.includes(workload.name) ?? false;
 }
 
+export function canWriteOnce(system: Chosen['system'], workload: string): boolean {
+  return workload === 'register' && !system.singleKeyWorkloads?.includes(workload);
+}
+
 /** Throws a `UsageError` if the request needs another runtime. */
 export function makeSpec(
   chosen: Chosen,
@@ -68,6 +72,11 @@ export function makeSpec(
   const variables = neededVariables(system.variables?.());
   const concurrency = suppliedLoad(chosen).concurrency ?? runDefaults.concurrency;
   const keyDefaults = hasSingleKey(chosen) ? SINGLE_KEY : runDefaults;
+  const shape = {
+    ...(txnLengthMax !== undefined && { txnLengthMax }),
+    ...(request.writeOnce &&
+      canWriteOnce(system, chosen.workload.name) && { writeOnce: true as const }),
+  };
   const spec: RunSpec = {
     system: system.name,
     workload: chosen.workload.name,
@@ -88,7 +97,7 @@ export function makeSpec(
     operationsPerKeyMax: request.operationsPerKeyMax ?? keyDefaults.operationsPerKeyMax,
     ...(chosen.settings === undefined ? {} : { settings: chosen.settings }),
     ...(availability === undefined ? {} : { availability }),
-    ...(txnLengthMax === undefined ? {} : { shape: { txnLengthMax } }),
+    ...(Object.keys(shape).length === 0 ? {} : { shape }),
     ...(likeMaelstrom ? { likeMaelstrom } : {}),
     ...(recoveryMs === undefined ? {} : { recoveryMs }),
     options,
@@ -116,6 +125,9 @@ export function makeSpec(
         : []),
       ...(request.nemesisIntervalMs !== undefined && (request.plan ?? spec.plan) !== null
         ? ['--nemesis-interval is ignored: the run has a written fault plan']
+        : []),
+      ...(request.writeOnce && !shape.writeOnce
+        ? ['--write-once is ignored: it needs the workload register, with several keys']
         : []),
       ...unusedAllowances(chosen),
       ...secretNotes(spec, chosen),
@@ -228,7 +240,7 @@ function openSettings(chosen: Chosen): readonly DrawnSetting[] {
     rate: load.rate !== undefined,
     keys: has('keys') || hasSingleKey(chosen),
     operationTimeoutMs: load.operationTimeoutMs !== undefined,
-    shape: has('txnLengthMax'),
+    shape: has('txnLengthMax', 'writeOnce'),
     options: false,
   };
   return (Object.keys(isFixed) as DrawnSetting[]).filter((setting) => !isFixed[setting]);

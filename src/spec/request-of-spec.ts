@@ -77,6 +77,7 @@ export function settingsOfSpec(spec: Omit<RunSpec, 'system' | Derived | ReplayOn
     operationTimeoutMs: toDerive.includes('operationTimeoutMs') ? undefined : operationTimeoutMs,
     ...workloadSettings,
     maxStalenessMs: maxStaleness,
+    writeOnce: shape?.writeOnce,
     txnLengthMax: shape?.txnLengthMax,
     availability,
     likeMaelstrom,

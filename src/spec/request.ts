@@ -52,6 +52,8 @@ export interface SpecSettings {
   readonly maxStalenessMs?: number | undefined;
   /** For bounded staleness: how many newer versions of a value that is read may exist. */
   readonly maxVersionsBehind?: number | undefined;
+  /** For registers: writes some keys only once, and reads them from every node at the end. */
+  readonly writeOnce?: boolean | undefined;
   /** For transactions: the maximum number of operations in one. */
   readonly txnLengthMax?: number | undefined;
   /** The fraction of operations that must succeed, from 0 to 1. */

@@ -86,6 +86,7 @@ const SETTINGS: {
   atLeastOnce: { flag: '--at-least-once', ...toggle },
   maxStalenessMs: { flag: '--max-staleness', ...duration },
   maxVersionsBehind: { flag: '--max-versions-behind', ...integerFrom(0) },
+  writeOnce: { flag: '--write-once', ...toggle },
   txnLengthMax: { flag: '--txn-length', ...integerFrom(1) },
   availability: {
     flag: '--availability',

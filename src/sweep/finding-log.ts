@@ -16,7 +16,7 @@ export class FindingLog {
   complete<T extends OtherViolation>(violation: T): T {
     const logged = this.#findings.get(idOf(violation)) ?? violation;
     // The log has every occurrence, so it alone decides the former ids.
-    const { formerIds: _formerIds, ...own } = violation;
+    const { formerIds: _formerIds, ...own }: OtherViolation = violation;
     const { advice = [], ...union } = unionOf({ ...own, ...formerIdsOf([logged]) }, logged);
     // Advice on power losses must not read as the remedy for a loss after a partition.
     const otherAdvice = advice.filter((text) => !violation.advice?.includes(text));

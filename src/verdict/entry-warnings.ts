@@ -6,6 +6,8 @@ import type { Limit } from './limits.ts';
 import { idOf } from './outcome.ts';
 
 export const BROAD_ENTRY = 'broad-entry';
+export const POSSIBLE_LOSS = 'possible-loss';
+const LOSS = 'lost-write';
 
 export function entryWarnings(
   findings: readonly GatedFinding[],
@@ -15,6 +17,7 @@ export function entryWarnings(
   return [
     ...entries.flatMap((entry) => broadEntry(entry, accepted)),
     ...accepted.flatMap((finding) => ambiguous(finding, entries)),
+    ...possibleLoss(accepted),
     ...findings.flatMap((finding) => otherFaults(finding, entries)),
   ];
 }
@@ -37,6 +40,16 @@ function ambiguous(finding: GatedFinding, entries: readonly KnownFailure[]): rea
   const subject = idOf(finding);
   const text = `some anomalies that were accepted as ${subject} also fit ${unlisted.join(' or ')}`;
   return [{ code: 'ambiguous-anomaly', subject, text }];
+}
+
+/** An entry for `lost-write` itself shows that its author knows. */
+function possibleLoss(accepted: readonly GatedFinding[]): readonly Limit[] {
+  const fitsLoss = (each: GatedFinding): boolean =>
+    [...hypothesesOf(idOf(each)), ...(each.alsoFits ?? [])].includes(LOSS);
+  if (!accepted.some(fitsLoss) || accepted.some(({ known }) => known?.signature === LOSS))
+    return [];
+  const text = 'accepted anomalies may be lost writes; only a proven loss has the id lost-write';
+  return [{ code: POSSIBLE_LOSS, text }];
 }
 
 function otherFaults(finding: GatedFinding, entries: readonly KnownFailure[]): readonly Limit[] {

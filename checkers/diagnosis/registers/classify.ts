@@ -65,6 +65,7 @@ export async function classifyLinearizable(
       (repair): Occurrence => ({
         hypotheses: repair.fits.map(({ hypothesis }) => hypothesis),
         ...(repair.alsoFits && { alsoFits: repair.alsoFits }),
+        ...(repair.formerly && { formerly: repair.formerly }),
         assumption: `${evidence.assumption(repair, repair.fits)}.`,
         ...keyOf(columns, repair.failure),
         ops: evidence.witness(repair, repair.fits),

@@ -25,6 +25,11 @@ export class Evidence {
     return this.#originOf(step).node;
   }
 
+  /** If the history names no nodes, each client may have its own. */
+  serverOf(step: Step): string | number {
+    return this.nodeOf(step) ?? (this.#semantics.columns.process[step.row] as number);
+  }
+
   /** For example `read → 3 (n2, 9.812s)`. */
   text(step: Step): string {
     const { columns, model } = this.#semantics;

@@ -202,3 +202,20 @@ function withoutObservation(history: KeyHistory, step: Step): Edit | undefined {
 function endOf(failure: Step | undefined): number {
   return failure?.end ?? Infinity;
 }
+
+/** Whether no write succeeds after the failure. */
+export function lastsToEnd({ history, failure, after }: Repair): boolean {
+  const isLast = history.positionAfter(after.at(-1)?.call ?? failure.end) === history.steps.length;
+  return isLast && after.every((step) => step.isRead || !isOk(step));
+}
+
+export function staleReadsOf(repair: Repair): readonly Step[] {
+  return fitOf(repair, 'stale-read')?.subjects.filter(({ isRead }) => isRead) ?? [];
+}
+
+export function fitOf(
+  { fits }: Repair,
+  hypothesis: Candidate['hypothesis'],
+): Candidate | undefined {
+  return fits.find((fit) => fit.hypothesis === hypothesis);
+}

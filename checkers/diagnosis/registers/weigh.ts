@@ -1,11 +1,12 @@
 // Chooses among the hypotheses that fit an anomaly. Stale reads can explain any old value, so they are
-// ruled out where one assumption about a write replaces many about reads.
+// unlikely where one assumption about a write replaces many about reads. A loss also needs a proof.
 
 import { groupBy } from '../../group-by.ts';
 import type { Occurrence } from '../classifier.ts';
 import { type Candidate, sourcesOf } from './candidates.ts';
 import type { Evidence } from './evidence.ts';
-import type { Repair } from './repair.ts';
+import { keysWithLoss } from './loss-proof.ts';
+import { fitOf, lastsToEnd, type Repair, staleReadsOf } from './repair.ts';
 import { isOk, type Step } from './steps.ts';
 
 /**
@@ -21,12 +22,26 @@ const CLIENTS_MIN = 3;
 export function weighed(
   found: readonly Repair[],
   evidence: Evidence,
-): (Repair & Pick<Occurrence, 'alsoFits'>)[] {
+): (Repair & Pick<Occurrence, 'alsoFits' | 'formerly'>)[] {
   const repairs = found.map((repair) =>
     fitOf(repair, 'stale-read') && appearsLater(repair, evidence)
       ? without(repair, 'lost-write')
       : repair,
   );
+  const lost = keysWithLoss(repairs, evidence);
+  return likeliest(repairs, evidence).map((likely, index) => {
+    const repair = repairs[index] as Repair;
+    if (!fitOf(likely, 'lost-write') || !fitOf(repair, 'stale-read')) return likely;
+    if (lost.has(repair.history) && lastsToEnd(repair)) return without(likely, 'stale-read');
+    if (fitOf(likely, 'stale-read')) return likely;
+    return { ...repair, formerly: likely.fits.map(({ hypothesis }) => hypothesis) };
+  });
+}
+
+function likeliest(
+  repairs: readonly Repair[],
+  evidence: Evidence,
+): (Repair & Pick<Occurrence, 'alsoFits'>)[] {
   const staleCount = repairs
     .filter(({ fits }) => fits.length === 1)
     .reduce((sum, repair) => sum + (fitOf(repair, 'stale-read')?.subjects.length ?? 0), 0);
@@ -106,14 +121,12 @@ function neverCaughtUp(repairs: readonly Repair[], evidence: Evidence): Readonly
 
 /** The numbers of nodes that served these reads, and any step near the failure. */
 function countNodes(
-  { history, before, after }: Repair,
+  { before, after }: Repair,
   reads: readonly Step[],
   evidence: Evidence,
 ): { readonly agreeing: number; readonly serving: number } {
-  // If the history names no nodes, each client may have its own.
-  const { process } = history.semantics.columns;
   const nodesOf = (steps: readonly Step[]): number =>
-    new Set(steps.map((step) => evidence.nodeOf(step) ?? process[step.row])).size;
+    new Set(steps.map((step) => evidence.serverOf(step))).size;
   return { agreeing: nodesOf(reads), serving: nodesOf([...before, ...after].filter(isOk)) };
 }
 
@@ -143,20 +156,6 @@ function isRetry(repair: Repair): boolean {
   const write = fitOf(repair, 'write-applied-twice')?.subjects[0];
   if (write === undefined || write.sets === history.semantics.initial) return false;
   return sourcesOf(history, write.sets, failure).length === 1;
-}
-
-/** Whether no write succeeds after the failure. */
-function lastsToEnd({ history, failure, after }: Repair): boolean {
-  const isLast = history.positionAfter(after.at(-1)?.call ?? failure.end) === history.steps.length;
-  return isLast && after.every((step) => step.isRead || !isOk(step));
-}
-
-function staleReadsOf(repair: Repair): readonly Step[] {
-  return fitOf(repair, 'stale-read')?.subjects.filter(({ isRead }) => isRead) ?? [];
-}
-
-function fitOf({ fits }: Repair, hypothesis: Candidate['hypothesis']): Candidate | undefined {
-  return fits.find((fit) => fit.hypothesis === hypothesis);
 }
 
 function without(repair: Repair, hypothesis: Candidate['hypothesis']): Repair {

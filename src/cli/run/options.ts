@@ -168,6 +168,7 @@ export const runOptions = {
     initial: null,
     shown: String(runDefaults.operationsPerKeyMax),
   }),
+  writeOnce: flagRow('registers: write some keys only once, to prove lost writes', LOAD),
   txnLength: valueRow<number | null>({
     group: LOAD,
     placeholder: 'n',

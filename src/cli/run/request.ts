@@ -34,6 +34,7 @@ export function requestOf(system: string, options: Partial<RunOptions>): TestReq
     bufferedWrites: options.bufferedWrites || null,
     negativeBalances: options.negativeBalances || null,
     atLeastOnce: options.atLeastOnce || null,
+    writeOnce: options.writeOnce || null,
     options: systemOptionsOf(option),
     bugs: bug,
     zones: fileOrJson<Zones>(zones),

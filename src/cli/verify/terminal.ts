@@ -48,7 +48,7 @@ export function rateText(rate: Proportion): string {
   return `it recurred in ${rate.hits} of ${count(rate.of, 'earlier trial')} ${intervalText(rate)}`;
 }
 
-function headline(document: VerifyDocument, { status, limits }: Gated): Line {
+function headline(document: VerifyDocument, { status, limits, warnings = [] }: Gated): Line {
   const { answer, id, system, passed, failed, confidence } = document;
   const trials = `${count(passed + failed, 'conclusive trial')} of ${system}`;
   if (answer === 'still-there')
@@ -59,7 +59,11 @@ function headline(document: VerifyDocument, { status, limits }: Gated): Line {
     return [span('invalid', 'invalid'), `  another violation occurred; ${text}`];
   if (answer === 'could-not-tell')
     return [span('unknown', 'could not tell'), `  whether ${id} is gone from ${system}`];
-  return [span('valid', 'gone'), `  ${text}`, span('unknown', limitsSuffix(status, limits))];
+  return [
+    span('valid', 'gone'),
+    `  ${text}`,
+    span('unknown', limitsSuffix(status, [...limits, ...warnings])),
+  ];
 }
 
 /** One for each id, with an occurrence that is not accepted if there is one. */

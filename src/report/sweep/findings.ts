@@ -28,7 +28,7 @@ export function headlineOf(sweep: ReportedSweep): Headline {
   const { results, gate } = sweep;
   const status = gate?.status ?? results.verdict;
   const verdict = gateOf(status);
-  const headline = knownHeadline(status, results.system) ?? {
+  const headline = knownHeadline(gate, results.system) ?? {
     word: verdict,
     style: verdict,
     text: newViolationsText(sweep) ?? verdictText({ ...results, verdict }),

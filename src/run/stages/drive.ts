@@ -19,6 +19,7 @@ import { watchReplicas } from '../replicas/replica-watch.ts';
 import { findMembers } from '../topology/find-members.ts';
 import { watchTopology } from '../topology/learn.ts';
 import { awaitAnswers } from './await-answers.ts';
+import { confirmWrites } from './confirm-writes.ts';
 import { createController } from './create-controller.ts';
 import { checkEachNode, watchNodes } from './each-node.ts';
 import { awaitLeader } from './failover.ts';
@@ -100,6 +101,7 @@ export async function drive(run: PreparedRun, live: LiveRun): Promise<void> {
     if (live.overdue !== null) live.unanswered = await awaitAnswers(run, live);
     if (live.nodes !== null) await checkEachNode(run, live, faults, live.nodes);
     if (live.replicas !== null) await live.replicas.atEnd();
+    await confirmWrites(run, live);
     if (run.spec.nodeReads && run.nodeReads?.verdict !== 'invalid')
       run.nodeReads = await readFromEachNode(run, live, faults.undamaged());
     if (asksForLiveness(run.spec) && !run.isUnready)

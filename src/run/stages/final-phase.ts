@@ -23,7 +23,7 @@ import { reportUnreadableData } from './unreadable-data.ts';
  * Bounds the final reads if a node never responds. It is ten default operation timeouts, which
  * leaves time for retries.
  */
-const FINAL_TIMEOUT_MS = 20_000;
+export const FINAL_TIMEOUT_MS = 20_000;
 /** A slow but correct system may need longer for more reads than this, so its limit is renewed. */
 const MANY_READS = 100;
 /** A renewal requires this many new successes, so that a system that barely responds gets none. */

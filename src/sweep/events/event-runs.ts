@@ -16,6 +16,7 @@ import { idsOfRun } from '../../run/findings.ts';
 import { WARM_UP } from '../../run/scenarios/drive-scenarios.ts';
 import type { RunSpec, ScenariosSoFar } from '../../run/types.ts';
 import type { FaultPlan, PlannedFault } from '../../runtime/faults.ts';
+import { canWriteOnce } from '../../spec/make-spec.ts';
 import { includesCore } from '../required-levels.ts';
 import type { SweepState } from '../state.ts';
 import type { FinishedRun, RunOptions } from '../sweep-runs.ts';
@@ -131,11 +132,18 @@ function specOf(
     ...(mayMiss && { mayMiss }),
     params: paramsOf(task, state),
   }));
-  const spec = { plan, timeLimitMs, rate: events.rate, options: events.options };
+  const { system, workload, request } = state.sweep.chosen;
+  // A system with a fixed set of keys needs --ops-per-key, and cannot store further keys.
+  const writesOnce =
+    (request.writeOnce ?? request.operationsPerKeyMax === undefined) &&
+    canWriteOnce(system, tasks[0]?.workload ?? workload.name);
+  const spec: Partial<RunSpec> = {
+    ...{ plan, timeLimitMs, rate: events.rate, options: events.options },
+    ...(writesOnce && { shape: { writeOnce: true } }),
+  };
   if (!tasks.some(({ point }) => point.race)) return spec;
-  const { system, workload } = state.sweep.chosen;
   if (system.singleKeyWorkloads?.includes(workload.name)) return spec;
-  const { operationsPerKeyMax = RACE_OPERATIONS_PER_KEY } = state.sweep.chosen.request;
+  const { operationsPerKeyMax = RACE_OPERATIONS_PER_KEY } = request;
   return { ...spec, operationsPerKeyMax };
 }
 

@@ -1,0 +1,71 @@
+// Reads the register keys that were not written again after their first acknowledged write. No later
+// write can hide the loss of such a write, so reads alone can prove it.
+
+import { LOSS_READS_MIN } from '../checkers/diagnosis/registers/loss-proof.ts';
+import type { Json } from '../src/base/json.ts';
+import { any } from '../src/generator/any.ts';
+import { eachThread } from '../src/generator/each-thread.ts';
+import type { Generator } from '../src/generator/generator.ts';
+import { onThreads } from '../src/generator/on-threads.ts';
+import type { Op } from '../src/history/types.ts';
+import { type Errand, finalErrands } from './final-reads.ts';
+
+/** A node that refuses reads by design must not fill the history with failures. */
+const FAILURES_MAX = 3;
+
+export class WrittenOnce {
+  /** The acknowledged value of each key that no read has found yet, oldest first. */
+  readonly #unseen = new Map<string, Json>();
+  #hasCas = false;
+
+  /** Takes each successful operation of the main phase. */
+  note({ f, key, value = null }: Op, isWrittenOnce: boolean): void {
+    this.#hasCas ||= f === 'cas';
+    if (isWrittenOnce && key !== undefined) this.#unseen.set(key, value);
+  }
+
+  /** Run each generator to its end before taking the next. `nodes` are the threads of each node. */
+  *reads(nodes: readonly (readonly number[])[]): Iterable<Generator> {
+    const keys = [...this.#unseen.keys()];
+    if (keys.length === 0) return;
+    yield any(nodes.map((threads) => onThreads(threads, this.#readAll(keys, threads.length))));
+    const missing = this.#readOldest(0);
+    if (missing === null) return;
+    yield eachThread(finalErrands([missing]));
+    // A write finds the value even if every read is stale.
+    const [key, value] = this.#unseen.entries().next().value ?? [];
+    if (key === undefined || !this.#hasCas) return;
+    const op = { f: 'cas', key, value: [value ?? null, 0] };
+    yield finalErrands([{ op, after: () => null }]);
+  }
+
+  /** The threads of one node share the keys. */
+  #readAll(keys: readonly string[], threads: number): Generator {
+    const readAt = (position: number): Errand | null => {
+      const key = keys[position];
+      return key === undefined ? null : this.#read(key, () => readAt(position + threads));
+    };
+    return finalErrands(Array.from({ length: threads }, (_, at) => readAt(at) ?? []).flat());
+  }
+
+  /** One lost key is enough for a proof, and a stale read of it gives way to the next key. */
+  #readOldest(misses: number): Errand | null {
+    const [key] = this.#unseen.keys();
+    if (key === undefined || misses === LOSS_READS_MIN) return null;
+    const errand = this.#read(key, () => this.#readOldest(this.#unseen.has(key) ? misses + 1 : 0));
+    return { ...errand, waits: misses > 0 };
+  }
+
+  #read(key: string, next: () => Errand | null): Errand {
+    const errand: Errand = {
+      op: { f: 'read', key },
+      attemptsMax: FAILURES_MAX,
+      after: ({ type, value = null }) => {
+        if (type !== 'ok') return errand;
+        if (value !== null) this.#unseen.delete(key);
+        return next();
+      },
+    };
+    return errand;
+  }
+}
