@@ -32,11 +32,12 @@ export class WrittenOnce {
     const missing = this.#readOldest(0);
     if (missing === null) return;
     yield eachThread(finalErrands([missing]));
-    // A write finds the value even if every read is stale.
-    const [key, value] = this.#unseen.entries().next().value ?? [];
-    if (key === undefined || !this.#hasCas) return;
-    const op = { f: 'cas', key, value: [value ?? null, 0] };
-    yield finalErrands([{ op, after: () => null }]);
+    const [key, value = null] = this.#unseen.entries().next().value ?? [];
+    if (key === undefined) return;
+    // A compare-and-set finds the value even if every read is stale.
+    const cas = { op: { f: 'cas', key, value: [value, 0] }, after: () => null };
+    if (this.#hasCas) yield finalErrands([cas]);
+    if (this.#unseen.size === keys.length) yield finalErrands([controlWrite()]);
   }
 
   /** The threads of one node share the keys. */
@@ -68,4 +69,20 @@ export class WrittenOnce {
     };
     return errand;
   }
+}
+
+/** If no key was found, all were lost or reads never show a last write. A new key tells which. */
+function controlWrite(): Errand {
+  const key = 'k0';
+  const read: Errand = {
+    op: { f: 'read', key },
+    attemptsMax: LOSS_READS_MIN,
+    after: ({ type, value = null }) => (type === 'ok' && value !== null ? null : read),
+  };
+  const write: Errand = {
+    op: { f: 'write', key, value: 1 },
+    attemptsMax: LOSS_READS_MIN,
+    after: ({ type }) => (type === 'fail' ? write : read),
+  };
+  return write;
 }

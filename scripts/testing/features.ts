@@ -35,7 +35,7 @@ export const FEATURES: readonly Feature[] = [
     ],
     always: { 'installed/gate': ALL, 'sensitivity/gate-steps': ALL },
     variants: [
-      'cli/{verify,real-failures,simulated-gate,stored-scenario,gate-workloads}',
+      'cli/{verify,real-failures,simulated-{gate,lost-writes},stored-scenario,gate-workloads}',
       'docker/sweep-killed',
       'sensitivity/{accepting,topology-sweeps}',
       'unit/{sweep,verdict,verify}/**/*',

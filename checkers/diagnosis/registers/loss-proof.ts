@@ -6,7 +6,7 @@ import { groupBy } from '../../group-by.ts';
 import type { Evidence } from './evidence.ts';
 import type { KeyHistory } from './key-history.ts';
 import { lastsToEnd, type Repair, staleReadsOf } from './repair.ts';
-import type { Step } from './steps.ts';
+import { isFailed, isOk, type Step } from './steps.ts';
 
 /**
  * The old reads in a row that rule out chance where reads are known to be stale. If half of all reads
@@ -26,30 +26,48 @@ export function keysWithLoss(
   const hasStaleReads = repairs.some(
     (repair) => repair.fits.length === 1 && staleReadsOf(repair).length > 0,
   );
+  if (hasStaleReads && !showsLastWrites(first)) return new Set();
   const isProven = (last: readonly Repair[]): boolean => {
     const stale = new Set(last.flatMap(staleReadsOf));
     return last.some(({ failure, before, after }) => {
       const reads = [...before, ...after].filter(({ isRead, end }) => isRead && end >= failure.end);
       const isOld = (step: Step): boolean => stale.has(step) || step.sees === failure.sees;
       const readers = new Set(reads.map((step) => evidence.serverOf(step)));
-      return (
-        stale.has(failure) &&
-        reads.every(isOld) &&
-        [...lastServed].every(([node, time]) => time < failure.end || readers.has(node)) &&
-        (reads.length >= LOSS_READS_MIN || (readers.size > 1 && !hasStaleReads))
+      if (!stale.has(failure) || !reads.every(isOld)) return false;
+      if ([...lastServed].some(([node, time]) => time >= failure.end && !readers.has(node)))
+        return false;
+      const isComplete = [...before, ...after].every(
+        (step) => !isOk(step) || readers.has(evidence.serverOf(step)),
       );
+      // A node that served this key may be gone. Clients without node names may share one node.
+      if (reads.length >= LOSS_READS_MIN) return isComplete || readers.size > 1;
+      const hasNames = evidence.nodeOf(failure) !== undefined;
+      return isComplete && hasNames && readers.size > 1 && !hasStaleReads;
     });
   };
   return new Set([...byKey].flatMap(([history, last]) => (isProven(last) ? history : [])));
 }
 
-/** When each node began its last successful read, of any key. */
+/** When each node began its last successful operation, on any key. */
 function lastServedBy({ semantics }: KeyHistory, evidence: Evidence): Map<string | number, number> {
   const times = new Map<string | number, number>();
   for (let row = 0; row < semantics.columns.size; row++) {
     if (semantics.columns.outcome[row] !== OUTCOME_OK) continue;
     const step = semantics.stepAt(row);
-    if (step.isRead) times.set(evidence.serverOf(step), step.call);
+    times.set(evidence.serverOf(step), step.call);
   }
   return times;
+}
+
+/** Whether a read returned the only write of a key. Reads that always lag by a write never do. */
+function showsLastWrites({ semantics }: KeyHistory): boolean {
+  const { key, size } = semantics.columns;
+  const writes = new Map<number | undefined, number>();
+  const seen = new Set<number | undefined>();
+  for (let row = 0; row < size; row++) {
+    const step = semantics.stepAt(row);
+    if (!step.isRead && !isFailed(step)) writes.set(key[row], (writes.get(key[row]) ?? 0) + 1);
+    if (step.isRead && isOk(step) && step.sees !== semantics.initial) seen.add(key[row]);
+  }
+  return [...seen].some((each) => writes.get(each) === 1);
 }

@@ -13,13 +13,16 @@ import { gate } from '../../../src/verdict/gate.ts';
 import { merge, PASSED } from '../../../src/verdict/outcome.ts';
 
 const [STALE, LOST, TIE] = ['stale-read', 'lost-write', 'lost-write-or-stale-read'];
+/** A tie that earlier releases called a loss. */
+const LIKELY = 'likely';
 const anomalyOf = (kind) => ({ kind, summary: kind, ops: [] });
 
 /** An occurrence is an id, followed by its kinds of fault. */
 function invalid(occurrences, rest = []) {
   return withClassifier({ verdict: 'invalid', anomalies: ['a', 'b'].map(anomalyOf) }, () => ({
     occurrences: occurrences.map((text) => ({
-      hypotheses: text.split(' ')[0].split('-or-'),
+      hypotheses: (text === LIKELY ? TIE : text.split(' ')[0]).split('-or-'),
+      ...(text === LIKELY && { formerly: [LOST] }),
       assumption: text,
       ops: [],
     })),
@@ -57,12 +60,17 @@ describe('known entries for diagnosed findings', () => {
     [[STALE], ['b'], [STALE, 'c/b'], 'known'],
     [[], ['a'], [STALE], 'invalid'],
     [[TIE], [], [STALE], 'invalid'],
-    [[TIE], [], [TIE], 'known ambiguous-anomaly'],
-    [[TIE], [], [TIE, STALE], 'known ambiguous-anomaly'],
+    [[TIE], [], [TIE], 'known ambiguous-anomaly possible-loss'],
+    [[TIE], [], [TIE, STALE], 'known ambiguous-anomaly possible-loss'],
     [[TIE], [], [STALE, LOST], 'known'],
     [[LOST], [], [TIE], 'invalid'],
-    [[TIE, STALE], [], [STALE], 'known ambiguous-anomaly'],
-    [[STALE, LOST], ['masked'], ['c/a', 'c/b'], 'known broad-entry'],
+    [[TIE, STALE], [], [STALE], 'known ambiguous-anomaly possible-loss'],
+    [[STALE, LOST], ['masked'], ['c/a', 'c/b'], 'known broad-entry possible-loss'],
+    [[LIKELY], [], [LOST], 'known ambiguous-anomaly'],
+    [[LIKELY, TIE], [], [LOST], 'known ambiguous-anomaly'],
+    [[LIKELY, STALE], [], [STALE], 'invalid'],
+    [[LIKELY, STALE], [], [TIE, STALE], 'known ambiguous-anomaly possible-loss'],
+    [[LIKELY, LOST], [], [TIE], 'invalid'],
     [[STALE], [], ['c/a'], 'invalid'],
     [[`${STALE} kill partition`], [], [`${STALE} partition`], 'known'],
     [[`${STALE} partition`, `${STALE} kill`], [], [`${STALE} partition`], 'invalid other-faults'],
@@ -74,6 +82,15 @@ describe('known entries for diagnosed findings', () => {
     const end = JSON.parse(JSON.stringify(endOfResults(results)));
     expect(end.signature).toBe('c/a');
     expect(gated(outcomeOfEnd(end), entries)).toBe(expected);
+  });
+
+  it('accepts a former id only if every run had it', async () => {
+    const [likely, tie] = await Promise.all(
+      [LIKELY, TIE].map(async (each) => outcomeOfRun(await runWith(invalid([each])))),
+    );
+    expect(gated(merge([likely, likely]), [LOST])).toMatch(/^known/);
+    expect(gated(merge([likely, tie]), [LOST])).toBe('invalid');
+    expect(gated(merge([tie, likely]), [LOST])).toBe('invalid');
   });
 
   it('keeps the faults of every run in the one merged finding', async () => {

@@ -44,12 +44,19 @@ async function check(history: readonly Op[], name = 'cas-register') {
   return linearizable({ model, jobs: 0 }).check(history, LIMITS);
 }
 
-/** Empty for a valid history. */
-async function idsOf(history: readonly Op[], model?: string): Promise<string[]> {
+/** Empty for a valid history. With `isLikeliest`, a loss needs no proof, as in earlier releases. */
+async function idsOf(
+  history: readonly Op[],
+  model?: string,
+  isLikeliest = false,
+): Promise<string[]> {
   const { result } = await diagnoseResults({ result: await check(history, model) }, LIMITS);
   if (result?.verdict !== 'invalid') return [];
   const { diagnoses = [], unclassified = result.anomalies } = result;
-  return [...diagnoses.map(({ id }) => id), ...unclassified.map(({ kind }) => kind)];
+  return [
+    ...diagnoses.flatMap(({ id, formerIds }) => (isLikeliest && formerIds) || id),
+    ...unclassified.map(({ kind }) => kind),
+  ];
 }
 
 it.each([
@@ -57,10 +64,22 @@ it.each([
   ['w 1 n1; w 2 n3; r 1 n1; r 1 n2; w 3 n3; r 1 n2; r 3 n3', [STALE]],
   ['w 1; w 2; r 1', [EITHER]],
   ['w 1 n1; w 2 n1; r 1 n1; r 1 n1; w 3 n1; r 2 n1; w 4 n1; r 3 n1; r 4 n1', [STALE]],
-  ['w 1; w 2; r 1; r 1', [LOST]],
+  ['w 1; w 2; r 1; r 1', [EITHER]],
+  [`w 1; w 2; ${'r 1; '.repeat(19)}r 1`, [LOST]],
+  ['w 1 n1; r null n1; r null n2; r null n3', [LOST]],
+  ['w 1 n3; r null n1; r null n2', [EITHER]],
+  ['w 1 n1; r null n1; r null n2; r null n3 k2', [EITHER]],
+  [`w 1 n1; ${'r null n2; '.repeat(30)}r null n2`, [EITHER]],
+  [`w 1 n1; ${'r null n1; '.repeat(30)}r null n1`, [LOST]],
+  [`w 1 n1; ${'r null n1; '.repeat(30)}cas [1,0] n1`, [STALE]],
+  [`w 1 n1; ${'r null n1; '.repeat(30)}cas [1,0] refused n1`, [LOST]],
+  ['w 1 n1 k2; r null n1 k2; r 1 n1 k2; w 1 n1; r null n1; r null n2', [EITHER, STALE]],
+  [`w 1 k2; w 2 k2; r 1 k2; w 3 k2; r 2 k2; w 1; ${'r null; '.repeat(30)}r null`, [EITHER, STALE]],
+  [`w 1 k2; r null k2; r 1 k2; w 1; ${'r null; '.repeat(30)}r null`, [LOST, STALE]],
   ['w 1; w 2; r 2; cas [1,3]; r 3', [LOST]],
-  ['w 1 n1; w 2 n2; r 2 n3; r null n1; r null n2; r null n3; w 4 n1', [LOST]],
+  ['w 1 n1; w 2 n2; r 2 n3; r null n1; r null n2; r null n3; w 4 n1', [EITHER]],
   ['w 1 n1; w 2 n2; r 1 n3; r 1 n3; r 1 n3', [EITHER]],
+  ['w 1; w 2; r 2; r 1; r 1; r 1; r 1; r 1; w 3; r 3', [EITHER]],
   [`w 1; w 2; ${'r 1; '.repeat(50)}r 2`, [STALE]],
   ['w 1 info; w 2; r 2; r 1; r 2; r 2; r 2', [EITHER]],
   ['w 1; w 2; cas [2,3] refused; r 2', [STALE]],
@@ -72,13 +91,13 @@ it.each([
   ['w 1; cas [1,2] refused; r 2', [REFUSED]],
   ['w 1; w 2 fail; cas [1,3] refused; r 2', [REFUSED]],
   ['w 1 fail; r 1; w 2; r 1; r 2', [REFUSED, STALE]],
-  ['w 1; w 2; r 1; r 2; w 3; w 4; r 3; r 3', [LOST, STALE]],
+  ['w 1; w 2; r 1; r 2; w 3; w 4; r 3; r 3', [EITHER, STALE]],
   ['w 1 k1; r null k1; r 1 k1; w 1 fail k2; r 1 k2', [REFUSED, STALE]],
   ['w 1 n1; w 2 n2; r 1 n1; r 2 n2; r 1 n1; r 2 n2', [DIVERGED]],
   ['w 1 n2; w 2 n2; r 1 n1; r 2 n2; r 1 n1; r 2 n2', [STALE]],
   ['w 1; r 9; w 2; r 1; r 2', [STALE, REST]],
-  ['w 1 n1; w 2 n2; r 1 n1; r 1 n2; r 1 n3; w 3 n1; r 1 n3; r 3 n1', [LOST, STALE]],
-  ['w 1 n1; w 2 n1; r 1 n3; r 2 n1; w 3 n2; r 2 n1; r 1 n3; r 2 n2', [LOST, STALE]],
+  ['w 1 n1; w 2 n2; r 1 n1; r 1 n2; r 1 n3; w 3 n1; r 1 n3; r 3 n1', [EITHER, STALE]],
+  ['w 1 n1; w 2 n1; r 1 n3; r 2 n1; w 3 n2; r 2 n1; r 1 n3; r 2 n2', [EITHER, STALE]],
   ['w 1; r 2; w 2', [REST]],
   ['w 1; cas [7,2] info; r 2', [REST]],
 ])('a register: %s', async (script, ids) => {
@@ -96,7 +115,7 @@ it.each([
   ['kv', 'append "a"; get "a"; append "b"; append "c"; get "a"; get "ab"; get "abc"', [STALE]],
   ['append-log', 'append 1; append 2; r [2]', [LOST]],
   ['set', 'add 1; contains false; contains true', [STALE]],
-  ['set', 'add 1; contains true; contains false; contains false', [LOST]],
+  ['set', 'add 1; contains true; contains false; contains false', [EITHER]],
   ['append-log', 'append 1 n1; r [1] n1; r [] n1; r [] n2; r [] n3', [REST]],
   ['set', 'add 1 fail; contains true', [REFUSED]],
   ['counter', 'add 1; add 2; r 1; r 3', [STALE]],
@@ -117,7 +136,7 @@ describe('generated histories', () => {
   async function outcomes(planting: Omit<Planting, 'seed'>): Promise<string[][]> {
     const all: string[][] = [];
     for (let seed = 1; seed <= Math.max(10, scaled(100)); seed++)
-      all.push(await idsOf(plantedHistory({ seed, ...planting })));
+      all.push(await idsOf(plantedHistory({ seed, ...planting }), undefined, true));
     return all.filter((ids) => ids.length > 0);
   }
   // A loss back to the value of a timed-out write gives the same history as a retry of that write.
@@ -148,7 +167,7 @@ describe('generated histories', () => {
 
   it.each([LOST, TWICE, REFUSED])('a stale read does not hide %s on its key', async (id) => {
     const history = plantedHistory({ seed: 1, anomalies: [STALE, id], isObserved: true });
-    expect(await idsOf(history)).toEqual([id, STALE]);
+    expect(await idsOf(history, undefined, true)).toEqual([id, STALE]);
   });
 });
 
