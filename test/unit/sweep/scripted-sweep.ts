@@ -97,7 +97,7 @@ export async function sweep({
   const activities = [];
   const progress = [];
   const state = new SweepState(
-    { chosen: { request: {} }, ...planned, ...settings },
+    { ...planned, ...settings, chosen: { request: {}, workload: {}, ...settings.chosen } },
     {
       warning: (text) => announced.push(text),
       plan: (text) => announced.push(text),
