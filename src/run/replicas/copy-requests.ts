@@ -66,9 +66,15 @@ export class CopyRequests {
 
   #keysIn(events: Iterable<Op>): readonly string[] {
     const used = new Set<string>();
-    for (const op of events) for (const key of keysOf(op)) used.add(key);
+    // The many keys that are written only once would displace the others from the retired ones.
+    const lasting = new Set(this.#retired);
+    for (const op of events)
+      for (const key of keysOf(op)) {
+        used.add(key);
+        if (op.f !== 'write') lasting.add(key);
+      }
     const keys = [...this.#retired.filter((key) => !used.has(key)), ...used];
-    this.#retired = keys.slice(-RETIRED_KEYS_MAX);
+    this.#retired = keys.filter((key) => lasting.has(key)).slice(-RETIRED_KEYS_MAX);
     return keys.toReversed();
   }
 }
