@@ -1,4 +1,4 @@
-// The generated parts of docs/commands.md. An option that several commands share is described once.
+// The generated parts of docs/reference/commands.md. An option that several commands share is described once.
 
 import { type Command, flagName, flagUsage } from '../src/cli/command.ts';
 import { commands } from '../src/cli/commands/index.ts';

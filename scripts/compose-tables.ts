@@ -1,4 +1,4 @@
-// What the fields of a service in a Compose file come to, as docs/compose.md shows it.
+// What the fields of a service in a Compose file come to, as docs/reference/compose.md shows it.
 
 import {
   FIELDS,

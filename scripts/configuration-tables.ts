@@ -1,4 +1,4 @@
-// The tables of docs/configuration.md, from the schemas of both forms of a config.
+// The tables of docs/reference/configuration.md, from the schemas of both forms of a config.
 
 import type { JsonObject } from '../src/base/json.ts';
 import { readyClientSchema } from '../src/clients/ready/settings.ts';

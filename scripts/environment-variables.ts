@@ -1,4 +1,4 @@
-// The environment variables that Ordeal reads, for docs/configuration.md. A test compares this list
+// The environment variables that Ordeal reads, for docs/reference/configuration.md. A test compares this list
 // with the sources.
 
 type Variables = readonly (readonly [names: string, effect: string])[];
@@ -18,12 +18,12 @@ export const processVariables: Variables = [
   ['ORDEAL_DEBIAN_IMAGE', 'the image in which `debian(…)` runs `apt`'],
   [
     'ORDEAL_URL BASE_URL',
-    'set by Ordeal for a [swept test command](sweep-tests.md): the address of the application',
+    'set by Ordeal for a [swept test command](../applications/sweep-tests.md): the address of the application',
   ],
   ['ORDEAL_OPENER', 'the program that opens reports, instead of the default browser'],
   [
     'ORDEAL_SIM_FILES',
-    '`image` or `local`: where a simulated [built project](node-simulation.md#built-projects) gets its files',
+    '`image` or `local`: where a simulated [built project](../simulator/node-simulation.md#built-projects) gets its files',
   ],
   [
     'ORDEAL_SIM_TURN_LIMIT_MS',

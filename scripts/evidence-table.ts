@@ -1,4 +1,4 @@
-// The tables of docs/faults.md: where each fault is available, and its evidence.
+// The tables of docs/reference/faults.md: where each fault is available, and its evidence.
 
 import { faultKinds, nemeses } from '../nemeses/index.ts';
 import { runtimesFor } from '../src/faults/possible.ts';

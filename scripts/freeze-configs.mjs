@@ -21,7 +21,7 @@ function write(path, text) {
 try {
   write('MADE-BY.txt', `node scripts/freeze-configs.mjs ${commit}\n`);
   for (const path of git('ls-tree', '-r', '--name-only', commit).split('\n')) {
-    if (/^(README|docs\/[^/]+)\.md$/.test(path)) {
+    if (/^(README|docs\/(?!findings\/|systems\/).+)\.md$/.test(path)) {
       const blocks = git('show', `${commit}:${path}`).matchAll(/^```(yaml|ts)\n(.*?)^```$/gms);
       const configs = [...blocks].filter(([block]) => /^(systems:|export default)/m.test(block));
       for (const [index, [, language, text]] of configs.entries()) {

@@ -13,14 +13,14 @@ export type Texts = ReadonlyMap<string, string>;
 
 export function bundledTables(): Texts {
   const systems = [...bundled.systems.values()].map(({ name, summary, nodes, workloads }) => [
-    `[${name}](systems/${name}.md)`,
+    `[${name}](../../systems/${name}/README.md)`,
     summary,
     `${nodes.default} (${nodes.minimum})`,
     workloads.join(', '),
   ]);
   return new Map([
     ['systems', table(['name', 'description', 'nodes (minimum)', 'workloads'], systems)],
-    // docs/faults.md has the runtimes, which depend on the kind of node.
+    // docs/reference/faults.md has the runtimes, which depend on the kind of node.
     ...tablesOf(['nemeses'], (entries) => entryTable(entries, ['lasts'])),
     ...tablesOf(['checkers'], (entries) => entryTable(entries, [])),
     ...tablesOf(['invariants'], invariantTable),

@@ -21,19 +21,19 @@ import { workloadTables } from './workload-tables.ts';
  * make.
  */
 export const generatedPages: ReadonlyMap<string, () => Texts> = new Map([
-  ['docs/bundled.md', bundledTables],
-  ['docs/clients.md', clientTable],
+  ['docs/reference/bundled.md', bundledTables],
+  ['docs/reference/clients.md', clientTable],
   ...serverPages,
-  ['docs/commands.md', commandTables],
-  ['docs/compose.md', composeTables],
-  ['docs/configuration.md', configurationTables],
-  ['docs/databases.md', findingTable],
-  ['docs/exit-codes.md', reasonTables],
-  ['docs/faults.md', faultTables],
-  ['docs/planted-bugs.md', plantedBugTables],
-  ['docs/track-record.md', trackRecordTables],
-  ['docs/transactions.md', modelTables],
-  ['docs/workloads.md', workloadTables],
+  ['docs/reference/commands.md', commandTables],
+  ['docs/reference/compose.md', composeTables],
+  ['docs/reference/configuration.md', configurationTables],
+  ['docs/reference/databases.md', findingTable],
+  ['docs/reference/exit-codes.md', reasonTables],
+  ['docs/reference/faults.md', faultTables],
+  ['systems/planted-bugs.md', plantedBugTables],
+  ['docs/evidence/track-record.md', trackRecordTables],
+  ['docs/histories/transactions.md', modelTables],
+  ['docs/reference/workloads.md', workloadTables],
 ]);
 
 /**

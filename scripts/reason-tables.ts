@@ -1,4 +1,4 @@
-// The table of docs/exit-codes.md.
+// The table of docs/reference/exit-codes.md.
 
 import { reasons } from '../src/verdict/reasons.ts';
 import { type Texts, table } from './page-tables.ts';

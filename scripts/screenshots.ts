@@ -1,4 +1,4 @@
-// Takes the pictures of a failure report that README.md and docs/report.md show. Needs a build and
+// Takes the pictures of a failure report that README.md and docs/reference/report.md show. Needs a build and
 // Chromium.
 //
 //   npx tsx scripts/screenshots.ts

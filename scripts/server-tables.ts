@@ -22,7 +22,7 @@ export const serverPages: readonly (readonly [string, () => Texts])[] = await Pr
 export function clientTable(): Texts {
   const rows = served.map(({ name, title, client }) => [
     `\`${name}\``,
-    `[${title}](servers/${name}.md)`,
+    `[${title}](../servers/${name}.md)`,
     codes(client.workloads),
     codes(client.packages),
   ]);
@@ -49,7 +49,7 @@ function referenceOf(client: ClientFacts, versions: readonly string[]): string {
     ),
     ...section(
       'Client settings',
-      'Every client also has [`user`, `password`, `port`, `tls` and `maintenance`](../clients.md#ready-clients).',
+      'Every client also has [`user`, `password`, `port`, `tls` and `maintenance`](../reference/clients.md#ready-clients).',
       ['setting', 'meaning', 'values', 'default'],
       Object.entries(settings).map(([name, { summary, choices = [], default: usual = '' }]) => [
         codes([name]),

@@ -20,7 +20,7 @@ export interface Transcript {
 export const transcripts: readonly Transcript[] = [
   {
     name: 'transcript-invalid',
-    page: 'docs/report.md',
+    page: 'docs/reference/report.md',
     command: 'npx ordeal run raft-kv --runtime sim --bug stale-read --seed 1',
     isExact: true,
   },
@@ -32,7 +32,7 @@ export const transcripts: readonly Transcript[] = [
   },
   {
     name: 'transcript-check',
-    page: 'docs/linearizability.md',
+    page: 'docs/histories/linearizability.md',
     command: 'npx ordeal check examples/histories/stale-read.jsonl --model register --explain',
     isExact: true,
   },

@@ -1,4 +1,4 @@
-// The generated parts of docs/workloads.md: each workload's guarantee, checkers and operations.
+// The generated parts of docs/reference/workloads.md: each workload's guarantee, checkers and operations.
 
 import type { Checker } from '../checkers/checker.ts';
 import { createRandom } from '../src/base/random.ts';

@@ -59,7 +59,7 @@ export const balancing: Workload = {
       key: false,
       takes: null,
       gives:
-        '`{life, requests, retries, percent, reserve, fairness, shares, sharesSinceChange, open, waiting}`: see docs/systems/load-balancer.md',
+        '`{life, requests, retries, percent, reserve, fairness, shares, sharesSinceChange, open, waiting}`: see systems/load-balancer/README.md',
       idempotent: true,
     },
   } satisfies OperationsOf<'balancing'>,

@@ -5,7 +5,7 @@
 
 import { defineConfig, type Finding, type MaelstromSettings, maelstrom } from 'ordeal';
 
-const PROTOCOL = 'docs/maelstrom.md';
+const PROTOCOL = 'docs/simulator/maelstrom.md';
 
 type Trial = Pick<Finding, 'nemesis' | 'plan'> & Required<Pick<Finding, 'settings'>>;
 

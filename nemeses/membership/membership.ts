@@ -62,7 +62,8 @@ export const membership = defineProcedure<MembershipFault, ResolvedChange>({
       if (system.membership === undefined) {
         return {
           reason: `needs membership hooks, and ${system.name} has none`,
-          remedy: 'add `membership` to the system (see docs/changes.md), or use another nemesis',
+          remedy:
+            'add `membership` to the system (see docs/reference/changes.md), or use another nemesis',
         };
       }
       const { minimum } = system.membership;

@@ -57,7 +57,8 @@ export const upgrade = defineProcedure<UpgradeFault, ResolvedUpgrade>({
       const found = later.length > 0 ? 'identical ones' : from === '' ? 'none' : `only ${from}`;
       return {
         reason: `needs at least two versions, and ${name} has ${found}`,
-        remedy: 'list them under `versions` (see docs/changes.md), or use the restart nemesis',
+        remedy:
+          'list them under `versions` (see docs/reference/changes.md), or use the restart nemesis',
       };
     },
     // One node has to restart during the main phase, and may take 10 s to stop.

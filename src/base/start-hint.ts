@@ -19,11 +19,11 @@ const FOREIGN_ADD_ON: readonly RegExp[] = [
   /could not locate the Query Engine for runtime/,
 ];
 const ADD_ON_REMEDY =
-  'a native add-on seems to be installed for another platform, such as macOS: use a Dockerfile that runs npm ci, and neither mount nor copy your node_modules (docs/engines.md#native-add-ons)';
+  'a native add-on seems to be installed for another platform, such as macOS: use a Dockerfile that runs npm ci, and neither mount nor copy your node_modules (docs/reference/engines.md#native-add-ons)';
 
 /** `failure` includes the server's last log line. */
 export function startHint(failure: string, directory: string): string | undefined {
   if (FOREIGN_ADD_ON.some((pattern) => pattern.test(failure))) return ADD_ON_REMEDY;
   if (!NO_PRIVATE_ADDRESS.test(failure)) return plugAndPlayHint(failure, directory);
-  return `the default network, 198.18.0.0/15, is not a private (RFC 1918) range: ${SUBNET_REMEDY}, set the server's bind address, or give a Compose service a private ipv4_address (docs/clusters.md#addresses)`;
+  return `the default network, 198.18.0.0/15, is not a private (RFC 1918) range: ${SUBNET_REMEDY}, set the server's bind address, or give a Compose service a private ipv4_address (docs/reference/clusters.md#addresses)`;
 }

@@ -28,7 +28,7 @@ function buildInstructions({ image, project }: KubernetesJob): readonly string[]
   const build = `#   docker build -t ${/^[\w./:-]+$/.test(image) ? image : 'IMAGE'}`;
   if (project) {
     return [
-      "# Build the project's image (see Ordeal's docs/campaigns.md), then push it or load it:",
+      "# Build the project's image (see Ordeal's docs/reference/campaigns.md), then push it or load it:",
       `${build} -f ordeal.Dockerfile .`,
     ];
   }

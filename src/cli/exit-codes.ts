@@ -1,4 +1,4 @@
-// Maps the gate's statuses, and errors, to exit codes (docs/exit-codes.md).
+// Maps the gate's statuses, and errors, to exit codes (docs/reference/exit-codes.md).
 
 import {
   CapabilityError,

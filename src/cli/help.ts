@@ -22,7 +22,7 @@ const MAIN_COMMANDS = [
   'help',
 ];
 
-/** The steps of docs/gate.md. */
+/** The steps of docs/clusters/gate.md. */
 const GATE_STEPS: readonly Example[] = [
   { line: 'init', what: 'describe the cluster' },
   { line: 'run', what: 'test it once' },

@@ -1,4 +1,4 @@
-// The last lines of `ordeal init`: the steps of docs/gate.md.
+// The last lines of `ordeal init`: the steps of docs/clusters/gate.md.
 
 import { type ConfigDraft, DOCS } from '../config/draft-config.ts';
 import { type Line, span } from '../report/line.ts';
@@ -14,8 +14,8 @@ export function nextSteps(
   ];
   const install = span('command', `npm install --save-dev ${missingPackages.join(' ')}`);
   const [lacking, guide] = isApplication
-    ? ['actions and checks', 'your-application.md']
-    : ['a client', 'gate.md'];
+    ? ['actions and checks', 'applications/your-application.md']
+    : ['a client', 'clusters/gate.md'];
   return [
     ...(hasClient ? [] : [[`add ${lacking} to ${name}; until then, only recovery is checked`]]),
     ...(missingPackages.length === 0 ? [] : [[install, ' to install the client’s dependencies']]),

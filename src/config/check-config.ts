@@ -150,7 +150,7 @@ function checkShape(
   const place = placeOfPath(file, [owner, ...keys, ...wordsTo(value, keysOf(found.path))]);
   throw new InputError({
     message: `${place}: ${owner}: ${withDottedPath({ ...found, path })}`,
-    hint: found.hint ?? found.description ?? 'docs/configuration.md describes the fields',
+    hint: found.hint ?? found.description ?? 'docs/reference/configuration.md describes the fields',
   });
 }
 

@@ -66,6 +66,6 @@ function checkPlan(file: FoundFile, system: System, { name, plan, settings }: Fi
   const place = placeOfPath(file, [system.name, ...path]);
   throw new InputError({
     message: `${place}: ${system.name}: ${path.join('.')}: ${problem.message}`,
-    hint: 'docs/faults.md describes fault plans',
+    hint: 'docs/reference/faults.md describes fault plans',
   });
 }

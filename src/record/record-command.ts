@@ -50,7 +50,7 @@ export async function recordCommand(
     throw problem(`${failure ? `${failure} and ` : ''}sent no request to the stack`, ADDRESS_HINT);
   if (exchanges.every(({ status }) => status === 0)) {
     const hint =
-      'the port named above must serve plain HTTP: list the HTTP port first in the Compose file, or choose another service with clientServices (docs/sweep-tests.md)';
+      'the port named above must serve plain HTTP: list the HTTP port first in the Compose file, or choose another service with clientServices (docs/applications/sweep-tests.md)';
     throw problem(`sent ${sent}, but got no response`, hint);
   }
   const writes = exchanges.filter(

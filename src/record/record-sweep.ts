@@ -59,7 +59,7 @@ export async function recordSweep(request: RecordingRequest): Promise<RecordedSw
   for (const { text } of untested) warn(text);
   const unrepeatable = new InputError({
     message: 'no write of the command can be repeated on a fresh stack',
-    hint: 'let the tests create their data through the API, or create it in setup (docs/sweep-tests.md)',
+    hint: 'let the tests create their data through the API, or create it in setup (docs/applications/sweep-tests.md)',
   });
   if (proven === 0 && failed.length === 0) throw unrepeatable;
   const { out = runDefaults.out } = chosen.request;

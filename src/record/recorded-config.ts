@@ -69,7 +69,7 @@ export function readBaseSystem({
   if (changes === null) {
     throw at.problem(
       'found no supported database: expected a service with PostgreSQL, MySQL, MariaDB or MongoDB',
-      'for other stores, write actions and checks (docs/business-rules.md)',
+      'for other stores, write actions and checks (docs/reference/business-rules.md)',
     );
   }
   const needsSession = at
@@ -102,7 +102,8 @@ export function configText(
   const entries = Object.entries(actions).map(([key, action]) => [key, withFields(action, shared)]);
   const systems = { [name]: { ...fields, actions: Object.fromEntries(entries) } };
   const document = new Document({ projectDirectory, systems }, { aliasDuplicateObjects: false });
-  document.commentBefore = ' Recorded by `ordeal sweep -- COMMAND` (docs/sweep-tests.md).';
+  document.commentBefore =
+    ' Recorded by `ordeal sweep -- COMMAND` (docs/applications/sweep-tests.md).';
   visit(document, {
     Collection(_, node) {
       const isFlat = node.items.every((item) => isScalar(isPair(item) ? item.value : item));

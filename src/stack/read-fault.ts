@@ -10,7 +10,7 @@ import { type PlannedRun, problemsOfPlan } from '../spec/plan-file.ts';
 import { nodeNames } from '../system/node-names.ts';
 
 const SCHEDULING_FIELDS = ['id', 'at', 'until', 'duration', 'moment', 'endsWhen'];
-const FIELDS_HINT = 'docs/faults.md describes the fields of each fault';
+const FIELDS_HINT = 'docs/reference/faults.md describes the fields of each fault';
 const PACKET_EFFECTS = ['loss', 'duplicate', 'reorder'];
 
 /** `earlier` are the stack's previous faults, which limit further damage and membership changes. */

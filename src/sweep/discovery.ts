@@ -109,7 +109,7 @@ async function search(
   if (server === undefined) return run;
   if (!wasDecrypting)
     state.notes.add(
-      `a connection to ${server} failed without TLS, so its TLS was left on; make TLS optional to sweep each statement (see docs/sweep-protocols.md)`,
+      `a connection to ${server} failed without TLS, so its TLS was left on; make TLS optional to sweep each statement (see docs/reference/sweep-protocols.md)`,
     );
   return search(state, kinds, isRestored, afterTlsRefusal(attempts, server, wasDecrypting));
 }

@@ -247,7 +247,7 @@ export interface Invariant {
 export interface Alert {
   /** Lower-case letters, digits and hyphens. */
   readonly name: string;
-  /** For example, `rate(commit) < 1 for 2s`. See docs/observing.md for the syntax. */
+  /** For example, `rate(commit) < 1 for 2s`. See docs/reference/observing.md for the syntax. */
   readonly rule: string;
 }
 

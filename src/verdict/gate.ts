@@ -1,4 +1,4 @@
-// Turns an outcome into a status, for every command. docs/exit-codes.md describes the same steps.
+// Turns an outcome into a status, for every command. docs/reference/exit-codes.md describes the same steps.
 
 import { entryWarnings } from './entry-warnings.ts';
 import {

@@ -27,7 +27,7 @@ const PROBLEMS: readonly (readonly [RegExp, AccessProblem])[] = [
     {
       kind: 'login',
       message: 'the server refused access to the keys',
-      hint: 'set user and password to an account that may read and write them (docs/tls.md)',
+      hint: 'set user and password to an account that may read and write them (docs/reference/tls.md)',
     },
   ],
   [
@@ -35,7 +35,7 @@ const PROBLEMS: readonly (readonly [RegExp, AccessProblem])[] = [
     {
       kind: 'login',
       message: 'the server refused the login',
-      hint: "set the client's user and password (docs/clients.md)",
+      hint: "set the client's user and password (docs/reference/clients.md)",
     },
   ],
 ];

@@ -73,7 +73,7 @@ function galera(members: readonly ServiceView[]): ServerDraft {
   const isBitnami = members.some(({ publisher }) => publisher.startsWith('bitnami'));
   if (isBitnami)
     notes.push(
-      "After a restart of all nodes, Bitnami's image needs a forced bootstrap. Add that step as afterOutage: see docs/recovery.md.",
+      "After a restart of all nodes, Bitnami's image needs a forced bootstrap. Add that step as afterOutage: see docs/reference/recovery.md.",
     );
   if (!mentions(members, /pc\.recovery/))
     notes.push(

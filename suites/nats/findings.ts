@@ -63,7 +63,7 @@ export const findings: readonly Finding[] = [
       ...{ at, until: at + 5_000 },
     })),
     settings: { timeLimitMs: 32_000 },
-    source: 'findings/nats-diverged-replicas.md',
+    source: 'docs/findings/nats-diverged-replicas.md',
     versions: ['2.9.10'],
   },
   {

@@ -21,7 +21,7 @@ const findings: readonly Finding[] = [
       ...{ id: `f${turn + 1}`, kind: 'pause', at, until: at + 3 * LOCK_MS },
       targets: { select: 'one' },
     })),
-    source: 'findings/redis-semaphore-late-lock.md',
+    source: 'docs/findings/redis-semaphore-late-lock.md',
     versions: ['5.8'],
   },
   {

@@ -1,4 +1,4 @@
-// The files of a run are what their published schemas say (docs/formats.md).
+// The files of a run are what their published schemas say (docs/reference/formats.md).
 
 import { readdirSync, readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
@@ -95,8 +95,8 @@ describe('the schemas', () => {
     );
   });
 
-  it('are all described in docs/formats.md', () => {
-    const text = readFileSync(join(root, 'docs/formats.md'), 'utf8');
+  it('are all described in docs/reference/formats.md', () => {
+    const text = readFileSync(join(root, 'docs/reference/formats.md'), 'utf8');
     for (const name of readdirSync(schemas)) expect(text).toContain(`schemas/${name}`);
   });
 });

@@ -18,12 +18,12 @@ beforeAll(async () => {
   for (const { name, source } of programs) writeFileSync(join(project, `${name}.ts`), source);
 }, 600_000);
 
-describe('docs/library.md', () => {
+describe('docs/reference/library.md', () => {
   it('has a program for each entry point, and for the schemas', () => {
     const imported = programs.flatMap(({ source }) =>
       [...source.matchAll(/from 'ordeal\/([a-z]+)/g)].map(([, name]) => name),
     );
-    // `ordeal` itself is what a config imports; docs/your-system.md has that.
+    // `ordeal` itself is what a config imports; docs/reference/your-system.md has that.
     const names = Object.keys(entryPoints).filter((name) => name !== 'ordeal');
     expect([...new Set(imported)].sort()).toEqual([...names, 'schemas'].sort());
   });

@@ -28,7 +28,8 @@ beforeAll(async () => {
 
 describe('the tarball', () => {
   it('has what is to be used and read, and nothing else', () => {
-    const folders = /^(?:clients|dist|docs|schemas|types|examples|suites\/etcd)\//;
+    const folders =
+      /^(?:clients|dist|docs|schemas|types|examples|suites\/etcd)\/|^systems\/.*\.md$/;
     const single = [
       'CHANGELOG.md',
       'CONTRIBUTING.md',
@@ -39,7 +40,12 @@ describe('the tarball', () => {
       'package.json',
     ];
     expect(packed.filter((path) => !folders.test(path) && !single.includes(path))).toEqual([]);
-    for (const path of ['LICENSE', 'README.md', 'docs/library.md', 'schemas/history.schema.json']) {
+    for (const path of [
+      'LICENSE',
+      'README.md',
+      'docs/reference/library.md',
+      'schemas/history.schema.json',
+    ]) {
       expect(packed).toContain(path);
     }
   });

@@ -11,13 +11,16 @@ import { startOrdeal } from './support/ordeal.ts';
 
 /** Pages that are read in sequence share a directory: `latest` is a run of the page before. */
 const SEQUENCES = [
-  { pages: ['docs/getting-started.md', 'docs/report.md'], count: 8 },
-  { pages: ['docs/ci.md'], count: 1 },
-  { pages: ['docs/lab.md'], count: 12, isNightly: true },
+  { pages: ['docs/getting-started.md', 'docs/reference/report.md'], count: 8 },
+  { pages: ['docs/clusters/ci.md'], count: 1 },
+  { pages: ['docs/simulator/lab.md'], count: 12, isNightly: true },
 ];
 
 /** Run by test/docker/shop.nightly.test.ts and test/cli/your-system.test.ts. */
-const PAGES_WITH_SERVERS = ['docs/your-application.md', 'docs/your-system.md'];
+const PAGES_WITH_SERVERS = [
+  'docs/applications/your-application.md',
+  'docs/reference/your-system.md',
+];
 
 /** Commands without an `# exits` comment, by what runs them. */
 const RUN_ELSEWHERE = {

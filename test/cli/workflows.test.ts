@@ -11,7 +11,7 @@ import { isThere } from '../support/requirements.ts';
 const FILES = ['.github/workflows/test.yml', 'examples/github/.github/workflows/ordeal.yml'];
 const WORKFLOWS = [
   ...FILES.map((path) => [path, readFileSync(join(root, path), 'utf8')]),
-  ['docs/ci.md', yamlBlocksOf('docs/ci.md')[0]],
+  ['docs/clusters/ci.md', yamlBlocksOf('docs/clusters/ci.md')[0]],
 ];
 
 it.runIf(isThere('actionlint', 'the workflows')).each(WORKFLOWS)(

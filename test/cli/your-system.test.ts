@@ -24,8 +24,8 @@ const typedIn = (text: string): readonly Typed[] =>
     exitCode: Number(exitCode),
   }));
 
-describe('docs/your-system.md', () => {
-  const page = readFileSync(join(root, 'docs/your-system.md'), 'utf8');
+describe('docs/reference/your-system.md', () => {
+  const page = readFileSync(join(root, 'docs/reference/your-system.md'), 'utf8');
   const steps = page
     .split('```ts\n// ordeal.config.ts')
     .slice(1)
@@ -33,7 +33,7 @@ describe('docs/your-system.md', () => {
       const [config = '', ...rest] = step.split('\n```\n');
       return { config: `//${config}`, typed: typedIn(rest.join('\n')) };
     });
-  const hasEtcd = isThere('etcd', 'docs/your-system.md');
+  const hasEtcd = isThere('etcd', 'docs/reference/your-system.md');
 
   it('has two files, each with what to type', () => {
     expect(steps.map(({ typed }) => typed.length)).toEqual([1, 1]);

@@ -33,7 +33,7 @@ const suites = [
   ),
 ];
 
-const page = readFileSync(join(root, 'docs/databases.md'), 'utf8');
+const page = readFileSync(join(root, 'docs/reference/databases.md'), 'utf8');
 
 describeWithEngine('databases', () => {
   it('are introduced by commands that are tried here', () => {

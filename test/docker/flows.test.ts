@@ -1,4 +1,4 @@
-// The example of docs/steps.md outside the simulator.
+// The example of docs/reference/steps.md outside the simulator.
 
 import { expect, it } from 'vitest';
 import { runStore } from '../support/store.ts';

@@ -69,7 +69,7 @@ describeWithEngine('a membership change of etcd', () => {
     const services = Object.fromEntries(
       [1, 2, 3, 4, 5].map((n) => [`etcd${n}`, serviceOf(`etcd${n}`, images[0].name)]),
     );
-    const page = readFileSync(join(root, 'docs/changes.md'), 'utf8');
+    const page = readFileSync(join(root, 'docs/reference/changes.md'), 'utf8');
     const [membership] = /^ {4}membership:[^`]*/m.exec(page);
     const config = `systems:
   store:

@@ -51,7 +51,7 @@ describeWithEngine('the shop', () => {
   });
 
   it('behaves as its tutorial says, with the added rule and login', async () => {
-    const page = 'docs/your-application.md';
+    const page = 'docs/applications/your-application.md';
     const text = readFileSync(join(root, page), 'utf8');
     const [rule] = /^ {6}never-oversold:[^`]*/m.exec(text);
     const [session] = /^ {4}session:[^`]*/m.exec(text);

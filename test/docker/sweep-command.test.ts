@@ -24,7 +24,7 @@ describeWithEngine('the sweep of a command', { timeout: 700_000 }, () => {
       join(folder, 'api-test.mjs'),
       read('api-test.mjs').replace('headers = {', `$& Cookie: 'session=${COOKIE}',`),
     );
-    const [tutorial] = commandsOf('docs/your-application.md');
+    const [tutorial] = commandsOf('docs/applications/your-application.md');
     const env = { ...tutorial.env, DOCKER_HOST: engine().address, SHOP_PASSWORD: PASSWORD };
     const ordeal = async ([command, ...words], exitCode) => {
       const finished = await startOrdeal([command, '--json', ...words], env, folder);

@@ -1,4 +1,4 @@
-// The steps of docs/gate.md with the installed package, on three members of a real etcd in Docker.
+// The steps of docs/clusters/gate.md with the installed package, on three members of a real etcd in Docker.
 // Each test continues from the one before it.
 
 import { readFileSync, writeFileSync } from 'node:fs';

@@ -9,7 +9,7 @@ import { commandsOf } from '../support/page-commands.ts';
 import { pinned } from '../support/pinned.ts';
 import { installedProject } from './project.ts';
 
-const [, brokenRun, correctRun, brokenSweep] = commandsOf('docs/your-application.md');
+const [, brokenRun, correctRun, brokenSweep] = commandsOf('docs/applications/your-application.md');
 
 /**
  * The id of the point at which app-1 commits an order. Its description also matches every

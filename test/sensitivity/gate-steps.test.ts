@@ -1,4 +1,4 @@
-// The last steps of docs/gate.md: accept, shrink and verify.
+// The last steps of docs/clusters/gate.md: accept, shrink and verify.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

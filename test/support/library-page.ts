@@ -1,4 +1,4 @@
-// The programs on docs/library.md. The page is their one source: tests compile and run what it
+// The programs on docs/reference/library.md. The page is their one source: tests compile and run what it
 // shows.
 
 import { readFileSync } from 'node:fs';
@@ -15,7 +15,7 @@ export interface PageProgram {
 
 /** The programs in order. Throws for one that is not followed by what it prints. */
 export function libraryPrograms(): readonly PageProgram[] {
-  const page = readFileSync(join(root, 'docs/library.md'), 'utf8');
+  const page = readFileSync(join(root, 'docs/reference/library.md'), 'utf8');
   return page.split(/^## /m).flatMap((section) => {
     const [heading = ''] = section.split('\n', 1);
     const starts = section.match(/^```ts$/gm)?.length ?? 0;

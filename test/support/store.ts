@@ -1,4 +1,4 @@
-// Runs the first example of docs/steps.md against test/fixtures/store.
+// Runs the first example of docs/reference/steps.md against test/fixtures/store.
 
 import { chmodSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,7 +13,7 @@ export async function runStore(
   { seed = 1, bug = 'none', env = {}, edit = (text) => text } = {},
 ) {
   const node = `node: { program: ./server.cjs, count: 1, ports: [3000], args: [${bug}] }`;
-  const [, example] = /```yaml\n(.*?)```/s.exec(read('docs/steps.md'));
+  const [, example] = /```yaml\n(.*?)```/s.exec(read('docs/reference/steps.md'));
   const folder = projectWith({
     'ordeal.yaml': edit(example.replace('compose: ./compose.yaml', node)),
     'package.json': '{}',

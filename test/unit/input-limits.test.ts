@@ -47,7 +47,7 @@ const over = (limit: Limit): string =>
 const tiny: Limit = { subject: 'a test', max: 100, remedy: 'shorten it' };
 
 it('documents every limit', () => {
-  const page = readFileSync(join(root, 'docs/limits.md'), 'utf8');
+  const page = readFileSync(join(root, 'docs/reference/limits.md'), 'utf8');
   const rows = page.split('\n').map((line) => line.split('|'));
   const isDocumented = (limit: Limit): boolean =>
     rows.some(

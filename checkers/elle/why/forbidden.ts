@@ -1,4 +1,4 @@
-// The cycle that a model forbids, if the steps make one. docs/transactions.md has the definitions.
+// The cycle that a model forbids, if the steps make one. docs/histories/transactions.md has the definitions.
 // Every one of them forbids cycles in which nobody misses anything.
 
 import type { Condition } from '../model-table.ts';

@@ -1,4 +1,4 @@
-// The limits on everything that Ordeal reads from files. A test compares docs/limits.md with them.
+// The limits on everything that Ordeal reads from files. A test compares docs/reference/limits.md with them.
 
 import { formatByteSize } from '../byte-size.ts';
 import { InputError } from '../errors.ts';

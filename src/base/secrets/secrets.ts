@@ -1,4 +1,4 @@
-// The secrets of one run, and their replacement in text. docs/secrets.md has the rules.
+// The secrets of one run, and their replacement in text. docs/reference/secrets.md has the rules.
 
 import { encodingsOf } from './encodings.ts';
 import { LENGTH_MIN, TextIndex } from './text-index.ts';

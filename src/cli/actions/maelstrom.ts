@@ -169,7 +169,7 @@ async function demo(
 
 /** The page about it, or what it says of one workload. */
 function documentation(workload: string | null): string {
-  const page = readFileSync(join(packageRoot(), 'docs/maelstrom.md'), 'utf8');
+  const page = readFileSync(join(packageRoot(), 'docs/simulator/maelstrom.md'), 'utf8');
   if (workload === null) return page;
   const [, section = page] = page.split(`### \`${workload}\`\n`);
   return section.split(/\n##/)[0]?.trim() ?? page;

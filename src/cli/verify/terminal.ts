@@ -8,7 +8,7 @@ import type { Gated } from '../../verdict/gate.ts';
 import { idOf } from '../../verdict/outcome.ts';
 import type { AssessedTrial, Verification } from '../../verify/types.ts';
 
-/** What `--json` prints besides the gate's fields. docs/verify.md describes it. */
+/** What `--json` prints besides the gate's fields. docs/reference/verify.md describes it. */
 export interface VerifyDocument {
   readonly answer: Verification['answer'];
   readonly id: string;

@@ -100,7 +100,7 @@ async function open(
     if (problem === null) throw cause;
     const hint = problem.hint
       .replace("the client's", "the step's")
-      .replace(/docs\/\w+\.md/, 'docs/steps.md');
+      .replace(/docs\/reference\/\w+\.md/, 'docs/reference/steps.md');
     uses[problem.kind].refuse(
       instance.node,
       { ...problem, hint },

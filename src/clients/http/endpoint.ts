@@ -13,7 +13,7 @@ import { get, HandshakeError, type HttpResponse, type Send, send } from './send.
 
 const NEEDS_TLS: AccessProblem = {
   ...CLIENT_WITHOUT_TLS,
-  hint: "add tls to the system's http setting (docs/clients.md)",
+  hint: "add tls to the system's http setting (docs/reference/clients.md)",
 };
 /** A Node.js server sends no alert if it does not trust a client's certificate. */
 const SILENT_REFUSAL: AccessProblem = {
@@ -149,7 +149,7 @@ export function loginProblem(request: string, status: number): AccessProblem | n
     kind: 'login',
     // The query may hold a token.
     message: `the server refused the login: ${request.split('?')[0]} returned status ${status}`,
-    hint: "check basicAuth or the token in headers, and the account's permissions (docs/clients.md)",
+    hint: "check basicAuth or the token in headers, and the account's permissions (docs/reference/clients.md)",
   };
 }
 

@@ -1,5 +1,5 @@
 // A client in any language: a program that is told of each operation by a line of JSON, and answers
-// by another. One for each client, or one for all; docs/clients.md has the protocol.
+// by another. One for each client, or one for all; docs/reference/clients.md has the protocol.
 
 import type { OperationShape } from '../../../workloads/workload.ts';
 import { InputError } from '../../base/errors.ts';
@@ -152,7 +152,7 @@ class ProgramsOfRun {
     const { folder, run, workload } = this.#links;
     if (this.#fruitless.length >= FRUITLESS_MAX) {
       const message = `the client program failed ${FRUITLESS_MAX} times before its first response: ${this.#fruitless.at(-1)}`;
-      const hint = 'docs/clients.md describes the protocol';
+      const hint = 'docs/reference/clients.md describes the protocol';
       throw new InputError({ message, hint });
     }
     return startLife({

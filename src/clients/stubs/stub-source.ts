@@ -15,7 +15,7 @@ export function stubSource(name: string): RowSource {
       if (overflow !== null) {
         throw new InputError({
           message: `the records of the stub ${name} are incomplete: ${overflow}`,
-          hint: 'see docs/outside-services.md#limits',
+          hint: 'see docs/reference/outside-services.md#limits',
         });
       }
       if (unmatched.length === 0) return requests;

@@ -20,7 +20,7 @@ export const SERVER_WITHOUT_TLS: AccessProblem = {
 export const CLIENT_WITHOUT_TLS: AccessProblem = {
   kind: 'tls',
   message: 'the server requires TLS, but the client does not use it',
-  hint: "add tls to the client's settings (docs/tls.md)",
+  hint: "add tls to the client's settings (docs/reference/tls.md)",
 };
 
 /** Each pattern is matched against `CODE message`, because some drivers keep only one of the two. */
@@ -74,7 +74,7 @@ const PROBLEMS: readonly (readonly [RegExp, AccessProblem])[] = [
     {
       kind: 'login',
       message: 'the server refused a login without TLS',
-      hint: "add tls to the client's settings (docs/tls.md), or correct its user and database",
+      hint: "add tls to the client's settings (docs/reference/tls.md), or correct its user and database",
     },
   ],
   [
@@ -82,7 +82,7 @@ const PROBLEMS: readonly (readonly [RegExp, AccessProblem])[] = [
     {
       kind: 'login',
       message: 'the server refused the login',
-      hint: "set the client's user, password and database (docs/clients.md)",
+      hint: "set the client's user, password and database (docs/reference/clients.md)",
     },
   ],
 ];

@@ -40,7 +40,11 @@ export function attachedNodes(
   }
   const { nodes, kubernetes } = attach;
   if ((nodes === undefined) === (kubernetes === undefined))
-    throw problem('attach', 'attach: expected either nodes or kubernetes', 'see docs/attach.md');
+    throw problem(
+      'attach',
+      'attach: expected either nodes or kubernetes',
+      'see docs/reference/attach.md',
+    );
   const ports = Object.fromEntries(attach.ports.map((port) => [portName(port), port]));
   const attachment: Attachment = kubernetes
     ? { ...kubernetes, kind: 'kubernetes', ports, agentImage: kubernetes.agentImage ?? AGENT_IMAGE }

@@ -1,4 +1,4 @@
-// How each field of a service is handled. docs/compose.md shows these tables.
+// How each field of a service is handled. docs/reference/compose.md shows these tables.
 
 import { closest } from '../../base/suggest.ts';
 import type { ComposeValue } from './compose-value.ts';
@@ -161,7 +161,7 @@ export function checkKeys(
     const near = closest(name, accepted);
     const hint =
       near === null
-        ? 'remove it; docs/compose.md lists the supported fields'
+        ? 'remove it; docs/reference/compose.md lists the supported fields'
         : `did you mean ${near}?`;
     findings.report(value.atKey.problem(`${shown} is not a supported field`, hint));
   }

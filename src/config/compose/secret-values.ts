@@ -1,4 +1,4 @@
-// Distinguishes secrets from settings, by their names and values. docs/secrets.md has the rules.
+// Distinguishes secrets from settings, by their names and values. docs/reference/secrets.md has the rules.
 
 import { isCredential } from '../../base/secrets/credential-name.ts';
 import { looksGenerated } from '../../base/secrets/looks-generated.ts';

@@ -128,7 +128,7 @@ function parseParameter(text: string): Parameter {
     return [plain(name), decode(value.join('='))];
   throw problem(
     `the parameter ${name} is not supported`,
-    'remove it; docs/steps.md lists the parameters',
+    'remove it; docs/reference/steps.md lists the parameters',
   );
 }
 

@@ -32,7 +32,7 @@ interface Place {
 export function checkMapping(mapping: HttpMapping): ClientProblem | null {
   const problem = problemIn(mapping ?? null, httpClientSchema);
   if (problem !== null) {
-    const { path, hint = 'see docs/clients.md for an example' } = problem;
+    const { path, hint = 'see docs/reference/clients.md for an example' } = problem;
     return { field: keysOf(path).at(-1) ?? 'http', message: withDottedPath(problem), hint };
   }
   for (const [workload, requests] of requestsIn(mapping)) {

@@ -15,7 +15,7 @@ export function partsOf(check: LocatedValue, checks: LocatedValue): readonly Loc
   if (list === null) {
     throw check.problem(
       `${check.key}: allOrNothing needs parts`,
-      'list one observation for each store in parts; see docs/distributed-transactions.md',
+      'list one observation for each store in parts; see docs/applications/distributed-transactions.md',
     );
   }
   if (stray?.key === 'every') {

@@ -35,7 +35,10 @@ export function readRules(
   if (actionsAt === null) {
     const only = checksAt ?? system.field('session') ?? setupOf(system);
     if (only === null) return null;
-    throw only.problem(`${only.key} cannot be used without actions`, 'see docs/business-rules.md');
+    throw only.problem(
+      `${only.key} cannot be used without actions`,
+      'see docs/reference/business-rules.md',
+    );
   }
   for (const name of ['client', 'workloads']) {
     const field = system.field(name);
@@ -74,7 +77,7 @@ export function readRules(
   if (workload === undefined) {
     throw actionsAt.problem(
       'actions cannot be used without checks, unless the stack has PostgreSQL, MySQL, MariaDB or MongoDB',
-      'add checks; see docs/business-rules.md',
+      'add checks; see docs/reference/business-rules.md',
     );
   }
   return {

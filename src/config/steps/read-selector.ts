@@ -31,7 +31,8 @@ export function readPath(at: LocatedValue, text: string): JsonPath {
   const path = parsePath(text);
   if (path !== null) return path;
   const example = at.key === 'value' ? '$.items[*].id' : '$.name';
-  const hint = at.key === 'next' ? 'a Link header needs no next' : 'see docs/steps.md#captures';
+  const hint =
+    at.key === 'next' ? 'a Link header needs no next' : 'see docs/reference/steps.md#captures';
   throw at.problem(`${at.key}: expected a path such as ${example}, got ${text}`, hint);
 }
 

@@ -47,7 +47,11 @@ function checkStub(name: string, stub: StubDefinition, problem: Problem): void {
     throw problem(['host'], `expected a host name, got ${host}`, hint);
   }
   if (port === 443) {
-    throw problem(['port'], 'a stub does not serve TLS', 'see docs/outside-services.md#tls');
+    throw problem(
+      ['port'],
+      'a stub does not serve TLS',
+      'see docs/reference/outside-services.md#tls',
+    );
   }
   if (idempotencyHeader !== undefined && !HEADER.test(idempotencyHeader)) {
     const message = `expected a header name, got ${idempotencyHeader}`;

@@ -100,7 +100,7 @@ export interface ClockKnowledge {
   measure(node: NodeId): Promise<ClockOffset | null>;
 }
 
-/** What counts as evidence, for people: a row of the table in docs/faults.md. */
+/** What counts as evidence, for people: a row of the table in docs/reference/faults.md. */
 export interface EvidenceRule {
   /** The kind of fault, with its type where a kind has several. */
   readonly fault: string;

@@ -1,4 +1,4 @@
-// Collects the assertions of the programs under test (docs/assertions.md). A failed assertion is
+// Collects the assertions of the programs under test (docs/reference/assertions.md). A failed assertion is
 // reported like a violated invariant, as an anomaly of `inside`.
 
 import type { Anomaly, CheckResult } from '../../../checkers/checker.ts';

@@ -1,4 +1,4 @@
-// Collects the panics of a user's system or a suite from its logs and exits (docs/assertions.md),
+// Collects the panics of a user's system or a suite from its logs and exits (docs/reference/assertions.md),
 // and the error of each exit.
 
 import { stripVTControlCharacters } from 'node:util';

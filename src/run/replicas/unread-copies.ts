@@ -6,7 +6,7 @@ import type { PreparedRun } from '../stages/prepare.ts';
 import { warn } from '../warnings.ts';
 import { dataGroups } from './replica-groups.ts';
 
-const SEE = 'docs/clusters.md#copies';
+const SEE = 'docs/reference/clusters.md#copies';
 
 /** For a client that declares no read of a copy. Queues and locks have no such read to declare. */
 export function warnOfUndeclaredCopies(run: PreparedRun, live: LiveRun): void {

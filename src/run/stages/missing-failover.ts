@@ -110,7 +110,7 @@ function explain(run: PreparedRun, live: LiveRun, isShort: boolean): string {
   const { spec } = run;
   if (live.reactions.failovers === null) {
     if (reportedRoles(live).length === 0)
-      return 'the nodes report no roles; see "Failovers" in docs/clusters.md, and add `status` or `groups`';
+      return 'the nodes report no roles; see "Failovers" in docs/reference/clusters.md, and add `status` or `groups`';
     return `no node reported a leader's role, only ${sentenceList(reportedRoles(live))}; if one of these leads, name it in leaderRole`;
   }
   if (spec.plan !== null) return 'the faults had fixed times, and no new leader served a write';

@@ -11,7 +11,8 @@ import { podBackend } from './kubernetes/pod-backend.ts';
 const NOT_OURS: Capability = {
   available: false,
   reason: 'Ordeal did not start these nodes',
-  remedy: 'add a command for this fault to nemeses (docs/attach.md), or pass --nemesis none',
+  remedy:
+    'add a command for this fault to nemeses (docs/reference/attach.md), or pass --nemesis none',
 };
 
 export function createAttachRuntime(): Runtime {

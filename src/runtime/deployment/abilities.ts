@@ -1,5 +1,5 @@
 // Which runtime has which ability, for which kind of node. The runtimes' capabilities,
-// `ordeal list nemeses` and the table in docs/faults.md all come from this one.
+// `ordeal list nemeses` and the table in docs/reference/faults.md all come from this one.
 
 import type { NodeKind } from '../implementation.ts';
 import type { Ability, Capabilities, ExtraAbility, RuntimeName } from '../types.ts';

@@ -145,7 +145,7 @@ export function checkAttachment(nodes: NodeKind, runtime: ServerRuntime | 'auto'
         }
       : {
           message: 'the attach runtime needs a system whose config lists running nodes',
-          hint: 'add attach to the config (docs/attach.md), or omit --runtime',
+          hint: 'add attach to the config (docs/reference/attach.md), or omit --runtime',
         },
   );
 }

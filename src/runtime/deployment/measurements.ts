@@ -7,7 +7,7 @@ const FILE_SYSTEM = 'counters of Ordeal’s file system';
 const TRACER = 'the holds that the tracer reports';
 const SANDBOXED = 'for servers, as in docker';
 
-/** A single text holds for every runtime that can inject the fault. For pods, see docs/attach-kubernetes.md. */
+/** A single text holds for every runtime that can inject the fault. For pods, see docs/reference/attach-kubernetes.md. */
 export const MEASUREMENTS = {
   state: {
     docker: 'the container’s state and start time',

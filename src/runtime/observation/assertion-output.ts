@@ -1,4 +1,4 @@
-// What runtimes collect of the assertions in a program (docs/assertions.md). They only carry
+// What runtimes collect of the assertions in a program (docs/reference/assertions.md). They only carry
 // lines; src/run/assertions parses them.
 
 import { createLineSplitter } from '../../node/line-splitter.ts';

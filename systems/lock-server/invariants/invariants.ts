@@ -19,7 +19,7 @@ export const LOCK_SERVER_INVARIANTS: readonly Invariant[] = [
   {
     name: 'leases-end-by-log',
     promise: 'A lease ends on every node when its expiry is committed.',
-    source: 'docs/systems/lock-server.md, "Locks"',
+    source: 'systems/lock-server/README.md, "Locks"',
     ofStates: ofService(leasesEndByLog),
     follow: followLog,
   },

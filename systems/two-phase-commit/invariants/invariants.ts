@@ -46,7 +46,7 @@ export const TWO_PHASE_COMMIT_INVARIANTS: readonly Invariant[] = [
   {
     name: 'committed-once',
     promise: 'A retried transaction commits once.',
-    source: 'docs/systems/two-phase-commit.md, "Idempotent retries"',
+    source: 'systems/two-phase-commit/README.md, "Idempotent retries"',
     ofStates: ofNodes(committedOnce),
     follow: followNode,
   },
@@ -81,7 +81,7 @@ export const TWO_PHASE_COMMIT_INVARIANTS: readonly Invariant[] = [
   {
     name: 'journal-is-compacted',
     promise: 'Snapshots keep a journal from growing much larger than its state.',
-    source: 'docs/systems/two-phase-commit.md, "On disk"',
+    source: 'systems/two-phase-commit/README.md, "On disk"',
     ofStates: ofNodes(journalIsCompacted),
   },
   journalParses(FILE),

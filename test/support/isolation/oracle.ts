@@ -1,6 +1,6 @@
 // Which models a small history satisfies, by their definitions: every choice of indeterminate
 // transactions, every order of transactions, every set of transactions that one may see. Slow and
-// meant to be plainly right; docs/transactions.md has the definitions in words.
+// meant to be plainly right; docs/histories/transactions.md has the definitions in words.
 
 import { causalBiswasEnea, readAtomicBiswasEnea, readCommittedBiswasEnea } from './commit-order.ts';
 import { type Admit, someOrder } from './orders.ts';

@@ -28,7 +28,7 @@ it('declares each driver as an optional peer of any version, and documents its l
   for (const [name, limits] of Object.entries(DRIVERS)) {
     expect([peerDependencies[name], peerDependenciesMeta[name]]).toEqual(['*', { optional: true }]);
     const row = new RegExp(`^\\| \`${name}\` .* ${limits?.oldest ?? 'any'} \\|$`, 'm');
-    expect(readSource('docs/databases.md')).toMatch(row);
+    expect(readSource('docs/reference/databases.md')).toMatch(row);
   }
 });
 

@@ -33,7 +33,7 @@ it('the Job reads the mounted campaign, and writes where the unprivileged user c
   const { configMap, container } = await exported();
   const { command, volumeMounts } = container;
   expect(command[2]).toBe(posix.join(volumeMounts[0].mountPath, ...Object.keys(configMap.data)));
-  expect(read('docs/campaigns.md')).toContain(`\`${command[2]}\``);
+  expect(read('docs/reference/campaigns.md')).toContain(`\`${command[2]}\``);
   expect(argumentsOf('USER').at(-1)).toBe('1000:1000');
   expect(posix.dirname(command[command.indexOf('--out') + 1])).toBe('/tmp');
 });
@@ -51,7 +51,8 @@ it('both the package and a checkout have everything that is copied', () => {
 it('the export and the documentation give the command that builds the default image', async () => {
   const { text, container } = await exported();
   const build = `docker build -t ${container.image} node_modules/ordeal`;
-  for (const place of [text, dockerfile, read('docs/campaigns.md')]) expect(place).toContain(build);
+  for (const place of [text, dockerfile, read('docs/reference/campaigns.md')])
+    expect(place).toContain(build);
   expect(container.imagePullPolicy).toBe('IfNotPresent');
 });
 

@@ -1,4 +1,4 @@
-// Compares the declarations of each release with today's types. docs/compatibility.md has the rules.
+// Compares the declarations of each release with today's types. docs/reference/compatibility.md has the rules.
 
 import { join } from 'node:path';
 import { expect, it } from 'vitest';

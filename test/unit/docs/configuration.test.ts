@@ -1,4 +1,4 @@
-// docs/configuration.md is complete. pages.test.ts checks that its tables are current.
+// docs/reference/configuration.md is complete. pages.test.ts checks that its tables are current.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -28,7 +28,7 @@ it('recognises each way to read a variable', () => {
 });
 
 it('lists every environment variable that the sources read', () => {
-  const page = readFileSync(join(root, 'docs/configuration.md'), 'utf8');
+  const page = readFileSync(join(root, 'docs/reference/configuration.md'), 'utf8');
   const missing = ['src', 'suites']
     .flatMap((folder) =>
       readdirSync(join(root, folder), { recursive: true }).map((name) => join(folder, name)),

@@ -20,11 +20,11 @@ const stepsOf = (page) =>
 
 it('has the same steps as the README', () => {
   expect(stepsOf('README.md')).toEqual(STEPS);
-  expect(stepsOf('docs/gate.md')).toEqual(STEPS.toSpliced(1, 0, 'validate'));
+  expect(stepsOf('docs/clusters/gate.md')).toEqual(STEPS.toSpliced(1, 0, 'validate'));
 });
 
 it('shows a config and a known file that load', async () => {
-  const [config, snapshots, known] = yamlBlocksOf('docs/gate.md');
+  const [config, snapshots, known] = yamlBlocksOf('docs/clusters/gate.md');
   const node = { image: 'store', expose: [8080] };
   const folder = projectWith({
     'compose.yaml': JSON.stringify({ services: { kv1: node, kv2: node, kv3: node } }),
@@ -40,7 +40,7 @@ it('shows a config and a known file that load', async () => {
   ]);
 });
 
-it.each(yamlBlocksOf('docs/ci.md'))(
+it.each(yamlBlocksOf('docs/clusters/ci.md'))(
   'CI recipe %# runs both sweeps, and publishes their files',
   (text) => {
     const recipe = parse(text);
@@ -61,13 +61,19 @@ it.each(yamlBlocksOf('docs/ci.md'))(
 const member = { image: 'store', expose: [8080], volumes: ['/data'] };
 
 it.each([
-  ['etcd', { db: { image: 'etcd', deploy: { replicas: 3 } } }, 'scenarios', 'gate.md', undefined],
-  ['peers', { kv1: member, kv2: member, kv3: member }, 'scenarios', 'gate.md', 'a client'],
+  [
+    'etcd',
+    { db: { image: 'etcd', deploy: { replicas: 3 } } },
+    'scenarios',
+    'clusters/gate.md',
+    undefined,
+  ],
+  ['peers', { kv1: member, kv2: member, kv3: member }, 'scenarios', 'clusters/gate.md', 'a client'],
   [
     'an application',
     { app: { ...member, depends_on: ['db'] }, db: { image: 'postgres' } },
     'core',
-    'your-application.md',
+    'applications/your-application.md',
     'actions and checks',
   ],
 ])('init prints the steps for %s', async (_name, services, level, page, lacking) => {

@@ -5,9 +5,9 @@ import { describe, expect, it } from 'vitest';
 import { modelNames } from '../../../src/check/model-names.ts';
 import { FORMATS } from '../../../src/history/import/formats.ts';
 
-const page = readFileSync('docs/linearizability.md', 'utf8');
+const page = readFileSync('docs/histories/linearizability.md', 'utf8');
 
-describe('docs/linearizability.md', () => {
+describe('docs/histories/linearizability.md', () => {
   it.each(modelNames())('has the model %s', (name) => {
     expect(page).toContain(`| \`${name}\` |`);
   });

@@ -18,7 +18,9 @@ const pages = [
   '.',
   'docs',
   'examples',
-  ...['docs', 'examples', 'bench'].flatMap(foldersIn),
+  'bench',
+  'systems',
+  ...['docs', 'examples', 'bench', 'systems'].flatMap(foldersIn),
 ].flatMap((folder) =>
   readdirSync(join(root, folder))
     .filter((name) => name.endsWith('.md'))
@@ -115,10 +117,10 @@ describe.each(pages)('%s', (page) => {
 
 describe('all pages', () => {
   it('are reached from docs/README.md, and that from README.md', () => {
-    const index = ['docs/README.md', 'docs/systems/README.md']
+    const index = ['docs/README.md', 'systems/README.md']
       .flatMap((page) => linksIn(root, page))
       .map(({ path }) => path);
-    const own = pages.filter((page) => page.startsWith('docs/') && page !== 'docs/README.md');
+    const own = pages.filter((page) => /^(docs|systems)\//.test(page) && page !== 'docs/README.md');
     expect(own.filter((page) => !index.includes(page))).toEqual([]);
     expect(linksIn(root, 'README.md').map(({ path }) => path)).toContain('docs/README.md');
   });

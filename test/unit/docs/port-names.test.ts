@@ -1,4 +1,4 @@
-// The table of port names in docs/compose.md.
+// The table of port names in docs/reference/compose.md.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -7,7 +7,7 @@ import { portName } from '../../../src/registry/servers.ts';
 import { root } from '../../support/imports.ts';
 
 it('lists exactly the ports that have a name', () => {
-  const page = readFileSync(join(root, 'docs/compose.md'), 'utf8');
+  const page = readFileSync(join(root, 'docs/reference/compose.md'), 'utf8');
   const [, section = ''] = /## Port names\n(.*?)\n## /s.exec(page) ?? [];
   const listed = [...section.matchAll(/\| (\d+) \| `(\w+)` /g)].map(([, port, name]) => [
     port,

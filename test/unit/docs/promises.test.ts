@@ -6,7 +6,7 @@ import { checkers } from '../../../checkers/index.ts';
 import { bundled } from '../../../src/registry/registry.ts';
 
 const rows = (system: string): readonly (readonly string[])[] => {
-  const page = readFileSync(`docs/systems/${system}.md`, 'utf8');
+  const page = readFileSync(`systems/${system}/README.md`, 'utf8');
   const lines = page.slice(page.indexOf('| subject | guarantee | checked by |')).split('\n');
   const table = lines.slice(2, lines.indexOf(''));
   return table.map((line) => line.split('|').slice(1, -1));

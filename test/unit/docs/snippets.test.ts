@@ -52,13 +52,13 @@ function complaints(files: ReadonlyMap<string, string>): readonly string[] {
 }
 
 describe.each([
-  ['docs/writing-a-system.md', 4],
-  ['docs/writing-a-workload.md', 2],
-  ['docs/workloads.md', 1],
-  ['docs/gate.md', 1],
-  ['docs/your-system.md', 5],
-  ['docs/clients.md', 4],
-  ['docs/configuration.md', 1],
+  ['docs/simulator/writing-a-system.md', 4],
+  ['docs/reference/writing-a-workload.md', 2],
+  ['docs/reference/workloads.md', 1],
+  ['docs/clusters/gate.md', 1],
+  ['docs/reference/your-system.md', 5],
+  ['docs/reference/clients.md', 4],
+  ['docs/reference/configuration.md', 1],
 ])('%s', (page, count) => {
   it('shows files that compile', () => {
     const files = filesIn(page);

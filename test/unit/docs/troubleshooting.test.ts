@@ -1,4 +1,4 @@
-// docs/troubleshooting.md has every reason for `unknown`, and quotes only real messages.
+// docs/reference/troubleshooting.md has every reason for `unknown`, and quotes only real messages.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,7 +9,7 @@ const read = (path: string): string => readFileSync(join(root, path), 'utf8');
 
 /** The code spans in the first column of a section's tables. */
 function entriesUnder(heading: string): string[] {
-  const sections = read('docs/troubleshooting.md').split(/^## /m);
+  const sections = read('docs/reference/troubleshooting.md').split(/^## /m);
   const cells = sections.find((text) => text.startsWith(heading))?.match(/^\|[^|]+/gm) ?? [];
   return [...cells.join('').matchAll(/`([^`]+)`/g)].map(([, text = '']) => text);
 }

@@ -26,7 +26,7 @@ const RENEW_MS = 3_000;
 const RELEASE_MS = 15_000;
 const START_FAILURE = /Err|BackOff|Invalid/;
 const IMAGE_HINT =
-  'check attach.kubernetes.agentImage; see "The agent image" in docs/attach-kubernetes.md';
+  'check attach.kubernetes.agentImage; see "The agent image" in docs/reference/attach-kubernetes.md';
 
 /** What the parts of an attached cluster share. */
 export interface PodContext {

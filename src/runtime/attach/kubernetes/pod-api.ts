@@ -77,7 +77,7 @@ export class PodApi {
     if (missing.length === 0) return;
     throw new InputError({
       message: `context ${context} lacks permissions in namespace ${namespace}: ${missing.join(', ')}`,
-      hint: 'grant the Role in docs/attach-kubernetes.md',
+      hint: 'grant the Role in docs/reference/attach-kubernetes.md',
     });
   }
 

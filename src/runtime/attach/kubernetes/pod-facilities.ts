@@ -39,6 +39,6 @@ export async function podFacilities(
   if (missing.length === 0) return facilities;
   throw new CapabilityError({
     message: `pod ${pod} does not support ${missing.join(', ')}`,
-    hint: 'the agent image needs iptables and iproute2, and the kernel the modules in docs/attach-kubernetes.md',
+    hint: 'the agent image needs iptables and iproute2, and the kernel the modules in docs/reference/attach-kubernetes.md',
   });
 }

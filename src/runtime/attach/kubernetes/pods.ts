@@ -139,7 +139,7 @@ function refuse(pods: readonly Pod[], problemsOf: (pod: Pod) => readonly string[
     problemsOf(pod).map((text) => new InputError({ message: `pod ${pod.metadata.name} ${text}` })),
   );
   if (problems.length === 0) return;
-  throw new InputErrorList(problems, 'see "Requirements" in docs/attach-kubernetes.md');
+  throw new InputErrorList(problems, 'see "Requirements" in docs/reference/attach-kubernetes.md');
 }
 
 function* serverProblems(pod: Pod, attachment: PodAttachment): Iterable<string> {

@@ -1,4 +1,4 @@
-// The table of the faults at calls (docs/sweep-faults.md).
+// The table of the faults at calls (docs/reference/sweep-faults.md).
 
 import type { CallEffect } from '../../../../faults/vocabulary/call-faults.ts';
 import type { PointEffect } from '../../../../faults/vocabulary/point.ts';
