@@ -28,7 +28,7 @@ export const generatedPages: ReadonlyMap<string, () => Texts> = new Map([
   ['docs/reference/compose.md', composeTables],
   ['docs/reference/configuration.md', configurationTables],
   ['docs/reference/databases.md', findingTable],
-  ['docs/reference/exit-codes.md', reasonTables],
+  ['docs/reference/reasons.md', reasonTables],
   ['docs/reference/faults.md', faultTables],
   ['systems/planted-bugs.md', plantedBugTables],
   ['docs/evidence/track-record.md', trackRecordTables],

@@ -1,20 +1,54 @@
-// The table of docs/reference/exit-codes.md.
+// The generated part of docs/reference/reasons.md: one section for each reason, limit and warning.
 
-import { reasons } from '../src/verdict/reasons.ts';
-import { type Texts, table } from './page-tables.ts';
+import { readFileSync } from 'node:fs';
+import { parse } from 'yaml';
+import { type LimitCode, limitLabels } from '../src/verdict/limits.ts';
+import { type Reason, reasonOf, reasons } from '../src/verdict/reasons.ts';
+import { code, type Texts } from './page-tables.ts';
+
+const TEXTS = new URL('./reason-texts.yaml', import.meta.url);
 
 export function reasonTables(): Texts {
-  const rows = Object.entries(reasons).map(([code, { kind, isAcceptable, endsRun, isDerived }]) => [
-    `\`${code}\``,
-    kind,
-    ...[isAcceptable, endsRun, isDerived].map((isSet) => (isSet ? 'yes' : 'no')),
-  ]);
-  const heads = [
-    'code',
-    'kind',
-    'allowed in `reasons`',
-    'ends the run',
-    'recomputed by `ordeal check`',
+  const texts: Readonly<Record<string, string>> = parse(readFileSync(TEXTS, 'utf8'));
+  const codes = [...new Set([...Object.keys(reasons), ...Object.keys(limitLabels)])].sort();
+  const unmatched = [
+    ...codes.filter((name) => !Object.hasOwn(texts, name)),
+    ...Object.keys(texts).filter((name) => !codes.includes(name)),
   ];
-  return new Map([['reasons', table(heads, rows)]]);
+  if (unmatched.length > 0) {
+    throw new Error(`scripts/reason-texts.yaml: missing or unknown codes: ${unmatched.join(', ')}`);
+  }
+  const groups = [
+    ['Reasons for `unknown`', codes.filter(isReason)],
+    ['Limits', codes.filter((name) => !isReason(name) && labelOf(name))],
+    ['Warnings', codes.filter((name) => !isReason(name) && !labelOf(name))],
+  ] as const;
+  const blocks = groups.flatMap(([title, names]) => [
+    `## ${title}`,
+    ...names.flatMap((name) => [`### ${code(name)}`, texts[name], ...factsOf(name)]),
+  ]);
+  return new Map([['reasons', blocks.join('\n\n')]]);
+}
+
+const isReason = (name: string): boolean => Object.hasOwn(reasons, name);
+const labelOf = (name: string) => limitLabels[name as LimitCode];
+
+function factsOf(name: string): readonly string[] {
+  const label = labelOf(name);
+  const words = label ? [...new Set([label.general, label.of?.('…') ?? '…'])] : [];
+  const printed = words.filter((each) => each !== '…').map((each) => code(`not tested: ${each}`));
+  const facts = [
+    ...(isReason(name) ? [traitsOf(reasonOf(name))] : []),
+    ...(label ? [`Limit: ${printed.join(', or ')}.`] : []),
+  ];
+  return facts.length === 0 ? [] : [facts.map((fact) => `* ${fact}`).join('\n')];
+}
+
+function traitsOf({ kind, isAcceptable, endsRun, isDerived }: Reason): string {
+  return [
+    `Kind: ${kind}.`,
+    ...(endsRun ? ['It ends the run.'] : []),
+    ...(isDerived ? ['`ordeal check` recomputes it.'] : []),
+    ...(isAcceptable ? [] : ['A known entry cannot list it.']),
+  ].join(' ');
 }

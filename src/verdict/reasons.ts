@@ -1,5 +1,5 @@
 // The meaning of each reason for `unknown`. Other modules report and display reasons, but only
-// `src/verdict` decides by their codes. The table in docs/reference/exit-codes.md is generated from this one.
+// `src/verdict` decides by their codes. docs/reference/reasons.md is generated from this table.
 
 import type { Doubt } from '../run/types.ts';
 

@@ -1,8 +1,10 @@
-// docs/reference/troubleshooting.md has every reason for `unknown`, and quotes only real messages.
+// The reference has every reason for `unknown` and every limit, and quotes only real messages.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { limitLabels } from '../../../src/verdict/limits.ts';
+import { reasons } from '../../../src/verdict/reasons.ts';
 import { root } from '../../support/imports.ts';
 
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
@@ -14,11 +16,13 @@ function entriesUnder(heading: string): string[] {
   return [...cells.join('').matchAll(/`([^`]+)`/g)].map(([, text = '']) => text);
 }
 
-it('lists each reason code exactly once', () => {
+it('lists each code of a reason, limit or warning exactly once', () => {
   const [union = ''] = /interface Doubt \{[^;]+/.exec(read('src/run/types.ts')) ?? [];
   const codes = [...union.matchAll(/\| '([^']+)'/g)].map(([, code]) => code);
   expect(codes).toContain('interrupted');
-  expect(entriesUnder('The verdict is `unknown`').sort()).toEqual(codes.sort());
+  const headings = read('docs/reference/reasons.md').match(/(?<=^### `)[^`]+/gm) ?? [];
+  const all = new Set([...codes, ...Object.keys(reasons), ...Object.keys(limitLabels)]);
+  expect([...headings].sort()).toEqual([...all].sort());
 });
 
 it('quotes start-up errors as the source words them', () => {
