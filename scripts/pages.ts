@@ -22,7 +22,7 @@ import { workloadTables } from './workload-tables.ts';
  */
 export const generatedPages: ReadonlyMap<string, () => Texts> = new Map([
   ['docs/reference/bundled.md', bundledTables],
-  ['docs/reference/clients.md', clientTable],
+  ['docs/servers/README.md', clientTable],
   ...serverPages,
   ['docs/reference/commands.md', commandTables],
   ['docs/reference/compose.md', composeTables],

@@ -394,7 +394,7 @@ scenario-not-reached: |-
 
   | the `gap` line says | remedy |
   |---|---|
-  | `no snapshot install` | [Take frequent snapshots](../clusters/gate.md#snapshots), and declare the log line of an install. |
+  | `no snapshot install` | [Take frequent snapshots](../clusters/scenarios.md#snapshots), and declare the log line of an install. |
   | `a snapshot replaced the log` | Keep a longer log, such as 50 entries. |
   | `no failover` | See [`no-failover`](#no-failover). |
   | `the majority served no write` | Raise `failoverWithin`. |

@@ -22,7 +22,7 @@ export const serverPages: readonly (readonly [string, () => Texts])[] = await Pr
 export function clientTable(): Texts {
   const rows = served.map(({ name, title, client }) => [
     `\`${name}\``,
-    `[${title}](../servers/${name}.md)`,
+    `[${title}](${name}.md)`,
     codes(client.workloads),
     codes(client.packages),
   ]);

@@ -14,8 +14,8 @@ export function nextSteps(
   ];
   const install = span('command', `npm install --save-dev ${missingPackages.join(' ')}`);
   const [lacking, guide] = isApplication
-    ? ['actions and checks', 'applications/your-application.md']
-    : ['a client', 'clusters/gate.md'];
+    ? ['actions and checks', 'applications/README.md']
+    : ['a client', 'clusters/README.md'];
   return [
     ...(hasClient ? [] : [[`add ${lacking} to ${name}; until then, only recovery is checked`]]),
     ...(missingPackages.length === 0 ? [] : [[install, ' to install the client’s dependencies']]),

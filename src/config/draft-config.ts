@@ -46,7 +46,7 @@ export const DOCS = 'node_modules/ordeal/docs';
 const SCHEMA = '# yaml-language-server: $schema=./node_modules/ordeal/schemas/config.schema.json\n';
 const END = 'export default defineConfig({ systems: [system] });\n';
 const NO_CLIENT = `    # Without a client, a run checks only that the nodes recover from faults.
-    # Define a client here (${DOCS}/clusters/gate.md):
+    # Define a client here (${DOCS}/clusters/clients-and-guarantees.md):
     # client:
     #   http:
     #     register:
@@ -73,7 +73,7 @@ const RECOVERY = `    # A node that does not serve again within this time is the
 `;
 
 const NO_RULES = `    # Without actions and checks, a run checks only that the services recover from faults.
-    # State your business rules here (${DOCS}/reference/business-rules.md):
+    # State your business rules here (${DOCS}/applications/rules.md):
     # actions:
     #   order: { post: /orders, body: { id: "{id}" }, fail: [400, 409] }
     # checks:
@@ -163,7 +163,7 @@ function groupLines(
     ...(group === undescribed ? NO_GROUP_STATUS : []),
   ];
   return [
-    `# The services that replicate the same data (${DOCS}/reference/clusters.md#groups).`,
+    `# The services that replicate the same data (${DOCS}/clusters/describe.md).`,
     'groups:',
     ...[...groups].flatMap(([name, group]) => [
       `  ${yamlScalar(name)}:`,

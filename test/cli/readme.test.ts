@@ -57,14 +57,18 @@ function timeless(output: string): string {
     .replaceAll(/\S*\/([a-z0-9-]+)\/\d{4}-\d\d-\d\dT\d{6}\.\d{3}Z-(\d+)/g, 'runs/$1/…-$2');
 }
 
-describe('README.md', () => {
-  it.each(['express-kv', 'shop'])('quotes a part of the config of examples/%s', (name) => {
-    const quoted = readme.split('```').find((block) => block.includes(`systems:\n  ${name}:`));
-    expect(parse(read(`examples/${name}/ordeal.yaml`))).toMatchObject(
-      parse(quoted.replace(/^yaml/, '')),
-    );
-  });
+it.each([
+  ['examples/express-kv/README.md', 'express-kv'],
+  ['docs/applications/README.md', 'shop'],
+])('%s quotes a part of the config of examples/%s', (page, name) => {
+  const blocks = read(page).split('```');
+  const quoted = blocks.find((block) => block.includes(`systems:\n  ${name}:`));
+  expect(parse(read(`examples/${name}/ordeal.yaml`))).toMatchObject(
+    parse(quoted.replace(/^yaml/, '')),
+  );
+});
 
+describe('README.md', () => {
   it('opens with the two commands, and nothing else is needed first', () => {
     expect(readme).toMatch(/^npm ci && npx ordeal run raft-kv( |$)/m);
     expect(readme).toMatch(/^npm ci && npm test( |$)/m);

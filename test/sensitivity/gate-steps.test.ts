@@ -1,4 +1,4 @@
-// The last steps of docs/clusters/gate.md: accept, shrink and verify.
+// The steps of docs/clusters/fix.md: accept, shrink and verify.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

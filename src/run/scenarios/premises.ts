@@ -27,7 +27,7 @@ export function describeUnmet(
   const reason = reasonFor(premise, parts, snapshotRemedy);
   const remedy =
     premise === 'snapshot'
-      ? (snapshotRemedy ?? 'snapshot every 20 to 50 writes (docs/clusters/gate.md)')
+      ? (snapshotRemedy ?? 'snapshot every 20 to 50 writes (docs/clusters/scenarios.md)')
       : premise === 'failover' && failoverRemedy(parts);
   return { premise, reason, ...(remedy && { remedy }), ...(isPromised && { isPromised }) };
 }
@@ -35,7 +35,7 @@ export function describeUnmet(
 function failoverRemedy({ timing }: StepParts): string {
   if (!timing.failsOver) return 'it needs automatic failover and three nodes';
   return timing.isPromised
-    ? 'none is promised after these faults (docs/reference/clusters.md)'
+    ? 'none is promised after these faults (docs/reference/reasons.md)'
     : 'set `failoverWithin` and `progress: majority`';
 }
 
@@ -55,7 +55,7 @@ function reasonFor(
       return 'the replicas of the busiest shard are unknown; report each role and shard with `status`';
     case 'failover':
       if (timing.failsOver && timing.isPromised)
-        return 'no new leader served a write, which the config does not promise after these faults (see "Failovers" in docs/reference/clusters.md)';
+        return 'no new leader served a write, which the config does not promise after these faults (see docs/reference/reasons.md#no-failover)';
       return timing.failsOver
         ? 'no new leader served a write; if a failover needs more time, set `failoverWithin` and `progress: majority`'
         : 'no new leader served a write; that needs automatic failover, and at least three nodes';
@@ -72,7 +72,7 @@ function reasonFor(
           : `no snapshot was seen to be installed on the lagging node; ${snapshotRemedy}`;
       return snapshots.isDeclared
         ? `the lagging node did not show the moment ${INSTALL_MOMENT}; correct its event, or ${SHORT_LOG}`
-        : `no snapshot was seen to be installed on the lagging node; ${SHORT_LOG}; if the node logs an install, declare that line as the moment ${INSTALL_MOMENT} (see "Snapshots" in docs/clusters/gate.md)`;
+        : `no snapshot was seen to be installed on the lagging node; ${SHORT_LOG}; if the node logs an install, declare that line as the moment ${INSTALL_MOMENT} (see "Snapshots" in docs/clusters/scenarios.md)`;
     case 'repair':
       return 'a snapshot replaced the log of the returning node before it could repair it; keep a longer log, such as 50 entries';
     case 'promotion':

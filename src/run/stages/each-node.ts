@@ -72,7 +72,7 @@ export async function checkEachNode(
   for (const node of obliged) {
     const error = baseline.unexplainedError(node);
     if (error === null) continue;
-    const text = `no ${baseline.accessOf(error)} succeeded on ${node}: ${errorOf(error)}; if that is by design, see "Recovery of each node" in docs/reference/clusters.md`;
+    const text = `no ${baseline.accessOf(error)} succeeded on ${node}: ${errorOf(error)}; if that is by design, see docs/reference/reasons.md#node-untested`;
     run.doubts.push({ code: 'node-untested', text });
   }
 }

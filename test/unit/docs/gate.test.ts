@@ -24,7 +24,9 @@ it('has the same steps as the README', () => {
 });
 
 it('shows a config and a known file that load', async () => {
-  const [config, snapshots, known] = yamlBlocksOf('docs/clusters/gate.md');
+  const [config, snapshots, known] = ['describe', 'scenarios', 'fix'].map(
+    (name) => yamlBlocksOf(`docs/clusters/${name}.md`)[0],
+  );
   const node = { image: 'store', expose: [8080] };
   const folder = projectWith({
     'compose.yaml': JSON.stringify({ services: { kv1: node, kv2: node, kv3: node } }),
@@ -65,15 +67,21 @@ it.each([
     'etcd',
     { db: { image: 'etcd', deploy: { replicas: 3 } } },
     'scenarios',
-    'clusters/gate.md',
+    'clusters/README.md',
     undefined,
   ],
-  ['peers', { kv1: member, kv2: member, kv3: member }, 'scenarios', 'clusters/gate.md', 'a client'],
+  [
+    'peers',
+    { kv1: member, kv2: member, kv3: member },
+    'scenarios',
+    'clusters/README.md',
+    'a client',
+  ],
   [
     'an application',
     { app: { ...member, depends_on: ['db'] }, db: { image: 'postgres' } },
     'core',
-    'applications/your-application.md',
+    'applications/README.md',
     'actions and checks',
   ],
 ])('init prints the steps for %s', async (_name, services, level, page, lacking) => {

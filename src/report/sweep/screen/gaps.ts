@@ -19,11 +19,11 @@ const MORE_TIME = 'raise `failoverWithin` or --rate';
 const PREMISES: Readonly<Record<Premise, readonly [cause: string, remedy: string]>> = {
   roles: ['the leader changed too early', 'use fewer --jobs'],
   shard: ['unknown replicas', 'report roles and shards with `status`'],
-  failover: ['no failover', 'see "Failovers" in docs/reference/clusters.md'],
+  failover: ['no failover', 'see docs/reference/reasons.md#no-failover'],
   quorum: ['the majority served no write', 'raise `failoverWithin`'],
   writes: ['the other nodes served no write', MORE_TIME],
   reads: ['the other nodes served no read', MORE_TIME],
-  snapshot: ['no snapshot install', 'see "Snapshots" in docs/clusters/gate.md'],
+  snapshot: ['no snapshot install', 'see "Snapshots" in docs/clusters/scenarios.md'],
   repair: ['a snapshot replaced the log', 'keep a longer log, such as 50 entries'],
   promotion: ['the node was not elected', 'retry, with equal election priorities'],
 };
