@@ -59,13 +59,17 @@ export function findingTable(): Texts {
   return tablesOf(['findings'], (entries) => entryTable(entries, labels), withDatabases);
 }
 
+const databases = [...withDatabases.suites.values()];
+const recordTable = ({ heads, rows }: ReturnType<typeof trackRecord>) => table(heads, rows);
+
 export function trackRecordTables(): Texts {
-  const databases = [...withDatabases.suites.values()];
-  const text = ({ heads, rows }: ReturnType<typeof trackRecord>) => table(heads, rows);
+  return new Map([['findings', recordTable(findingRecord(databases, false))]]);
+}
+
+export function controlTables(): Texts {
   return new Map([
-    ['findings', text(findingRecord(databases, false))],
-    ['controls', text(findingRecord(databases, true))],
-    ['track-record', text(trackRecord())],
+    ['controls', recordTable(findingRecord(databases, true))],
+    ['track-record', recordTable(trackRecord())],
   ]);
 }
 

@@ -7,6 +7,7 @@ import { faultTables } from './evidence-table.ts';
 import { modelTables } from './model-tables.ts';
 import {
   bundledTables,
+  controlTables,
   findingTable,
   plantedBugTables,
   type Texts,
@@ -32,6 +33,7 @@ export const generatedPages: ReadonlyMap<string, () => Texts> = new Map([
   ['docs/reference/faults.md', faultTables],
   ['systems/planted-bugs.md', plantedBugTables],
   ['docs/evidence/track-record.md', trackRecordTables],
+  ['bench/track-record.md', controlTables],
   ['docs/histories/transactions.md', modelTables],
   ['docs/reference/workloads.md', workloadTables],
 ]);

@@ -1,5 +1,5 @@
 // Measures how many mistakes that need precise timing a hunt finds with invariants off. It prints
-// only ids and figures, so that the mistakes stay hidden. See docs/evidence/benchmarks.md.
+// only ids and figures, so that the mistakes stay hidden. See bench/README.md.
 //
 //   npx tsx bench/hunt/timing.ts [--tree DIR] [--only ID,…] [--limit 30s] [--json FILE]
 

@@ -206,7 +206,7 @@ export interface ClusterDefinition extends GuaranteeDefinition, LifecycleDefinit
   readonly membership?: MembershipDefinition;
   /** At least two, oldest first. Nodes start in the first. Required by the `upgrade` nemesis. */
   readonly versions?: readonly VersionDefinition[];
-  /** Commands that a sweep triggers to reach more file operations, such as a compaction. */
+  /** Commands, such as a compaction, that a sweep runs to provoke snapshots, races and file operations. */
   readonly maintenance?: readonly MaintenanceDefinition[];
 }
 

@@ -32,7 +32,6 @@ describe('the tarball', () => {
       /^(?:clients|dist|docs|schemas|types|examples|suites\/etcd)\/|^systems\/.*\.md$/;
     const single = [
       'CHANGELOG.md',
-      'CONTRIBUTING.md',
       'Dockerfile',
       'LICENSE',
       'README.md',

@@ -316,7 +316,7 @@ const system: JsonObject = {
       type: 'array',
       items: maintenance,
       description:
-        'commands that a sweep triggers to reach more file operations, such as a compaction',
+        'commands, such as a compaction, that a sweep runs to provoke snapshots, races and file operations',
     },
     membership,
     versions: {
