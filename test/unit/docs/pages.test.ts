@@ -8,10 +8,37 @@ import { fillMarkers, generatedPages, markersIn } from '../../../scripts/pages.t
 import { transcripts } from '../../../scripts/transcripts.ts';
 import { flagName } from '../../../src/cli/command.ts';
 import { commands } from '../../../src/cli/commands/index.ts';
-import { root } from '../../support/imports.ts';
+import { productFolders, root, sourcesIn } from '../../support/imports.ts';
 import { deadLinksIn, linksIn, withoutCodeBlocks } from '../../support/markdown-links.ts';
 
 const COLUMNS_MAX = 120;
+
+/** The paths that the messages of released versions print. Each links to its page's new place. */
+const MOVED = [
+  'attach-kubernetes',
+  'attach',
+  'business-rules',
+  'campaigns',
+  'changes',
+  'clients',
+  'clusters',
+  'compose',
+  'configuration',
+  'engines',
+  'faults',
+  'gate',
+  'maelstrom',
+  'outside-services',
+  'steps',
+  'sweep-protocols',
+  'sweep-tests',
+  'systems/load-balancer',
+  'systems/lock-server',
+  'systems/two-phase-commit',
+  'tls',
+  'your-application',
+  'your-system',
+].map((name) => `docs/${name}.md`);
 
 /** Every page, as a path from the root. */
 const pages = [
@@ -123,8 +150,21 @@ describe('all pages', () => {
       for (const { path } of linksIn(root, page)) listed.add(path);
     }
     const own = pages.filter((page) => /^(docs|systems)\//.test(page));
-    expect(own.filter((page) => !listed.has(page))).toEqual(['docs/architecture.md']);
+    expect(own.filter((page) => !listed.has(page)).sort()).toEqual(
+      [...MOVED, 'docs/architecture.md'].sort(),
+    );
     expect(linksIn(root, 'README.md').map(({ path }) => path)).toContain('docs/README.md');
+  });
+
+  it.each(MOVED)('keep a link at %s', (page) => {
+    expect(linksIn(root, page)).not.toEqual([]);
+  });
+
+  it('exist where the code names them, and have not moved', () => {
+    const sources = productFolders.flatMap(sourcesIn).map(read).join('\n');
+    const named = sources.replaceAll(/\$\{DOCS\}/g, 'docs').match(/(?<![\w/])docs\/[\w/-]+\.md/g);
+    expect(named).toContain('docs/reference/compose.md');
+    expect(named.filter((page) => !pages.includes(page) || MOVED.includes(page))).toEqual([]);
   });
 
   it('name the package on npm nowhere as ours', () => {
