@@ -239,7 +239,7 @@ const HAPROXY =
   'listen replicas\n bind *:3306\n server a n1:3306\nfrontend app\n bind :13306\n default_backend all\nbackend all\n server a n1:3306';
 
 it.each([
-  ['pgvector', { db: { image: 'pgvector/pgvector:pg16' } }, { client: { name: 'postgresql' } }],
+  ['pgvector', three({ image: 'pgvector/pgvector:pg16' }), { client: { name: 'postgresql' } }],
   [
     'repmgr',
     three({
