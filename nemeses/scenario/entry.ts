@@ -24,6 +24,8 @@ export interface Scenario {
   readonly leaders?: readonly LeaderKind[];
   /** It is a plain failover, which can be measured. */
   readonly isRehearsal?: true;
+  /** A transition of races that has no survey, and delays what the others have learned. */
+  readonly reusesSurveys?: true;
   /** It only takes the group's quorum away for a while. */
   readonly losesQuorum?: true;
   /** Without a known leader it needs `afterOutage`, because Galera, for one, then waits for an operator. */

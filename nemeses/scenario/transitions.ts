@@ -20,6 +20,7 @@ export const crashUnderLoad: Scenario = {
   name: 'race-before-crash',
   clause: 'all nodes crash under load',
   steps: [{ race: 'all' }, ...load, ...load, { inject: 'kill', on: 'all' }, instant, ...recovery],
+  reusesSurveys: true,
   votersMin: 1,
   leaders: ANY,
 };

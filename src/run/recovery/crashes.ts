@@ -3,6 +3,7 @@
 import { nemesisOf } from '../../../nemeses/index.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { NodeExit } from '../../runtime/types.ts';
+import { faultsAround } from '../finding-faults.ts';
 import type { Crash, FaultRecord } from '../types.ts';
 
 /** A crash loop in a long run must not flood the results. */
@@ -26,7 +27,7 @@ export function crashesOf(
     // With `restart: always`, a service may exit by design.
     if (exit.code === 0 && restart === 'policy') continue;
     const { node, reason, lastLines = [] } = exit;
-    const ids = causesOf(time, faults, limitMs).map(({ id }) => id);
+    const ids = causesOf(time, faultsAround(faults, time, time), limitMs).map(({ id }) => id);
     const key = `${node} ${restart} ${ids}`;
     const last = latest.get(key);
     const index = last && time - last.time < REPEATS_APART_NS ? last.index : crashes.length;
@@ -45,16 +46,14 @@ export function crashesOf(
   return crashes;
 }
 
-/** The active faults, or else the one that was healed last. */
+/** Of the faults around a crash: the active ones, or else the latest, unless it is too long ago. */
 function causesOf(
   time: number,
-  faults: readonly FaultRecord[],
+  around: readonly FaultRecord[],
   limitMs: number,
 ): readonly FaultRecord[] {
-  const begun = faults.filter(({ injectedAt }) => injectedAt <= time);
-  const active = begun.filter(({ healedAt }) => healedAt >= time);
-  if (active.length > 0) return active;
-  return begun.slice(-1).filter(({ healedAt }) => time - healedAt <= limitMs * 1e6);
+  if (around.some(({ healedAt }) => healedAt >= time)) return around;
+  return around.slice(-1).filter(({ healedAt }) => time - healedAt <= limitMs * 1e6);
 }
 
 /**

@@ -1,6 +1,5 @@
 // Adds the races to a sweep as it learns them, and reports what they left untested.
 
-import { crashUnderLoad } from '../../../nemeses/scenario/transitions.ts';
 import { formatNumber } from '../../base/text.ts';
 import type { EventPoint } from '../../faults/vocabulary/point.ts';
 import type { RaceRecord } from '../../faults/vocabulary/race.ts';
@@ -54,7 +53,7 @@ export class RaceLevel {
   /** Adds the races without holds. The first transition also surveys the functions of each operation. */
   begin(hasLeader: boolean): void {
     const { transitions, operations, delays } = this.#plan;
-    const surveyed = transitions.filter(({ name }) => name !== crashUnderLoad.name);
+    const surveyed = transitions.filter(({ reusesSurveys }) => !reusesSurveys);
     const points = [undefined, ...operations].flatMap((operation) =>
       surveyed.map(({ name }, index) => {
         const isSurvey = operation === undefined || index === 0;
@@ -98,7 +97,7 @@ export class RaceLevel {
     const surveys = trials.flatMap(({ seen }) => this.#surveys.get(seen.point.id) ?? []);
     const { shard } = this.#sweep.selection;
     const { transitions, operations } = this.#plan;
-    const crash = transitions.find(({ name }) => name === crashUnderLoad.name)?.name;
+    const crash = transitions.find(({ reusesSurveys }) => reusesSurveys)?.name;
     const { points, omitted } = heldRaces(surveys, { operations, hasLeader, shard, crash });
     ledger.add({ points, tried: {} });
     if (this.#plan.delays && this.coverage.learned === 0)
