@@ -35,7 +35,8 @@ export const FEATURES: readonly Feature[] = [
     ],
     always: { 'installed/gate': ALL, 'sensitivity/gate-steps': ALL },
     variants: [
-      'cli/{verify,real-failures,simulated-{gate,lost-writes},stored-scenario,gate-workloads}',
+      'cli/{verify,verify-changed-cluster,real-failures,stored-scenario,gate-workloads}',
+      'cli/simulated-{gate,lost-writes}',
       'docker/sweep-killed',
       'sensitivity/{accepting,topology-sweeps}',
       'unit/{sweep,verdict,verify}/**/*',

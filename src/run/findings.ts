@@ -1,8 +1,7 @@
 // The findings of a run: one for each diagnosis, and one for each kind of anomaly without a diagnosis.
 
 import type { Anomaly, CheckResult } from '../../checkers/checker.ts';
-import { hypothesesOf } from '../../checkers/diagnosis/hypotheses.ts';
-import { type Finding, idOf, signaturesOf } from '../verdict/outcome.ts';
+import { type Finding, idOf } from '../verdict/outcome.ts';
 import { withAdvice } from './advice.ts';
 import { faultsOfAnomalies } from './finding-faults.ts';
 import { violationsOf } from './signature.ts';
@@ -28,38 +27,6 @@ export function adviceOfRun(results: Checked): readonly string[] {
 /** Each id once, the main finding first. */
 export function idsOfRun(results: Checked): readonly string[] {
   return [...new Set(findingsOfRun(results).map(idOf))];
-}
-
-/** `maybe`: the run has an anomaly that is unclassified, or that fits this finding and another. */
-export function showsFinding(
-  results: Checked,
-  wanted: Pick<Finding, 'signature' | 'id'>,
-): 'yes' | 'maybe' | 'no' {
-  return findingsShow(findingsOfRun(results), wanted);
-}
-
-export function findingsShow(
-  findings: readonly Finding[],
-  wanted: Pick<Finding, 'signature' | 'id'>,
-): 'yes' | 'maybe' | 'no' {
-  const id = idOf(wanted);
-  const hypotheses: readonly string[] = hypothesesOf(id);
-  const isSame = (finding: Finding): boolean =>
-    [idOf(finding), finding.signature, ...signaturesOf(finding)].includes(id) ||
-    finding.formerIds?.includes(id) === true ||
-    hypotheses.includes(idOf(finding));
-  const mayBeSame = (finding: Finding): boolean =>
-    idOf(finding).startsWith(`${checkerOf(finding.signature)}/`)
-      ? wanted.id !== undefined && checkerOf(finding.signature) === checkerOf(wanted.signature)
-      : [...hypothesesOf(idOf(finding)), ...(finding.alsoFits ?? [])].some((name) =>
-          hypotheses.includes(name),
-        );
-  if (findings.some(isSame)) return 'yes';
-  return findings.some(mayBeSame) ? 'maybe' : 'no';
-}
-
-function checkerOf(signature: string): string {
-  return signature.split('/', 1)[0] as string;
 }
 
 function findingsOfResult(

@@ -1,6 +1,6 @@
 // Every finding of every run of a sweep, by id. A known entry must cover all occurrences of an id.
 
-import { type Finding, formerIdsOf, idOf } from '../verdict/outcome.ts';
+import { formerIdsOf, idOf, signaturesOf } from '../verdict/outcome.ts';
 import type { OtherViolation } from './types.ts';
 
 export class FindingLog {
@@ -33,13 +33,6 @@ export class FindingLog {
           others.push({ ...finding, signature });
     return others;
   }
-}
-
-export function signaturesOf({
-  signature,
-  signatures = [signature],
-}: Pick<Finding, 'signature' | 'signatures'>): readonly string[] {
-  return signatures;
 }
 
 function unionOf(

@@ -19,6 +19,7 @@ import type { Confirmer } from './confirmer.ts';
 import type { GroupTurn } from './group-order.ts';
 import type { Lane } from './lanes.ts';
 import type { Trial } from './ledger.ts';
+import { recordAttempts } from './record-attempts.ts';
 import type { SweepState } from './state.ts';
 import { directSuspicions, guessedSuspicions } from './suspicions.ts';
 import type { FinishedRun } from './sweep-runs.ts';
@@ -248,7 +249,13 @@ export class GroupSweep implements GroupTurn {
       ? []
       : guessedSuspicions(run.results, explored, positions);
     const unexplained = guesses.filter(({ signature }) => !symptoms.explained.has(signature));
-    this.#decide({ ...assessed, guesses: await confirmer.investigate(unexplained, false) });
+    const guessed = await confirmer.investigate(unexplained, false);
+    this.#decide({ ...assessed, guesses: guessed });
+    // No fault has reproduced a violation, so the sweep may report this run itself.
+    if (symptoms.explained.size + guessed.explained.size === 0) {
+      const { size } = new Set([...symptoms.cleared, ...guessed.cleared]);
+      recordAttempts(this.#state.sweep.directory, run, [], size);
+    }
   }
 
   #decide(run: ExploringRun): readonly Decision[] {

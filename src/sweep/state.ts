@@ -19,6 +19,7 @@ import { Costs } from './costs.ts';
 import { Decisions } from './decisions.ts';
 import type { ClusterFacts } from './events/cluster-facts.ts';
 import { gatesMoments } from './events/gate-moments.ts';
+import { OverloadedRecoveries } from './events/overloaded-recoveries.ts';
 import { resumedCluster, resumedPoints } from './events/resumed-cluster.ts';
 import { untestedFailovers } from './events/untested-failovers.ts';
 import { FootprintFindings } from './footprint-findings.ts';
@@ -66,6 +67,7 @@ export class SweepState {
   readonly acceptance: Acceptance;
   readonly violations: Violations;
   readonly decisions: Decisions = new Decisions(this);
+  readonly overloads: OverloadedRecoveries = new OverloadedRecoveries(this);
   readonly gaps: Gaps;
   readonly notes: Set<string>;
   readonly regressions: Map<string, RegressionResult>;
@@ -101,7 +103,6 @@ export class SweepState {
 
   constructor(sweep: PlannedSweep, observer: SweepObserver, clock: Clock = createRealClock()) {
     const { stored, selection, notes, jobs } = sweep;
-    const warnings = new Set<string>();
     this.sweep = sweep;
     this.clock = clock;
     this.#observer = observer;
@@ -160,10 +161,7 @@ export class SweepState {
         interruption: sweep.signal,
         leftMs: () => this.#leftMs,
         startMs: () => this.#startMs,
-        onWarning: (text) => {
-          if (!warnings.has(text)) observer.warning?.(text);
-          warnings.add(text);
-        },
+        onWarning: (text) => observer.warning?.(text),
         onAbandoned: (text, subject) =>
           this.warnings.note({ code: 'start-abandoned', text, subject }),
         onFinished: (run, purpose) => {
@@ -470,6 +468,7 @@ export class SweepState {
     ];
     const reasons = reasonsOf(gaps);
     const decided = this.provisional.results;
+    const failedRecoveries = this.overloads.texts;
     const unmatched = (ending === 'complete' ? ledger.unmatchedInShard : []).map(
       (flag) => `this shard saw no point that matches ${flag}; check its spelling`,
     );
@@ -498,6 +497,7 @@ export class SweepState {
       levels: this.levels.results,
       opaqueLinks: learned?.opaque ?? [],
       suspects: [...this.#suspects].flatMap(([key, text]) => (ledger.statusOf(key) ? [] : text)),
+      ...(failedRecoveries.length > 0 && { failedRecoveries }),
       checkers: this.checkers.all,
       ...(this.checkers.idle && { idleCheckers: this.checkers.idle }),
       ...(isChecked && checkedGuarantee(planned.spec)),

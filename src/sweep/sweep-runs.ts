@@ -2,7 +2,6 @@
 
 import { existsSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import pLimit, { type LimitFunction } from 'p-limit';
 import { hostMonotonicMs } from '../base/clock.ts';
 import {
   HarnessError,
@@ -21,13 +20,12 @@ import { violationsOf } from '../run/signature.ts';
 import type { RunObserver, RunPhase, RunResults, RunSpec } from '../run/types.ts';
 import type { Runtime } from '../runtime/types.ts';
 import { siteOfPoint } from '../search/call-sites/point-site.ts';
-import { wasOverloaded } from '../verdict/assess/causes.ts';
+import { type Job, TrialRunner } from '../search/trials/trial-runner.ts';
 import type { NamedRun } from '../verdict/assess/types.ts';
-import { type ClusterMeter, type MeasuredRun, measureRun } from './cluster-meter.ts';
+import type { ClusterMeter } from './cluster-meter.ts';
 import type { Costs } from './costs.ts';
 import { type ClusterSize, measuredJobs } from './jobs.ts';
 import { type Ending, RunLimit } from './run-limit.ts';
-import { StartQueue } from './start-queue.ts';
 import type { SweepResults, SweepRun } from './types.ts';
 import { plannedWorkload, type WithWorkloads } from './workloads.ts';
 
@@ -83,20 +81,22 @@ export interface RunOptions {
   readonly discard?: AbortSignal | undefined;
   /** Its start is neither watched nor faulted, so another one may overlap it. */
   readonly hasPlainStart?: boolean;
+  /** No other cluster runs beside it. */
+  readonly isExclusive?: boolean;
   readonly reserve?: Execution['reserve'];
   /** Provides `FinishedRun.faults`. */
   readonly faultsIn?: (results: RunResults) => readonly PointFault[];
 }
 
+type StartedOptions = RunOptions & { readonly job: Job };
+
 export class SweepRuns {
   readonly finished: SweepRun[];
   /** That of the first cluster, if it has been measured. */
   size: ClusterSize | undefined;
-  isMeasuring: boolean;
   readonly #parts: SweepRunsParts;
-  readonly #limit: LimitFunction;
+  readonly #runner: TrialRunner;
   readonly #running = new Set<Promise<unknown>>();
-  readonly #starts = new StartQueue();
   #number = 0;
   #hasStarted = false;
   #hasAbandonedStart = false;
@@ -104,24 +104,35 @@ export class SweepRuns {
 
   constructor(parts: SweepRunsParts, stored: SweepResults | null) {
     this.#parts = parts;
-    this.isMeasuring = parts.meter !== undefined;
-    this.#limit = pLimit(this.isMeasuring ? 1 : parts.jobs);
+    const { jobs, meter, costs, onWarning } = parts;
+    this.#runner = new TrialRunner({
+      ...{ jobs, meter, onWarning },
+      onMeasured: (found) => {
+        this.size = found?.size;
+        costs.jobs = found ? measuredJobs(found.size, found.host) : jobs;
+        return costs.jobs;
+      },
+    });
     this.finished = [...(stored?.runs ?? [])];
   }
 
   /** How many runs may be in progress. An overloaded host lowers it. */
   get jobs(): number {
-    return this.#limit.concurrency;
+    return this.#runner.jobs;
   }
 
   /** Negative if runs wait for a job. */
   get freeJobs(): number {
-    return this.jobs - this.#limit.activeCount - this.#limit.pendingCount;
+    return this.#runner.freeJobs;
   }
 
   /** How many clusters may start at once. */
   get startsMax(): number {
-    return this.#starts.overlapMax;
+    return this.#runner.startsMax;
+  }
+
+  get isMeasuring(): boolean {
+    return this.#runner.isMeasuring;
   }
 
   get hasSnapshot(): boolean {
@@ -129,7 +140,7 @@ export class SweepRuns {
   }
 
   async prepareSnapshot(): Promise<void> {
-    const { prepare, signal, onWarning } = this.#parts;
+    const { prepare, signal } = this.#parts;
     if (prepare === undefined || signal.aborted) return;
     const directory = createNewFolder(this.#parts.directory, 'first-start');
     const limit = new RunLimit(this.#parts);
@@ -140,7 +151,7 @@ export class SweepRuns {
     } catch (error) {
       if (limit.signal.aborted) return;
       if (!(error instanceof HarnessError)) throw error;
-      onWarning(
+      this.#runner.warn(
         `each stack starts on empty volumes, because the snapshot failed: ${error.message}`,
       );
     } finally {
@@ -159,26 +170,22 @@ export class SweepRuns {
     changes: () => Partial<RunSpec> | null,
     options: RunOptions = {},
   ): Promise<FinishedRun | null> {
-    const started = new AbortController();
+    const { hasPlainStart = false, isExclusive, discard } = options;
     const phase = (name: RunPhase, detail: string): void => {
       options.observer?.phase?.(name, detail);
       if (name === 'main') this.#hasStarted = true;
-      if (name !== 'start') started.abort();
     };
-    const running = this.#limit(async () => {
-      const { hasPlainStart = false, discard } = options;
+    const turnMs = (): number => {
       const startMs = this.#parts.startMs();
-      const turnMs = hasPlainStart ? STARTS_AWAITED * (startMs || START_MS_GUESS) : startMs;
-      await this.#starts.turn(started.signal, turnMs, hasPlainStart);
-      const spec = this.#parts.signal.aborted || discard?.aborted ? null : changes();
-      return (
-        spec &&
-        this.#execute(purpose, spec, { ...options, observer: { ...options.observer, phase } })
-      );
-    }).finally(() => {
-      started.abort();
-      this.#running.delete(running);
-    });
+      return hasPlainStart ? STARTS_AWAITED * (startMs || START_MS_GUESS) : startMs;
+    };
+    const running = this.#runner
+      .run({ turnMs, mayOverlap: hasPlainStart, isExclusive }, async (job) => {
+        const spec = this.#parts.signal.aborted || discard?.aborted ? null : changes();
+        const observer = { ...options.observer, phase };
+        return spec && this.#execute(purpose, spec, { ...options, observer, job });
+      })
+      .finally(() => this.#running.delete(running));
     this.#running.add(running);
     return running;
   }
@@ -188,7 +195,7 @@ export class SweepRuns {
     const { chosen, runtime, directory, signal } = this.#parts;
     if (runtime.name !== 'sim' || point.kind === 'events') return undefined;
     const options = { registry: chosen.registry, signal };
-    const replay = this.#limit(() => siteOfPoint(join(directory, name), point, options));
+    const replay = this.#runner.occupy(() => siteOfPoint(join(directory, name), point, options));
     this.#running.add(replay);
     return replay.finally(() => this.#running.delete(replay));
   }
@@ -200,7 +207,7 @@ export class SweepRuns {
   }
 
   async #removeVolumes(): Promise<void> {
-    await this.#snapshot?.remove().catch((error) => this.#parts.onWarning(messageOf(error)));
+    await this.#snapshot?.remove().catch((error) => this.#runner.warn(messageOf(error)));
   }
 
   /**
@@ -221,26 +228,11 @@ export class SweepRuns {
     return runtime.name !== 'sim' && (this.#hasStarted || startMs() > 0);
   }
 
-  /** Measures the first cluster, and then sets the jobs. */
-  #measure(observer: RunObserver): MeasuredRun {
-    const { meter, costs, jobs } = this.#parts;
-    return measureRun(this.isMeasuring ? meter : undefined, observer, (found) => {
-      this.isMeasuring = false;
-      this.size = found?.size;
-      costs.jobs = found ? measuredJobs(found.size, found.host) : jobs;
-      this.#limit.concurrency = costs.jobs;
-    });
-  }
-
-  #halveJobs(): void {
-    this.#limit.concurrency = Math.ceil(this.#limit.concurrency / 2);
-  }
-
   /** Repeats the run on a new cluster if its start is abandoned. That cluster must start. */
   async #execute(
     purpose: SweepRun['purpose'],
     changes: Partial<RunSpec>,
-    options: RunOptions,
+    options: StartedOptions,
     isReplacement = false,
   ): Promise<FinishedRun | null> {
     const run = await this.#attempt(purpose, changes, options, isReplacement);
@@ -252,6 +244,7 @@ export class SweepRuns {
     purpose: SweepRun['purpose'],
     changes: Partial<RunSpec>,
     {
+      job,
       observer = {},
       isTentative,
       discard,
@@ -259,10 +252,10 @@ export class SweepRuns {
       reserve,
       workload,
       isRestored = changes.exploration?.isRestored === true,
-    }: RunOptions,
+    }: StartedOptions,
     isReplacement: boolean,
   ): Promise<FinishedRun | 'stuck' | null> {
-    const { execute, runtime, costs, workloads, onWarning, onFinished } = this.#parts;
+    const { execute, runtime, costs, workloads, onFinished } = this.#parts;
     const { chosen, planned } = plannedWorkload(this.#parts, workload);
     const named = workloads && { workload: planned.spec.workload };
     do this.#number++;
@@ -273,29 +266,28 @@ export class SweepRuns {
     const snapshot = isRestored ? this.#snapshot : undefined;
     const limit = new RunLimit(this.#parts, purpose === 'confirm');
     const signal = discard ? AbortSignal.any([limit.signal, discard]) : limit.signal;
-    const measuring = this.#measure(observer);
-    const watching = group
-      ? limit.watch(measuring.observer)
-      : limit.watchScenarios(measuring.observer);
+    const planning = { chosen, planned: { ...planned, spec } };
     const startedMs = hostMonotonicMs();
     try {
-      const { results } = await execute(
-        { chosen, planned: { ...planned, spec }, runtime, directory, signal, snapshot, reserve },
-        {
-          ...costs.measure(group, watching),
-          warning: onWarning,
-          ...(!isReplacement && {
-            abandonStartAfterMs: () => this.#stuckStartMs(snapshot !== undefined),
-            abandonsStartAtExit: () => this.#mayExitByChance,
-          }),
-        },
-      ).catch(invalidOutcomeOf);
-      await measuring.end();
+      const { results } = await job.watch(observer, (measuring) =>
+        execute(
+          { ...planning, runtime, directory, signal, snapshot, reserve },
+          {
+            ...costs.measure(
+              group,
+              group ? limit.watch(measuring) : limit.watchScenarios(measuring),
+            ),
+            ...(!isReplacement && {
+              abandonStartAfterMs: () => this.#stuckStartMs(snapshot !== undefined),
+              abandonsStartAtExit: () => this.#mayExitByChance,
+            }),
+          },
+        ).catch(invalidOutcomeOf),
+      );
       if (discard?.aborted) return null;
       const name = basename(directory);
       const { verdict, faults } = results;
       this.finished.push({ directory: name, purpose, verdict, faults: faults.length, ...named });
-      if (wasOverloaded(results)) this.#halveJobs();
       costs.noteScenarios(results.scenarios?.length ?? 0, hostMonotonicMs() - startedMs);
       const signatures = violationsOf(results).map(({ signature }) => signature);
       const run = { name, results, signatures, faults: faultsIn?.(results), ...named };
@@ -306,10 +298,10 @@ export class SweepRuns {
       if (!(error instanceof StuckStartError)) throw error;
       if (!(error.cause instanceof StartExitError)) {
         this.#hasAbandonedStart = true;
-        this.#halveJobs();
+        job.slowDown();
       }
       const text = `${basename(directory)} was abandoned before its first fault, and repeated in a fresh run: ${error.message}`;
-      onWarning(text);
+      this.#runner.warn(text);
       this.#parts.onAbandoned(text, basename(directory));
       return 'stuck';
     } finally {

@@ -302,6 +302,7 @@ export const sweepSchema: JsonObject = {
       ),
       opaqueLinks: list(text),
       suspects: list(text),
+      failedRecoveries: list(text),
       resume: {
         description: 'Internal state for --resume, which may change in any version.',
         ...object(

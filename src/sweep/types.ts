@@ -293,6 +293,8 @@ export interface SweepResults {
   readonly opaqueLinks?: readonly string[];
   /** Sentences about faults after which a check failed, and which are neither confirmed nor cleared. */
   readonly suspects?: readonly string[];
+  /** Sentences about recoveries that failed on an overloaded host, each with its repetition's result. */
+  readonly failedRecoveries?: readonly string[];
   readonly ending: 'complete' | 'time-limit' | 'bail' | 'interrupted' | 'abandoned';
   /** Why the sweep is not `valid`, apart from violations. */
   readonly reasons: readonly string[];

@@ -2,7 +2,6 @@
 
 import { FOOTPRINTS } from '../../checkers/footprints/reading.ts';
 import type { Finding as FootprintFinding } from '../../checkers/footprints/types.ts';
-import { PANIC } from '../../checkers/panic.ts';
 import { stepFaultRecords } from '../../nemeses/scenario/step-faults.ts';
 import { joinName, splitName } from '../../nemeses/scenario/targets.ts';
 import { eventFaultText, FAULT_NOUNS } from '../../nemeses/scenario/words.ts';
@@ -19,14 +18,14 @@ import { findingsOfRun } from '../run/findings.ts';
 import type { CallSite } from '../run/origin.ts';
 import { callKey } from '../run/points/calls/call-names.ts';
 import { keyOf } from '../run/points/selection.ts';
+import { likenessOf, type Named } from '../run/same-bug.ts';
 import { violationsOf } from '../run/signature.ts';
 import { callsAround, callsOfRequest } from '../run/traced-calls.ts';
-import { INSIDE } from '../system/invariant.ts';
 import { scenarioOfViolation } from '../verdict/assess/attribution.ts';
-import { type Finding, idOf } from '../verdict/outcome.ts';
+import { type Finding, idOf, signaturesOf } from '../verdict/outcome.ts';
 import { faultsOfScenario } from './events/scenario-points.ts';
 import { diagnosisOf, mainFindingsOf, symptomOf } from './events/symptoms.ts';
-import { FindingLog, signaturesOf } from './finding-log.ts';
+import { FindingLog } from './finding-log.ts';
 import type { Ledger } from './ledger.ts';
 import type { FinishedRun } from './sweep-runs.ts';
 import type { OtherViolation, SweepResults, SweepViolation } from './types.ts';
@@ -36,7 +35,6 @@ const CRASHED = 'recovery/crashed';
 /** Keeps a finding's description to one sentence. A longer list would not identify the cause. */
 const FAULTS_LISTED_MAX = 3;
 
-type Named = Pick<Finding, 'signature' | 'id'>;
 export type TriggerFacts = Pick<SweepViolation, 'recurrence' | 'anyFault' | 'isSimplest'>;
 
 export class Violations {
@@ -67,7 +65,7 @@ export class Violations {
   }
 
   explains(finding: Named): boolean {
-    return this.#confirmed.some((known) => isLike(known, finding));
+    return this.#confirmed.some((known) => isListedAs(known, finding));
   }
 
   get all(): readonly SweepViolation[] {
@@ -180,7 +178,7 @@ export class Violations {
   ): readonly SweepViolation[] {
     const fault = faults.at(-1) as PointFault;
     const repeats = (known: SweepViolation, found: Named): boolean =>
-      isLike(known, found) && this.#isRelated(known, found, fault);
+      isListedAs(known, found) && this.#isRelated(known, found, fault);
     const fresh = this.#describe(run, faults, this.#conditionOf(run, faults))
       .filter(
         (found) =>
@@ -367,13 +365,11 @@ function damageOf(
   return { text: `${claim} ${condition}`, damage };
 }
 
-/** In a cluster, a bug without a diagnosis has other anomalies in each run, so only its check counts. */
-export function isLike(known: SweepViolation, found: Named): boolean {
-  if (known.diagnosis !== undefined || found.id !== undefined) return idOf(known) === idOf(found);
-  const { signature } = found;
+/** The sweep lists each id separately, except for the varying anomalies of a cluster's bug. */
+export function isListedAs(known: SweepViolation, found: Named): boolean {
+  const likeness = likenessOf(found, known);
   const isOfCluster = known.faults.at(-1)?.point.kind === 'events';
-  const varies = isOfCluster && ![PANIC, INSIDE].includes(checkOf(signature));
-  return varies ? checkOf(known.signature) === checkOf(signature) : known.signature === signature;
+  return likeness === 'identical' || (likeness === 'variant' && isOfCluster);
 }
 
 export function checkOf(signature: string): string {

@@ -388,7 +388,9 @@ export interface System extends Lifecycle {
   readonly nodes: {
     readonly default: number;
     readonly minimum: number;
-    /** What so many are called; absent: `n1`, `n2` … */
+    /** Set if `default` is the only possible number, as for the services of a Compose file. */
+    readonly isFixed?: true;
+    /** The names of that many nodes. Default: `n1`, `n2` … */
     readonly names?: (count: number) => readonly NodeId[];
   };
   /** Where so many nodes are unless a run says otherwise; absent: all in one place. */

@@ -137,7 +137,10 @@ export function formerIdsOf(
   return formerIds.length > 0 && findings.every((each) => each.formerIds) ? { formerIds } : {};
 }
 
-export function signaturesOf({ signature, signatures = [signature] }: Finding): readonly string[] {
+export function signaturesOf({
+  signature,
+  signatures = [signature],
+}: Pick<Finding, 'signature' | 'signatures'>): readonly string[] {
   return signatures;
 }
 

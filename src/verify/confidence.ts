@@ -8,6 +8,7 @@ import type { Reproduction } from './types.ts';
 export const TRIALS_MIN = 3;
 /** No budget suffices for more. */
 const TRIALS_MAX = 1_000_000;
+const UNMEASURED: Proportion = { hits: 0, of: 0 };
 
 /** The first failing run is not part of it: that run was chosen because it failed. */
 export function rateOf({ measurements, spec }: Reproduction): Proportion {
@@ -32,12 +33,24 @@ function sumOf(rates: readonly Proportion[]): Proportion {
 }
 
 /**
- * A search picks its failure from thousands of seeds, and shrinking fits a script to one schedule. The
- * uniform prior would overrate such a plan by far, so it must have recurred on another seed.
+ * Whether nothing shows that the plan can reproduce the finding, because every attempt has failed. A
+ * search picks its failure from thousands of seeds, and shrinking fits a script to one schedule. The
+ * uniform prior would overrate such a plan by far, so it lacks a rate even without an attempt.
  */
 export function lacksRate(reproduction: Reproduction): boolean {
   const { profile, script } = reproduction.spec;
-  return (profile !== null || script !== null) && rateOf(reproduction).hits === 0;
+  const { hits, of } = rateOf(reproduction);
+  return hits === 0 && (of > 0 || profile !== null || script !== null);
+}
+
+/** The rate from which the number of trials and the confidence follow. */
+export function assumedRate(reproduction: Reproduction, confidence: number): Proportion {
+  // Further trials would not change the answer.
+  if (lacksRate(reproduction) || reproduction.change?.misfit !== undefined) return UNMEASURED;
+  const rate = rateOf(reproduction);
+  // A rate that was measured on another cluster must not save any trial.
+  const savesTrials = trialsFor(confidence, rate) < trialsFor(confidence, UNMEASURED);
+  return reproduction.change !== undefined && savesTrials ? UNMEASURED : rate;
 }
 
 /** The chance that the unfixed code would have failed at least one of so many trials. */

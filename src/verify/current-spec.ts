@@ -8,15 +8,26 @@ import type { RunSpec } from '../run/types.ts';
 import { chooseParts } from '../spec/choose-parts.ts';
 import { checkPlan } from '../spec/plan-file.ts';
 import type { SpecSettings } from '../spec/request.ts';
+import { nodeNames } from '../system/node-names.ts';
 import { neededVariables } from '../system/variables.ts';
+import { fitPlan } from './cluster-change.ts';
+import type { Reproduction } from './types.ts';
 
 /** Each replaces the stored value. Options are replaced one by one. */
 export interface Overrides extends Pick<SpecSettings, 'options' | 'bugs' | 'image' | 'binary'> {
   readonly runtime?: RunSpec['runtime'] | undefined;
 }
 
-/** Throws an `OrdealError` if the config no longer has something that the spec names. */
-export function currentSpec(stored: RunSpec, registry: Registry, overrides: Overrides): RunSpec {
+/**
+ * Throws an `OrdealError` if the config no longer has something that the spec names, other than a node.
+ * The result's `change` reports that.
+ */
+export function currentReproduction<T extends Pick<Reproduction, 'spec' | 'groups'>>(
+  reproduction: T,
+  registry: Registry,
+  overrides: Overrides,
+): T & Pick<Reproduction, 'change'> {
+  const stored = reproduction.spec;
   const { finding: _finding, variables: _variables, ...kept } = stored;
   const { image, binary, bugs = stored.bugs, runtime = stored.runtime } = overrides;
   const members = membersOf(stored, registry);
@@ -28,14 +39,15 @@ export function currentSpec(stored: RunSpec, registry: Registry, overrides: Over
     registry,
   );
   const variables = neededVariables(system.variables?.());
+  const { plan, change } = fitPlan(reproduction, nodeNames({ ...stored, ...members }), system);
   const spec: RunSpec = {
-    ...{ ...kept, ...members, runtime, bugs, options },
+    ...{ ...kept, ...members, plan, runtime, bugs, options },
     ...(program && { program }),
     ...(variables.length > 0 && { variables }),
   };
-  checkPlan('/spec/plan', spec.plan ?? [], { ...spec, system });
+  if (change?.isRunnable !== false) checkPlan('/spec/plan', spec.plan ?? [], { ...spec, system });
   // A stored setting may have come from a flag, and a weaker check would report the finding as gone.
-  return withStatedSettings(spec, system);
+  return { ...reproduction, spec: withStatedSettings(spec, system), ...(change && { change }) };
 }
 
 /** A fix may add or remove a service. Only the names of Maelstrom nodes do not come from the config. */
@@ -44,7 +56,7 @@ function membersOf(stored: RunSpec, registry: Registry): Pick<RunSpec, 'nodes' |
   const { nodes, recovery } = system;
   if (nodes.names === undefined || nodeKindOf(system, stored).kind === 'speaker')
     return { nodes: stored.nodes };
-  const isFixed = recovery?.isApplication === true && nodes.default === nodes.minimum;
+  const isFixed = nodes.isFixed ?? (recovery?.isApplication && nodes.default === nodes.minimum);
   const names = nodes.names(isFixed ? nodes.default : Math.max(stored.nodes, nodes.minimum));
   return { nodes: names.length, names };
 }

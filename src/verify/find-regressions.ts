@@ -7,7 +7,7 @@ import { findSystem, isBundled, projectFolder, type Registry } from '../registry
 import type { RunSpec } from '../run/types.ts';
 import { REGRESSIONS_DIRECTORY } from '../software/own-output.ts';
 import type { Limit } from '../verdict/limits.ts';
-import { currentSpec, type Overrides } from './current-spec.ts';
+import { currentReproduction, type Overrides } from './current-spec.ts';
 import { inRegression, readRegression } from './regression-file.ts';
 import type { Regression } from './types.ts';
 
@@ -56,8 +56,12 @@ export function findRegressions(
       own.find(({ runtime }) => runtime === spec.runtime) ??
       own.find(({ runtime }) => runtime !== 'sim' && spec.runtime !== 'sim');
     if (target !== undefined && obstacle === undefined) {
-      const current = inRegression(path, () => currentSpec(spec, registry, target));
-      regressions.push({ ...regression, spec: current });
+      const current = inRegression(path, () => currentReproduction(regression, registry, target));
+      if (current.change?.isRunnable === false) {
+        const message = `the regression test ${path} cannot run: ${current.change.misfit}`;
+        throw new InputError({ message, hint: 'remove the file if the test no longer applies' });
+      }
+      regressions.push(current);
     } else if (own.length > 0) {
       const reason = obstacle ?? `it needs the ${spec.runtime} runtime`;
       const text = `the regression test ${name} was not run: ${reason}`;

@@ -13,8 +13,11 @@ export function premisesOf(plan: FaultPlan, results: RunResults): readonly strin
 }
 
 function ofFault({ id, kind, moment }: PlannedFault, { faults }: RunResults): readonly string[] {
-  if (!faults.some((fault) => fault.id === id && fault.evidence.effective)) return [];
-  return [moment === undefined ? `${kind} fault` : `${kind} fault at ${moment}`];
+  const record = faults.find((fault) => fault.id === id && fault.evidence.effective);
+  if (record === undefined) return [];
+  const name = moment === undefined ? `${kind} fault` : `${kind} fault at ${moment}`;
+  // A note means that the fault had a substitute target, such as any node in place of the leader.
+  return record.resolved.note === undefined ? [name, `${name} on its planned target`] : [name];
 }
 
 function ofScenario(fault: PlannedFault, { scenarios = [] }: RunResults): readonly string[] {
@@ -30,6 +33,9 @@ function ofScenario(fault: PlannedFault, { scenarios = [] }: RunResults): readon
     trigger: record.there !== undefined,
     snapshot: record.install !== undefined,
     promotion: record.isPromoted === true,
+    leader: record.hasLeader,
+    operation: Boolean(record.race?.operations?.succeeded),
+    delay: Boolean(record.race?.delayed?.length),
   };
   return Object.entries(parts).flatMap(([part, has]) => (has ? `${part} of scenario ${id}` : []));
 }

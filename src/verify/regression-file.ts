@@ -35,7 +35,12 @@ function createSchema(): JsonObject {
     measurements: { type: 'array', items: object({ source, hits: whole, of: whole }) },
     spec: (properties as JsonObject)['spec'] as JsonObject,
   };
-  return { ...object(fields, { config: text }), definitions };
+  const names = { type: 'array', items: text };
+  const group = object({ name: text, nodes: names }, { voters: names, witnesses: names });
+  return {
+    ...object(fields, { config: text, groups: { type: 'array', items: group } }),
+    definitions,
+  };
 }
 
 /** Throws an `InputError` that names the file and the place in it. */

@@ -4,6 +4,7 @@ import { createRealClock } from '../base/clock.ts';
 import type { OrdealError } from '../base/errors.ts';
 import { count } from '../base/text.ts';
 import type { RunSpec } from '../run/types.ts';
+import { countOf, rateOfTrials } from '../search/trials/count-trial.ts';
 import { runTrials, type Trial, type TrialRunnerOptions } from '../search/trials/run-trials.ts';
 import { type Gap, limitKey, merge, type Outcome } from '../verdict/outcome.ts';
 import { assessTrial } from './assess-trial.ts';
@@ -26,10 +27,6 @@ export interface RepeatOptions extends TrialRunnerOptions {
   /** Simulation only: the exact spec of the failing run, if its seed generated the plan. */
   readonly original?: RunSpec | undefined;
   readonly onTrial?: (trial: AssessedTrial, trials: readonly AssessedTrial[]) => void;
-}
-
-export function countOf(trials: readonly AssessedTrial[], result: AssessedTrial['result']): number {
-  return trials.filter((trial) => trial.result === result).length;
 }
 
 /** Rejects with the first error if no run can be completed. */
@@ -103,8 +100,7 @@ function trialsLeft(
 /** The first simulation has the seed that is known to fail, so it says nothing about the rate. */
 function measurementOf(trials: readonly AssessedTrial[], { runtime }: RunSpec): Measurement {
   const sample = trials.slice(runtime === 'sim' ? 1 : 0).filter(({ isCancelled }) => !isCancelled);
-  const hits = countOf(sample, 'failed');
-  return { source: 'verify', hits, of: hits + countOf(sample, 'passed') };
+  return { source: 'verify', ...rateOfTrials(sample) };
 }
 
 const ENDINGS = {

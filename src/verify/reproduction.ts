@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { readHistoryFile } from '../history/jsonl.ts';
 import { partsOf } from '../run/parts.ts';
 import { RunFile } from '../run/stored-run.ts';
-import type { RunSpec } from '../run/types.ts';
+import type { RunResults, RunSpec } from '../run/types.ts';
 import { profileOf } from '../search/simulate.ts';
 import { readRecurrences } from '../search/trials/recurrence.ts';
 import type { StoredFinding } from '../search/trials/stored-finding.ts';
@@ -29,6 +29,19 @@ export function reproductionOf(stored: StoredFinding): Reproduction {
       ...recorded.map(({ source, hits, of }) => ({ source, hits, of })),
     ],
     spec,
+    ...groupsOf(run.results),
+  };
+}
+
+/** A run splits a sharded group into shards, whose members may differ in the next run. */
+function groupsOf({ cluster }: RunResults): Pick<Reproduction, 'groups'> {
+  if (!cluster?.isDeclared || cluster.groups.some(({ isShard }) => isShard)) return {};
+  return {
+    groups: cluster.groups.map(({ name, nodes, voters, witnesses }) => ({
+      ...{ name, nodes },
+      ...(voters && { voters }),
+      ...(witnesses && { witnesses }),
+    })),
   };
 }
 

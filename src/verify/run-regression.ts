@@ -1,10 +1,10 @@
 // Runs one regression test for a sweep or a campaign.
 
-import { findingsShow } from '../run/findings.ts';
 import { trialJobs } from '../search/trials/run-trials.ts';
-import { idOf, type Outcome } from '../verdict/outcome.ts';
+import type { Outcome } from '../verdict/outcome.ts';
 import { preparePerform, type TrialPlace } from './perform-trial.ts';
 import { type RepeatOptions, repeatFinding } from './repeat-finding.ts';
+import { reservationOf } from './reservations.ts';
 import type { Regression, Verification } from './types.ts';
 
 export interface RegressionLimit {
@@ -29,21 +29,21 @@ export async function runRegression(
   const { outcome } = verification;
   const gaps = outcome.gaps.map((gap) => ({ ...gap, text: `${label}: ${gap.text}` }));
   // The trials' limits are dropped: one plan leaves most of a system untested, but a gate does not.
-  const limits = ambiguitiesOf(regression, verification);
+  const limits = limitsOfRegression(regression, verification);
   return { ...verification, outcome: { ...outcome, gaps, limits } };
 }
 
 /**
- * Other trials replace one whose violation may be the returned bug, so the test can still reach its
- * number of passes. That violation fails the gate unless it is accepted, and then only this limit
- * shows that the test is undecided. A gap would fail the gate in spite of the entry.
+ * A reservation is a limit that the verdict line names. A gap would fail the gate of a correct system
+ * whenever it gains a node, and in spite of a known entry.
  */
-export function ambiguitiesOf(
-  { name, finding }: Pick<Regression, 'name' | 'finding'>,
-  { answer, outcome }: Verification,
+export function limitsOfRegression(
+  regression: Regression,
+  verification: Verification,
 ): readonly RegressionLimit[] {
-  const other = outcome.violations.find((each) => findingsShow([each], finding) === 'maybe');
-  if (answer !== 'gone' || other === undefined) return [];
-  const text = `the regression test ${name} is inconclusive: ${idOf(other)} occurred, and may be another form of ${idOf(finding)}`;
+  const { name } = regression;
+  const reservation = reservationOf(regression, verification);
+  if (reservation === null) return [];
+  const text = `the regression test ${name} is inconclusive: ${reservation}`;
   return [{ code: 'regression-ambiguous', subject: name, text }];
 }

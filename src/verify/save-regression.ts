@@ -36,12 +36,20 @@ export function saveRegression(
   registry: Registry,
   fixes: readonly string[] = [],
 ): SavedRegression {
-  const { finding, premises, measurements } = reproduction;
+  const { finding, premises, measurements, groups } = reproduction;
   const { spec, omitted } = portableSpec(reproduction.spec, registry);
   const path = join(regressionsDirectory(registry), `${nameOf({ ...reproduction, spec })}.json`);
   const config = registry.config && { config: basename(registry.config.path) };
   const earlier = existsSync(path) ? readRegression(path) : undefined;
-  const test = earlier ?? { finding, trials: TRIALS_MIN, ...config, premises, measurements, spec };
+  const test = earlier ?? {
+    finding,
+    trials: TRIALS_MIN,
+    ...config,
+    premises,
+    measurements,
+    ...(groups && { groups }),
+    spec,
+  };
   mkdirSync(dirname(path), { recursive: true });
   writeRegression(path, {
     ...test,

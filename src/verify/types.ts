@@ -1,7 +1,9 @@
 // A finding with the plan that triggers it, and the result of repeating that plan.
 
 import type { RunSpec } from '../run/types.ts';
+import type { CountedTrial } from '../search/trials/count-trial.ts';
 import type { Recurrence } from '../search/trials/recurrence.ts';
+import type { Group } from '../system/cluster-map.ts';
 import type { Outcome } from '../verdict/outcome.ts';
 
 export type Measurement = Omit<Recurrence, 'id'>;
@@ -14,6 +16,19 @@ export interface Reproduction {
   readonly measurements: readonly Measurement[];
   /** With its plan written out. */
   readonly spec: RunSpec;
+  /** Those that the config of the failing run declared, the main one first. */
+  readonly groups?: readonly Pick<Group, 'name' | 'nodes' | 'voters' | 'witnesses'>[];
+  /** Set by `currentReproduction` if the cluster has changed in a way that concerns the plan. */
+  readonly change?: ClusterChange;
+}
+
+export interface ClusterChange {
+  /** A clause, such as "the groups changed". */
+  readonly text: string;
+  /** Why passing trials would be inconclusive, and the remedy. Absent if the plan still fits. */
+  readonly misfit?: string;
+  /** False if the plan names a node that no longer exists. */
+  readonly isRunnable: boolean;
 }
 
 /** A saved reproduction. */
@@ -26,10 +41,7 @@ export interface Regression extends Reproduction {
   readonly config?: string;
 }
 
-export interface AssessedTrial {
-  readonly result: 'failed' | 'passed' | 'inconclusive';
-  /** Why it is inconclusive. */
-  readonly reason: string | null;
+export interface AssessedTrial extends CountedTrial {
   /** A cancelled run has a result only if it failed, so it would inflate a rate. */
   readonly isCancelled?: boolean;
   /** Null if the run could not be completed. */

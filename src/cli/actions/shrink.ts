@@ -15,15 +15,16 @@ import type { Registry } from '../../registry/registry.ts';
 import { type Line, span } from '../../report/line.ts';
 import { storyLines } from '../../report/terminal-story.ts';
 import { findingsOfRun } from '../../run/findings.ts';
+import { closestTo } from '../../run/same-bug.ts';
 import { signatureOf } from '../../run/signature.ts';
 import { createRunDirectory, RunFile, type StoredRun, writeRunFile } from '../../run/stored-run.ts';
 import type { RunOutcome, RunSpec } from '../../run/types.ts';
 import { simulateAndConfirm } from '../../search/confirm.ts';
 import { SeedPool } from '../../search/seed-pool.ts';
 import type { ShrinkProgress } from '../../search/shrink/attempts.ts';
+import { type CandidateTest, candidateTest } from '../../search/shrink/candidate-test.ts';
 import { observe } from '../../search/shrink/observe.ts';
 import type { Observed } from '../../search/shrink/operation-passes.ts';
-import { counterpartOf, sameFindingAs } from '../../search/shrink/same-finding.ts';
 import { type Shrunk, shrink } from '../../search/shrink/shrink.ts';
 import { type RunSize, sizeOf } from '../../search/shrink/size.ts';
 import { writtenOut } from '../../search/shrink/written-out.ts';
@@ -106,7 +107,7 @@ async function shrinkSimulated(
   const failure = {
     spec: specOf(run, registry),
     finding,
-    isSame: sameFindingAs(finding, findingsOfRun(run.results)),
+    isSame: candidateTest(finding, findingsOfRun(run.results)),
     original: isExpensive ? observedOf(run) : undefined,
   };
   await refuseChanged(run, registry);
@@ -149,7 +150,7 @@ interface Failure {
   readonly spec: RunSpec;
   readonly original: Observed | undefined;
   readonly finding: Finding;
-  readonly isSame: ReturnType<typeof sameFindingAs>;
+  readonly isSame: CandidateTest;
 }
 
 interface Limits {
@@ -184,7 +185,7 @@ function shrinkIn(pool: SeedPool, failure: Failure, limits: Limits): Promise<Shr
         : null;
     },
     keepsId: ({ results }) =>
-      finding.id === undefined || counterpartOf(finding, findingsOfRun(results)) !== undefined,
+      finding.id === undefined || closestTo(finding, findingsOfRun(results), 'tied') !== undefined,
     observe: (spec, onMessage) => observe(spec, registry, signal, onMessage),
     mayReset: borne(['connection'], system, failure.spec.options).length > 0,
   });
@@ -231,7 +232,7 @@ async function store(
     keepMessages: true,
   });
   const { attempts } = shrunk;
-  const { signature, id } = counterpartOf(finding, findingsOfRun(outcome.results)) ?? {};
+  const { signature, id } = closestTo(finding, findingsOfRun(outcome.results), 'tied') ?? {};
   // Without an id, only the signature tells `verify` which finding the run was shrunk for.
   const own = id === undefined ? signature : undefined;
   const report = {

@@ -8,10 +8,10 @@ import { projectFolder } from '../../registry/registry.ts';
 import { span } from '../../report/line.ts';
 import { partsOf } from '../../run/parts.ts';
 import { chooseRuntime } from '../../runtime/choose-runtime.ts';
-import { idOf } from '../../verdict/outcome.ts';
-import { acceptedLookalike } from '../../verify/assess-trial.ts';
-import { lacksRate, rateOf, trialsFor } from '../../verify/confidence.ts';
+import { idOf, PASSED } from '../../verdict/outcome.ts';
+import { assumedRate, rateOf, trialsFor } from '../../verify/confidence.ts';
 import { undecided } from '../../verify/repeat-finding.ts';
+import { priorReservationOf, reservationOf } from '../../verify/reservations.ts';
 import type { CommandContext } from '../command.ts';
 import { continueInside } from '../continue-inside.ts';
 import type { ExitCode } from '../exit-codes.ts';
@@ -24,8 +24,8 @@ import { keptFlags, overrideArguments, readSubject } from '../verify/subject.ts'
 import { rateText } from '../verify/terminal.ts';
 import { performTrials } from '../verify/trials.ts';
 
-const NO_RATE =
-  'passed, but a failure from a search or a shrunk simulation can be far rarer, and this one has not recurred on another seed; run ordeal verify on the unfixed code to measure its rate';
+const ADAPTED =
+  'a fault on all nodes, or on all but one, follows that change, and the earlier rate saves no trial';
 
 export async function run(
   { output }: CommandContext,
@@ -35,9 +35,17 @@ export async function run(
   const note = (text: string): void => output.progress([span('dim', 'note  '), ` ${text}`]);
   const subject = await readSubject(name, options);
   const { reproduction, registry } = subject;
-  const { spec, finding } = reproduction;
+  const { spec, finding, change } = reproduction;
   const known = options.known ?? findKnownFile(projectFolder(registry));
   const reporting = prepareGate({ ...options, known }, [registry.config?.path, subject.path]);
+  const rate = rateOf(reproduction);
+  const needed = trialsFor(options.confidence, assumedRate(reproduction, options.confidence));
+  if (change?.isRunnable === false) {
+    const untried = undecided({ trials: [], outcome: PASSED }, change.misfit ?? change.text);
+    const regression = subject.regression ? subject.path : null;
+    const verified = { ...untried, subject, needed, regression, durationMs: 0 };
+    return reportVerification(output, verified, { ...options, reporting });
+  }
   const kind = nodeKindOf(partsOf(spec, registry).system, spec);
   const { runtime } = await chooseRuntime(spec.runtime, [kind], {
     mayAttach: true,
@@ -46,24 +54,22 @@ export async function run(
   });
   if (runtime.name === 'attach') listUnhealedAtExit(output);
 
-  const rate = rateOf(reproduction);
-  const isUnrated = lacksRate(reproduction);
-  // Without a rate, more trials would not change the answer.
-  const needed = trialsFor(options.confidence, isUnrated ? { hits: 0, of: 0 } : rate);
-  note(`verifying ${idOf(finding)}: ${rateText(rate)}, so ${count(needed, 'trial')} must pass`);
+  const prior = priorReservationOf(reproduction);
+  const trials = count(needed, 'trial');
+  if (prior === null) note(`verifying ${idOf(finding)}: ${rateText(rate)}, so ${trials} must pass`);
+  else note(`${trials} can show that ${idOf(finding)} is still there, but not that it is gone`);
+  if (change !== undefined) note(change.misfit ? change.text : `${change.text}; ${ADAPTED}`);
   const kept = keptFlags(subject);
   if (kept !== '') note(`keeping the stored ${kept}; pass the same flag to override a value`);
 
-  // Other settings may fail more often than those to which a later fix is applied.
-  const measures = overrideArguments(subject).length === 0;
+  // Other settings or nodes may fail more often than those to which a later fix is applied.
+  const measures = overrideArguments(subject).length === 0 && change === undefined;
   const began = hostMonotonicMs();
   const tried = await performTrials(output, subject, { ...options, runtime, needed, measures });
   const durationMs = Math.round(hostMonotonicMs() - began);
-  const lookalike = acceptedLookalike(tried.trials, finding, policyOf(reporting));
-  const doubt = isUnrated
-    ? `${count(needed, 'trial')} ${NO_RATE}`
-    : lookalike && `${idOf(lookalike)} is accepted, but may be another form of ${idOf(finding)}`;
-  const verification = doubt && tried.answer === 'gone' ? undecided(tried, doubt) : tried;
+  const reservation = reservationOf(reproduction, tried, policyOf(reporting));
+  const verification =
+    reservation === null ? tried : undecided(tried, `${trials} passed, but ${reservation}`);
   const regression = saveResults(subject, measures ? tried.measurement : null, {
     isGone: verification.answer === 'gone',
     savesTest: options.save === 'on',

@@ -1,17 +1,18 @@
-// `ordeal replay RUN --times N`: a run of containers or processes, repeated to see how often it
-// fails, and how often in the same way.
+// `ordeal replay RUN --times N` repeats a run of containers or processes, and reports how often it
+// fails, and how often with the same signature.
 
 import type { Verdict } from '../../../checkers/checker.ts';
 import { otherBuildOf } from '../../base/build.ts';
 import { intervalOf, intervalText, type Proportion } from '../../base/proportion.ts';
-import { expectedError } from '../../base/system-error.ts';
 import { count } from '../../base/text.ts';
 import { type Line, span } from '../../report/line.ts';
-import { idsOfRun } from '../../run/findings.ts';
+import { findingsOfRun, idsOfRun } from '../../run/findings.ts';
 import { signatureOf, violationsOf } from '../../run/signature.ts';
 import type { StoredRun } from '../../run/stored-run.ts';
-import { recordRecurrence } from '../../search/trials/recurrence.ts';
+import { countTrial, rateOfTrials } from '../../search/trials/count-trial.ts';
+import { recordOrWarn } from '../../search/trials/recurrence.ts';
 import { type Perform, runTrials, type Trial, trialJobs } from '../../search/trials/run-trials.ts';
+import { idOf, mergeFindings } from '../../verdict/outcome.ts';
 import { type ExitCode, exitCodeOfStatus, exitCodes, worstExitCode } from '../exit-codes.ts';
 import type { Output } from '../output.ts';
 import { shownPath } from '../shown-path.ts';
@@ -72,7 +73,7 @@ export async function replayTimes(
   const signature = run.results === null ? null : signatureOf(run.results);
   const failed = {
     hits: runs.filter(({ verdict }) => verdict === 'invalid').length,
-    // What could not be run says nothing of how often it fails.
+    // A run that could not be completed says nothing about the rate.
     of: runs.filter(({ verdict }) => verdict !== 'harness').length,
   };
   const same = runs.filter(({ signatures }) => signatures.includes(signature ?? '')).length;
@@ -106,16 +107,11 @@ function repetitionOf(trial: Trial): Repetition {
 
 /** Only for the findings that recurred, because the others may have been fixed since. */
 function recordRates(run: StoredRun, trials: readonly Trial[], warn: (text: string) => void): void {
-  const ids = trials.flatMap(({ results }) => (results ? [idsOfRun(results)] : []));
-  try {
-    for (const id of new Set(ids.flat())) {
-      const hits = ids.filter((ofRun) => ofRun.includes(id)).length;
-      recordRecurrence(run.directory, { id, source: 'replay', hits, of: ids.length });
-    }
-  } catch (thrown) {
-    const error = expectedError(thrown);
-    if (error === null) throw thrown;
-    warn(`the measured rate was not saved: ${error.message}`);
+  const runs = trials.flatMap(({ results }) => results ?? []);
+  const findings = mergeFindings(runs.flatMap(findingsOfRun));
+  for (const finding of findings) {
+    const rate = rateOfTrials(runs.map((results) => countTrial(results, finding, findings)));
+    recordOrWarn(run.directory, { id: idOf(finding), source: 'replay', ...rate }, warn);
   }
 }
 

@@ -11,9 +11,9 @@ import { systemNamed } from '../../registry/named.ts';
 import { span } from '../../report/line.ts';
 import { pointLatest, RunFile, writeRunFile } from '../../run/stored-run.ts';
 import { CandidateClusters } from '../../search/shrink/real/clusters.ts';
-import { type RealShrunk, shrinkReal } from '../../search/shrink/real/search.ts';
+import { type RealShrunk, rateOfOriginal, shrinkReal } from '../../search/shrink/real/search.ts';
 import { rolesHit, witnessTimes } from '../../search/shrink/real/witness.ts';
-import { recordRecurrence } from '../../search/trials/recurrence.ts';
+import { recordOrWarn, recordRecurrence } from '../../search/trials/recurrence.ts';
 import { trialJobs } from '../../search/trials/run-trials.ts';
 import type { StoredFinding } from '../../search/trials/stored-finding.ts';
 import { problemsOfPlan } from '../../spec/plan-file.ts';
@@ -51,13 +51,15 @@ export async function shrinkRealRun(
   const again = await prepareAgain(context, run, { registry, out: options.out });
   const link = join(options.out, 'latest');
   const latest = existsSync(link) ? realpathSync(link) : sweepOrRunOf(run.directory);
+  const onWarning = (text: string): void =>
+    output.progress([span('unknown', 'note  '), ` ${text}`]);
   const shrink = async (signal: AbortSignal): Promise<ExitCode> => {
     const began = hostMonotonicMs();
     const clusters = new CandidateClusters(finding, run.results, {
       perform: (candidate, watch) => again.perform(candidate, { ...watch, onlyWhole: true }),
       jobs: trialJobs(spec, options.jobs),
       signal,
-      onWarning: (text) => output.progress([span('unknown', 'note  '), ` ${text}`]),
+      onWarning,
     });
     let directory: string | null = null;
     let shrunk: RealShrunk;
@@ -68,6 +70,10 @@ export async function shrinkRealRun(
       clusters.removeRunsExcept(directory);
       pointLatest(directory ?? latest);
     }
+    const origin = { id: idOf(finding), source: 'shrink' } as const;
+    // An interrupted search has tried only the smallest candidates.
+    if (!signal.aborted || shrunk.original.of > 0)
+      recordOrWarn(run.directory, { ...origin, ...rateOfOriginal(shrunk) }, onWarning);
     const report = realReportOf(finding, shrunk, clusters, hostMonotonicMs() - began);
     if (directory === null || shrunk.smallest === null) {
       if (signal.aborted)
@@ -79,7 +85,7 @@ export async function shrinkRealRun(
       return exitCodes.unknown;
     }
     writeRunFile(directory, RunFile.shrunk, { shrunkFrom: run.directory, ...report });
-    recordRecurrence(directory, { id: idOf(finding), source: 'shrink', ...shrunk.confirmation });
+    recordRecurrence(directory, { ...origin, ...shrunk.confirmation });
     storeReport(output, directory);
     const exitCode = signal.aborted ? exitCodes.interrupted : exitCodes.invalid;
     if (options.json)

@@ -11,13 +11,13 @@ import { count } from '../../base/text.ts';
 import { type Line, span } from '../../report/line.ts';
 import { replayCommand, verifyCommand } from '../../report/repeat-command.ts';
 import { findingsOfRun } from '../../run/findings.ts';
+import { closestTo } from '../../run/same-bug.ts';
 import { readStoredRun } from '../../run/stored-run.ts';
 import type { RunSpec } from '../../run/types.ts';
 import type { PlannedFault } from '../../runtime/faults.ts';
 import type { CandidateClusters } from '../../search/shrink/real/clusters.ts';
 import type { RealShrunk } from '../../search/shrink/real/search.ts';
 import { injectionsOf } from '../../search/shrink/real/variants.ts';
-import { counterpartOf } from '../../search/shrink/same-finding.ts';
 import { scenarioPoint } from '../../sweep/events/scenario-points.ts';
 import { type Finding, idOf } from '../../verdict/outcome.ts';
 import { shownPath } from '../shown-path.ts';
@@ -224,7 +224,7 @@ export function nextStepLines(
   } = readStoredRun(directory);
   const path = shownPath(directory);
   const findings = results === null ? [] : findingsOfRun(results);
-  const own = counterpartOf(wanted, findings);
+  const own = closestTo(wanted, findings, 'tied');
   const id = own === undefined || own === findings[0] ? null : idOf(own);
   const replay = replayCommand(spec, path, config) + (spec.runtime === 'sim' ? '' : ' --times 10');
   return [

@@ -2,9 +2,9 @@
 
 import { applyKnown } from '../../campaign/applied-known.ts';
 import { commandLine, configArguments } from '../../report/repeat-command.ts';
+import { countOf } from '../../search/trials/count-trial.ts';
 import { idOf } from '../../verdict/outcome.ts';
-import { confidenceAfter, excludedRate, rateOf } from '../../verify/confidence.ts';
-import { countOf } from '../../verify/repeat-finding.ts';
+import { assumedRate, confidenceAfter, excludedRate, rateOf } from '../../verify/confidence.ts';
 import type { Verification } from '../../verify/types.ts';
 import type { ExitCode } from '../exit-codes.ts';
 import { type CommandReport, type ReportSettings, reportCommand } from '../gate/report-command.ts';
@@ -55,10 +55,11 @@ function documentOf(verified: Verified, confidence: number, repeat: string): Ver
   const { answer, subject, trials, needed, regression, durationMs } = verified;
   const { finding, spec } = subject.reproduction;
   const rate = rateOf(subject.reproduction);
+  const assumed = assumedRate(subject.reproduction, confidence);
   const passed = countOf(trials, 'passed');
   return {
     ...{ answer, id: idOf(finding), signature: finding.signature, system: spec.system },
-    confidence: answer === 'gone' ? Number(confidenceAfter(passed, rate).toFixed(6)) : null,
+    confidence: answer === 'gone' ? Number(confidenceAfter(passed, assumed).toFixed(6)) : null,
     excludedRate: answer === 'gone' ? excludedRate(passed, confidence) : null,
     ...{ rate, needed, passed, failed: countOf(trials, 'failed') },
     ...{ source: subject.path, otherIds: subject.otherIds, regression, repeat, durationMs },

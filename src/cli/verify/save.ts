@@ -38,7 +38,8 @@ function save(
   added: readonly Measurement[],
   { savesTest, isGone, note }: SaveOptions,
 ): string | null {
-  const { path, regression, reproduction, registry, storedOptions: options } = subject;
+  const { path, regression, reproduction, registry, storedSpec } = subject;
+  const { options } = storedSpec;
   const changed = Object.entries(reproduction.spec.options).flatMap(([name, value]) =>
     isDeepStrictEqual(value, options[name]) ? [] : name,
   );
@@ -61,7 +62,10 @@ function save(
     note(`no regression test was saved: ${obstacle}`);
     return null;
   }
-  const spec = { ...reproduction.spec, options };
+  const { nodes, names, plan } = storedSpec;
+  // The test keeps the cluster of the finding, so that each gate compares its own with that one.
+  const cluster = reproduction.change && { nodes, plan, ...(names && { names }) };
+  const spec = { ...reproduction.spec, ...cluster, options };
   const saved = saveRegression({ ...reproduction, measurements, spec }, registry, fixes);
   for (const name of saved.omitted)
     note(`the regression test omits --option ${name}, which may be a secret or a local path`);

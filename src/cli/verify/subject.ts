@@ -14,7 +14,7 @@ import { REGRESSIONS_DIRECTORY } from '../../software/own-output.ts';
 import { settingsOfSpec } from '../../spec/request-of-spec.ts';
 import { settingArguments } from '../../spec/settings.ts';
 import { idOf } from '../../verdict/outcome.ts';
-import { currentSpec, type Overrides } from '../../verify/current-spec.ts';
+import { currentReproduction, type Overrides } from '../../verify/current-spec.ts';
 import { inRegression, readRegression } from '../../verify/regression-file.ts';
 import { reproductionOf } from '../../verify/reproduction.ts';
 import type { Regression, Reproduction } from '../../verify/types.ts';
@@ -36,8 +36,8 @@ export interface Subject {
   /** See `RepeatOptions`. */
   readonly original?: RunSpec;
   readonly overrides: Overrides;
-  /** Before the overrides. */
-  readonly storedOptions: RunSpec['options'];
+  /** Before the overrides, and before its plan was adapted to the current cluster. */
+  readonly storedSpec: RunSpec;
   /** The other findings of the run or sweep. */
   readonly otherIds: readonly string[];
 }
@@ -66,9 +66,12 @@ async function ofFile(path: string, options: VerifyOptions): Promise<Subject> {
     throw otherConfig(path, config);
   const overrides = overridesOf(stored, options);
   // The file alone first, so that it is not blamed for a mistake in a flag.
-  const { options: storedOptions } = inRegression(path, () => currentSpec(stored, registry, {}));
-  const reproduction = { ...regression, spec: currentSpec(stored, registry, overrides) };
-  return { path, regression, registry, reproduction, overrides, storedOptions, otherIds: [] };
+  const { options: plain } = inRegression(path, () =>
+    currentReproduction(regression, registry, {}),
+  ).spec;
+  const reproduction = currentReproduction(regression, registry, overrides);
+  const storedSpec = { ...stored, options: plain };
+  return { path, regression, registry, reproduction, overrides, storedSpec, otherIds: [] };
 }
 
 async function ofRun(name: string, options: VerifyOptions): Promise<Subject> {
@@ -89,13 +92,14 @@ async function ofRun(name: string, options: VerifyOptions): Promise<Subject> {
   }
   const written = reproductionOf(stored);
   const overrides = overridesOf(written.spec, options);
-  const current = (spec: RunSpec): RunSpec => currentSpec(spec, registry, overrides);
   return {
     ...{ path: shownPath(run.directory), registry, overrides, otherIds },
     ...(stored.violation && { sweep: shownPath(dirname(run.directory)) }),
-    storedOptions: written.spec.options,
-    reproduction: { ...written, spec: current(written.spec) },
-    ...(written.spec.runtime === 'sim' && { original: current(run.test.spec) }),
+    storedSpec: written.spec,
+    reproduction: currentReproduction(written, registry, overrides),
+    ...(written.spec.runtime === 'sim' && {
+      original: currentReproduction({ ...written, spec }, registry, overrides).spec,
+    }),
   };
 }
 

@@ -120,7 +120,12 @@ export function composedNodes(
       ...(subnets === undefined ? {} : { subnets }),
       ...(absentHosts === undefined ? {} : { absentHosts }),
     },
-    nodes: { default: names.length, minimum: names.length, names: (size) => only(names, size) },
+    nodes: {
+      default: names.length,
+      minimum: names.length,
+      isFixed: true,
+      names: (size) => only(names, size),
+    },
     notes: [
       ...new Set([project, ...upgrades.values()].flatMap(({ notes }) => notes)),
       ...restartNotes(nodeServices, definition),

@@ -42,6 +42,7 @@ import {
   delayedText,
   factTexts,
   missingLevelFlags,
+  RECOVERIES_TITLE,
   type ReportedSweep,
   restrictionText,
   type ScenarioPlan,
@@ -78,7 +79,7 @@ ${listSection(OTHERS_TITLE, others)}
 ${reviewSection(sweep, labels)}
 ${untestedSection(sweep)}
 ${suggestionSection(sweep)}
-${listSection(SUSPECTS_TITLE, results.suspects ?? [])}
+${listSection(RECOVERIES_TITLE, results.failedRecoveries ?? [])}${listSection(SUSPECTS_TITLE, results.suspects ?? [])}
 ${scenariosSection(sweep)}
 ${actionsSection(results)}
 ${levelsSection(results)}

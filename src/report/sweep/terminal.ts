@@ -57,6 +57,7 @@ import {
   leaderLossText,
   levelResultText,
   type PrintedSweep,
+  RECOVERIES_TITLE,
   type ReportedSweep,
   restrictionText,
   SUSPECTS_TITLE,
@@ -97,6 +98,13 @@ export function terminalSweep(
       briefLines(
         acceptedOf(sweep.gate).filter(({ kind }) => kind !== 'violation'),
         sweep,
+      ),
+    ),
+    titled(
+      RECOVERIES_TITLE,
+      abridge(
+        (results.failedRecoveries ?? []).map((text) => [text]),
+        isVerbose,
       ),
     ),
     titled(

@@ -52,6 +52,7 @@ export const levelContents: Readonly<Record<SweepLevel, string>> = {
   races: 'maintenance operations and delayed functions during the transitions of a cluster',
 };
 
+export const RECOVERIES_TITLE = 'Failed recoveries on an overloaded host';
 export const SUSPECTS_TITLE = 'Suspects, neither confirmed nor cleared';
 
 export function verdictText({ verdict, system, violations }: SweepResults): string {

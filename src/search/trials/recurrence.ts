@@ -4,12 +4,13 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { InputError } from '../../base/errors.ts';
 import type { Proportion } from '../../base/proportion.ts';
+import { expectedError } from '../../base/system-error.ts';
 import { parseStoredJson } from '../../run/stored-json.ts';
 import { writeRunFile } from '../../run/stored-run.ts';
 
 const RECURRENCE_FILE = 'recurrence.json';
 
-/** The trials of one command. `of` counts those that showed the finding or could have shown it. */
+/** The trials of one command. See `rateOfTrials`. */
 export interface Recurrence extends Proportion {
   /** The id of the finding. */
   readonly id: string;
@@ -23,6 +24,21 @@ export interface Recurrence extends Proportion {
 export function recordRecurrence(directory: string, { id, source, hits, of }: Recurrence): void {
   if (of === 0) return;
   writeRunFile(directory, RECURRENCE_FILE, [...readAll(directory), { id, source, hits, of }]);
+}
+
+/** For a run that an earlier command stored, which may be read-only. */
+export function recordOrWarn(
+  directory: string,
+  recurrence: Recurrence,
+  warn: (text: string) => void,
+): void {
+  try {
+    recordRecurrence(directory, recurrence);
+  } catch (thrown) {
+    const error = expectedError(thrown);
+    if (error === null) throw thrown;
+    warn(`the measured rate was not saved: ${error.message}`);
+  }
 }
 
 /** The oldest first. Throws an `InputError` if the file is damaged. */

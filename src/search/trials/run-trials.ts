@@ -1,15 +1,13 @@
 // Runs specs on fresh clusters, several at a time.
 
-import pLimit, { type LimitFunction } from 'p-limit';
 import { nemesisOf } from '../../../nemeses/index.ts';
 import type { OrdealError } from '../../base/errors.ts';
 import { expectedError } from '../../base/system-error.ts';
 import { invalidOutcomeOf } from '../../run/interruption.ts';
 import type { RunObserver, RunOutcome, RunSpec } from '../../run/types.ts';
-import { type ClusterMeter, measureRun } from '../../sweep/cluster-meter.ts';
+import type { ClusterMeter } from '../../sweep/cluster-meter.ts';
 import { affordableJobs, measuredJobs } from '../../sweep/jobs.ts';
-import { StartQueue } from '../../sweep/start-queue.ts';
-import { wasOverloaded } from '../../verdict/assess/causes.ts';
+import { TrialRunner } from './trial-runner.ts';
 
 /** A start that takes longer is probably stuck, and no longer delays the next one. */
 const START_TURN_MS = 40_000;
@@ -48,76 +46,37 @@ export function trialJobs({ runtime, plan, nodes }: RunSpec, requested?: number 
   );
 }
 
-export class TrialRunner {
-  readonly #options: TrialRunnerOptions;
-  readonly #limit: LimitFunction;
-  readonly #starts = new StartQueue();
-  readonly #warnings = new Set<string>();
-  #meter: ClusterMeter | undefined;
+export function createRunner({ jobs, meter, onWarning }: TrialRunnerOptions): TrialRunner {
+  return new TrialRunner({
+    ...{ jobs, meter, onWarning },
+    onMeasured: (found) => Math.min(jobs, found ? measuredJobs(found.size, found.host) : jobs),
+  });
+}
 
-  constructor(options: TrialRunnerOptions) {
-    this.#options = options;
-    this.#meter = options.meter;
-    this.#limit = pLimit(options.meter ? 1 : options.jobs);
-  }
-
-  /** How many runs may be in progress. An overloaded host or a run that fails to finish lowers it. */
-  get jobs(): number {
-    return this.#limit.concurrency;
-  }
-
-  /**
-   * Calls `next` when a cluster can start. Null if that returns null, or if the run was interrupted
-   * or cancelled before it found a violation.
-   */
-  run(next: () => RunSpec | null, cancel?: AbortSignal): Promise<Trial | null> {
-    const signal = AbortSignal.any([this.#options.signal, ...(cancel ? [cancel] : [])]);
-    const started = new AbortController();
-    return this.#limit(async () => {
-      await this.#starts.turn(started.signal, START_TURN_MS, true);
-      const spec = signal.aborted ? null : next();
-      return spec && this.#perform(spec, signal, started);
-    }).finally(() => started.abort());
-  }
-
-  async #perform(
-    spec: RunSpec,
-    signal: AbortSignal,
-    started: AbortController,
-  ): Promise<Trial | null> {
-    const { perform, onWarning, jobs } = this.#options;
-    const fewerJobs = Math.ceil(this.jobs / 2);
-    const slowDown = (): void => {
-      this.#limit.concurrency = Math.min(this.jobs, fewerJobs);
-    };
-    const observer: RunObserver = {
-      phase: (name) => {
-        if (name !== 'start') started.abort();
-      },
-      warning: (text) => {
-        if (!this.#warnings.has(text)) onWarning?.(text);
-        this.#warnings.add(text);
-      },
-    };
-    const measuring = measureRun(this.#meter, observer, (found) => {
-      this.#meter = undefined;
-      this.#limit.concurrency = Math.min(jobs, found ? measuredJobs(found.size, found.host) : jobs);
-    });
+/**
+ * Calls `next` when a cluster can start. Null if that returns null, or if `signal` ended the run before
+ * it found a violation. A run that cannot be completed lowers the runner's jobs.
+ */
+export function runTrial(
+  runner: TrialRunner,
+  next: () => RunSpec | null,
+  { perform, signal }: Pick<TrialRunnerOptions, 'perform' | 'signal'>,
+): Promise<Trial | null> {
+  return runner.run({ turnMs: () => START_TURN_MS, mayOverlap: true }, async (job) => {
+    const spec = signal.aborted ? null : next();
+    if (spec === null) return null;
     try {
-      const outcome = await perform(spec, { observer: measuring.observer, signal }).catch(
-        invalidOutcomeOf,
+      return await job.watch({}, (observer) =>
+        perform(spec, { observer, signal }).catch(invalidOutcomeOf),
       );
-      await measuring.end();
-      if (wasOverloaded(outcome.results)) slowDown();
-      return outcome;
     } catch (thrown) {
       if (signal.aborted) return null;
       const error = expectedError(thrown);
       if (error === null) throw thrown;
-      slowDown();
+      job.slowDown();
       return { error };
     }
-  }
+  });
 }
 
 export interface TrialsOptions extends TrialRunnerOptions {
@@ -135,8 +94,9 @@ export async function runTrials(
   spec: RunSpec | ((index: number) => RunSpec | null),
   options: TrialsOptions,
 ): Promise<readonly Trial[]> {
-  const runner = new TrialRunner(options);
+  const runner = createRunner(options);
   const stop = new AbortController();
+  const signal = AbortSignal.any([options.signal, stop.signal]);
   const trials: Trial[] = [];
   const errors: unknown[] = [];
   let begun = 0;
@@ -148,7 +108,7 @@ export async function runTrials(
   const work = async (): Promise<void> => {
     try {
       for (;;) {
-        const trial = await runner.run(next, stop.signal);
+        const trial = await runTrial(runner, next, { ...options, signal });
         if (trial === null) return;
         trials.push(trial);
         options.onTrial?.(trial, trials);

@@ -14,6 +14,7 @@ import { assess } from '../../verdict/assess.ts';
 import type { Finding } from '../../verdict/outcome.ts';
 import { idOf } from '../../verdict/outcome.ts';
 import { PARTS } from '../races/narrow-race.ts';
+import { recordAttempts } from '../record-attempts.ts';
 import { needsRestartAfter, preventsRestart } from '../repeated-faults.ts';
 import { includesCore } from '../required-levels.ts';
 import type { SweepState } from '../state.ts';
@@ -42,6 +43,8 @@ export class EventOutcomes {
    * run's main findings: once those are confirmed, this fault may share one more run.
    */
   readonly #alone = new Map<string, readonly Finding[]>();
+  /** By fault, the shared run whose violation it is suspected of. */
+  readonly #suspectedIn = new Map<string, FinishedRun>();
   /** The scenarios that continue with further turns after an accepted violation. */
   readonly #violatedTurns = new Set<string>();
 
@@ -79,7 +82,8 @@ export class EventOutcomes {
     const findings = this.#alone.get(keyOf(task)) ?? [];
     const isExplained =
       findings.length > 0 && findings.every((each) => this.#state.violations.explains(each));
-    return (this.#alone.has(keyOf(task)) && !isExplained) || this.#willFail(task);
+    const isApart = this.#alone.has(keyOf(task)) && !isExplained;
+    return isApart || this.#state.overloads.needsHost(task) || this.#willFail(task);
   }
 
   /** The other tasks of its run would have to be repeated. */
@@ -123,6 +127,7 @@ export class EventOutcomes {
 
   async settle(run: FinishedRun, tasks: readonly EventTask[]): Promise<void> {
     const state = this.#state;
+    this.#noteAttempt(run, tasks);
     const described = this.#describe(run, tasks);
     const assessed = assess(described, state.decisions.earlier, EVENT_POLICY);
     const decisions = assessed.map((each) =>
@@ -145,6 +150,12 @@ export class EventOutcomes {
     if (goesOn || tasks.length > 1 || state.acceptance.endsSweep(run))
       state.violations.attribute(run, cause);
     else await this.#triggers.examine(run, (tasks[0] as EventTask).turn);
+  }
+
+  /** If the likely cause passes alone, the sweep reports the shared run, which then needs this rate. */
+  #noteAttempt(run: FinishedRun, [task, ...others]: readonly EventTask[]): void {
+    const shared = task && others.length === 0 && this.#suspectedIn.get(keyOf(task));
+    if (shared) recordAttempts(this.#state.sweep.directory, shared, [run]);
   }
 
   /** A violated scenario is still not reached, if it lacked a premise or a target. */
@@ -255,6 +266,7 @@ export class EventOutcomes {
     const { results } = run;
     const findings = mainFindingsOf(results);
     state.decisions.likelyCauses.set(keyOf(task), findings);
+    this.#suspectedIn.set(keyOf(task), run);
     const fresh = findings.find((each) => !state.violations.explains(each));
     if (fresh && !this.#skipsConfirmation(run))
       state.announceSuspect(`${symptomOf(fresh, results)}, possibly`, keyOf(task));

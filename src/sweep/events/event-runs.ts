@@ -12,7 +12,6 @@ import {
   watchesFiles,
 } from '../../faults/vocabulary/scenario.ts';
 import { runDefaults } from '../../run/defaults.ts';
-import { idsOfRun } from '../../run/findings.ts';
 import { WARM_UP } from '../../run/scenarios/drive-scenarios.ts';
 import type { RunSpec, ScenariosSoFar } from '../../run/types.ts';
 import type { FaultPlan, PlannedFault } from '../../runtime/faults.ts';
@@ -48,10 +47,6 @@ export interface Attempt {
   readonly run: FinishedRun;
 }
 
-export function shows({ results }: FinishedRun, id: string): boolean {
-  return idsOfRun(results).includes(id);
-}
-
 /** Lets a real cluster take further tasks. */
 interface Continuation {
   /** It is set up for tasks like these. */
@@ -62,12 +57,12 @@ interface Continuation {
   readonly calmMs?: number | undefined;
 }
 
-interface ScenarioOptions extends Pick<RunOptions, 'discard' | 'observer'> {
+interface ScenarioOptions extends Pick<RunOptions, 'discard' | 'observer' | 'isExclusive'> {
   readonly continuation?: Continuation;
 }
 
 /** The run's `scenarios` are in the order of `tasks`, but may end early. Null if the sweep has ended. */
-export function runScenarios(
+export async function runScenarios(
   state: SweepState,
   purpose: SweepRun['purpose'],
   tasks: readonly EventTask[],
@@ -85,8 +80,11 @@ export function runScenarios(
   const spec = (): Partial<RunSpec> => specOf(state, tasks, continuation);
   const nextScenario = async (soFar: ScenariosSoFar): Promise<PlannedFault | undefined> =>
     (await continuation?.next(soFar)) ? spec().plan?.at(-1) : undefined;
-  return state.runs.run(purpose, () => (state.isLate ? null : spec()), {
+  const isSingle = tasks.length === 1 && continuation === undefined;
+  const { isExclusive = isSingle && state.overloads.needsHost(tasks[0] as EventTask) } = options;
+  const run = await state.runs.run(purpose, () => (state.isLate ? null : spec()), {
     ...options,
+    isExclusive,
     workload: tasks[0]?.workload,
     reserve: planOf(continuation?.reserve ?? [], state),
     hasPlainStart: true,
@@ -105,6 +103,8 @@ export function runScenarios(
             : { point, effect },
         ),
   });
+  if (run !== null) state.overloads.observe(run, tasks, isExclusive);
+  return run;
 }
 
 function idAt(index: number): string {

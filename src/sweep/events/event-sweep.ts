@@ -8,7 +8,7 @@ import type { SweepState } from '../state.ts';
 import type { FinishedRun } from '../sweep-runs.ts';
 import { Batch } from './batches.ts';
 import { EventOutcomes } from './event-outcomes.ts';
-import type { EventFault, EventTask } from './event-runs.ts';
+import { type EventFault, type EventTask, runScenarios } from './event-runs.ts';
 import { type FirstCluster, LateControl } from './first-runs.ts';
 import { learnFromScenarios } from './learning.ts';
 import { Placement } from './placement.ts';
@@ -191,6 +191,9 @@ export class EventSweep {
     }
     this.#outcomes.repetitions.dropNeedless();
     this.#updateFaults();
+    await state.overloads.repeatSettled((task) =>
+      runScenarios(state, 'confirm', [task as EventTask], { isExclusive: true }),
+    );
     state.save();
   }
 }

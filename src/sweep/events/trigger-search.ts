@@ -1,30 +1,23 @@
 // Finds the simplest trigger of each new violation of a cluster, and measures how often it recurs.
 
-import { join } from 'node:path';
 import { LONE_FAULTS } from '../../../nemeses/scenario/catalog.ts';
 import { hasTarget, splitName } from '../../../nemeses/scenario/targets.ts';
 import { type StepFault, triggerFaults } from '../../faults/vocabulary/scenario.ts';
 import { findingsOfRun, idsOfRun } from '../../run/findings.ts';
 import { keyOf } from '../../run/points/selection.ts';
-import { recordRecurrence } from '../../search/trials/recurrence.ts';
 import { EVENT_POLICY } from '../../verdict/assess/policy.ts';
 import { keepGaps } from '../../verdict/assess/replacement.ts';
 import { idOf } from '../../verdict/outcome.ts';
 import { raceOf } from '../races/race-points.ts';
 import { RaceSearch } from '../races/race-search.ts';
+import { recordAttempts } from '../record-attempts.ts';
 import { maySaveFaults, preventsRestart } from '../repeated-faults.ts';
 import type { SweepState } from '../state.ts';
 import type { FinishedRun } from '../sweep-runs.ts';
 import type { SweepViolation } from '../types.ts';
-import { faultsOf, isLike, type TriggerFacts } from '../violations.ts';
+import { faultsOf, isListedAs, type TriggerFacts } from '../violations.ts';
 import { hasLeaderIn } from './cluster-groups.ts';
-import {
-  type Attempt,
-  type EventFault,
-  type EventTask,
-  runScenarios,
-  shows,
-} from './event-runs.ts';
+import { type Attempt, type EventFault, type EventTask, runScenarios } from './event-runs.ts';
 import { plannedScenario } from './plan-events.ts';
 import { faultsOfScenario, scenarioPoint } from './scenario-points.ts';
 import { compareTriggers, simplerScenarios } from './simpler-triggers.ts';
@@ -39,6 +32,8 @@ export class TriggerSearch {
   readonly #failed: Attempt[] = [];
   /** The failed attempts whose ids have yet to be examined. */
   readonly #queue: Attempt[] = [];
+  /** The names of the runs whose rates are stored. */
+  readonly #measured = new Set<string>();
   readonly #races: RaceSearch;
 
   constructor(state: SweepState) {
@@ -113,7 +108,9 @@ export class TriggerSearch {
   }
 
   async #attempt(task: EventTask, id: string): Promise<Attempt | null> {
-    const run = (await this.#repeat(task, 1, id)).find((each) => shows(each, id));
+    const run = (await this.#repeat(task, 1, id)).find((each) =>
+      idsOfRun(each.results).includes(id),
+    );
     return run ? { task, run } : null;
   }
 
@@ -123,18 +120,15 @@ export class TriggerSearch {
     const id = idOf(known);
     const runs = await this.#repeat(task, EVENT_POLICY.confirmations - this.#missesOf(task), id);
     const failed = runs.filter(({ results }) =>
-      findingsOfRun(results).some((each) => isLike(known, each)),
+      findingsOfRun(results).some((each) => isListedAs(known, each)),
     );
     const recurrence = { failed: failed.length, clusters: runs.length + this.#missesOf(task) };
     const anyFault = await this.#anyFault(known, task, runs);
     // The run for which the plan was chosen would overstate its rate.
-    const hits = runs.filter((each) => shows(each, id)).length - 1;
-    recordRecurrence(join(state.sweep.directory, run.name), {
-      id,
-      source: 'sweep',
-      hits,
-      of: recurrence.clusters - 1,
-    });
+    const repeats = runs.filter((each) => each !== run);
+    if (!this.#measured.has(run.name))
+      recordAttempts(state.sweep.directory, run, repeats, this.#missesOf(task));
+    this.#measured.add(run.name);
     return { recurrence, ...(anyFault && { anyFault }), isSimplest: !this.#state.hasEnded };
   }
 
@@ -142,7 +136,7 @@ export class TriggerSearch {
     const { sweep, ledger, runs } = this.#state;
     const best = (): Attempt =>
       this.#failed
-        .filter(({ run }) => shows(run, id))
+        .filter(({ run }) => idsOfRun(run.results).includes(id))
         .reduce((a, b) => (compareTriggers(b.task.point, a.task.point) < 0 ? b : a), first);
     const applicable = ledger.points.flatMap(({ point }) =>
       point.phase === 'scenario' ? (plannedScenario(sweep.events, point.scenario) ?? []) : [],
@@ -169,10 +163,12 @@ export class TriggerSearch {
     const id = idOf(known);
     const kind = triggerFaults.find((name) => LONE_FAULTS[name].follower === point.scenario);
     const isCertain =
-      runs.length >= EVENT_POLICY.confirmations && runs.every((run) => shows(run, id));
+      runs.length >= EVENT_POLICY.confirmations &&
+      runs.every((run) => idsOfRun(run.results).includes(id));
     if (kind === undefined || !isCertain || this.#hasPassedWith(kind)) return undefined;
     const onLeader = await this.#repeat(this.#taskOf(LONE_FAULTS[kind].leader, task), 1, id);
-    if (onLeader.length === 0 || !onLeader.every((run) => shows(run, id))) return undefined;
+    if (onLeader.length === 0 || !onLeader.every((run) => idsOfRun(run.results).includes(id)))
+      return undefined;
     return {
       kind,
       preventsRestart: [...runs, ...onLeader].every(({ results }) => preventsRestart(id, results)),

@@ -1,6 +1,7 @@
 // Confirms the race that showed a violation, and then replaces it with the narrowest reliable one.
 
-import { type Attempt, type EventTask, shows } from '../events/event-runs.ts';
+import { idsOfRun } from '../../run/findings.ts';
+import type { Attempt, EventTask } from '../events/event-runs.ts';
 import type { SweepState } from '../state.ts';
 import type { SweepViolation } from '../types.ts';
 import type { TriggerFacts } from '../violations.ts';
@@ -40,7 +41,8 @@ export class RaceSearch {
     while (searched.size < SEARCHES_MAX) {
       const known = state.violations.ofCluster(id) as SweepViolation;
       const first = failed.find(
-        ({ task: { point }, run }) => point.race && !searched.has(point.id) && shows(run, id),
+        ({ task: { point }, run }) =>
+          point.race && !searched.has(point.id) && idsOfRun(run.results).includes(id),
       );
       const isDone = state.hasEnded ? known.recurrence : known.isSimplest && isReliable(known);
       if (first === undefined || isDone || needsNoRace(known)) return;

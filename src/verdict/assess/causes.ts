@@ -11,6 +11,11 @@ export function wasOverloaded({ doubts }: RunResults): boolean {
   return doubts.some((doubt) => hasCause(doubt, 'overloaded'));
 }
 
+/** The failed recovery that the run attributed to an overloaded host, if it had one. */
+export function overloadedRecoveryOf({ doubts }: RunResults): Doubt | undefined {
+  return doubts.find((doubt) => doubt.code === 'no-recovery' && hasCause(doubt, 'overloaded'));
+}
+
 /** Whether the sweep made the run stop waiting for an effect or a response. */
 export function wasHurried({ doubts }: RunResults): boolean {
   return doubts.some((doubt) => hasCause(doubt, 'cut-short'));

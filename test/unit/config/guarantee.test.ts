@@ -10,7 +10,7 @@ import { specOfSeed } from '../../../src/search/simulate-seed.ts';
 import { chooseParts } from '../../../src/spec/choose-parts.ts';
 import { makeSpec } from '../../../src/spec/make-spec.ts';
 import { planHunt } from '../../../src/spec/plan-hunt.ts';
-import { currentSpec } from '../../../src/verify/current-spec.ts';
+import { currentReproduction } from '../../../src/verify/current-spec.ts';
 import { projectWith } from '../../support/project-files.ts';
 import { specOfArguments, specOfLibrary, specsOfCampaign } from '../spec/entry-points.ts';
 
@@ -131,7 +131,8 @@ it('a hunt samples every workload with its own settings, unless a flag has one',
 
 it('verify keeps the stored settings, and adds those of the current config', () => {
   const fields = { consistency: SI, bufferedWrites: true };
-  const current = ({ spec }) => currentSpec(spec, registryWith(fields), {}).settings;
+  const current = ({ spec }) =>
+    currentReproduction({ spec }, registryWith(fields), {}).spec.settings;
   expect(current(plan({}))).toEqual({ consistency: [SI], bufferedWrites: true });
   const flags = { consistency: ['serializable'], bufferedWrites: false };
   expect(current(plan(fields, flags))).toEqual(flags);

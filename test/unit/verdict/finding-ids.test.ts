@@ -6,8 +6,9 @@ import { endOfResults, outcomeOfEnd } from '../../../src/campaign/run-end.ts';
 import { resultsOfHistory } from '../../../src/check/history-results.ts';
 import { checkBudget, judge } from '../../../src/library/limits.ts';
 import { faultsAround } from '../../../src/run/finding-faults.ts';
-import { findingsOfRun, idsOfRun, showsFinding } from '../../../src/run/findings.ts';
+import { findingsOfRun, idsOfRun } from '../../../src/run/findings.ts';
 import { outcomeOfRun } from '../../../src/run/outcome.ts';
+import { likenessOf } from '../../../src/run/same-bug.ts';
 import { checkRecorded } from '../../../src/run/soak/check-recorded.ts';
 import { gate } from '../../../src/verdict/gate.ts';
 import { merge, PASSED } from '../../../src/verdict/outcome.ts';
@@ -125,15 +126,16 @@ describe('anomalies that a classifier has not seen', () => {
 });
 
 it.each([
-  [[LOST], [], 'yes'],
-  [[STALE], [], 'no'],
-  [[TIE], [], 'maybe'],
-  [[STALE, TIE], [], 'maybe'],
-  [[STALE], ['a'], 'maybe'],
-  [[STALE], ['masked'], 'maybe'],
-])('%j and unclassified %j show a lost write: %s', async (occurrences, rest, expected) => {
+  [[LOST], [], 'identical'],
+  [[STALE], [], 'other'],
+  [[TIE], [], 'tied'],
+  [[STALE, TIE], [], 'possible'],
+  [[STALE], ['a'], 'possible'],
+  [[STALE], ['masked'], 'possible'],
+])('%j and unclassified %j are like a lost write: %s', async (occurrences, rest, expected) => {
   const results = await runWith(invalid(occurrences, rest));
-  expect(showsFinding(results, { id: LOST, signature: 'c/a' })).toBe(expected);
+  const last = findingsOfRun(results).at(-1);
+  expect(likenessOf(last, { id: LOST, signature: 'c/a' })).toBe(expected);
 });
 
 it.each([

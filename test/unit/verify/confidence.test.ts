@@ -33,10 +33,15 @@ it('adds up real measurements, but counts the same seeds once', () => {
   expect(rateOn('sim')).toEqual({ hits: 2, of: 5 });
 });
 
-it('assumes no rate for the failure of a search until it has recurred', () => {
-  const lacks = (profile, hits) =>
-    lacksRate({ measurements: [{ source: 'verify', hits, of: 9 }], spec: runSpec({ profile }) });
-  expect([lacks('swarm', 0), lacks('swarm', 1), lacks(null, 0)]).toEqual([true, false, false]);
+it('assumes no rate after a search or failed attempts, until the finding has recurred', () => {
+  const lacks = (profile, hits, of) =>
+    lacksRate({ measurements: [{ source: 'verify', hits, of }], spec: runSpec({ profile }) });
+  expect([lacks('swarm', 0, 0), lacks('swarm', 0, 9), lacks('swarm', 1, 9)]).toEqual([
+    true,
+    true,
+    false,
+  ]);
+  expect([lacks(null, 0, 0), lacks(null, 0, 9), lacks(null, 1, 9)]).toEqual([false, true, false]);
 });
 
 it('uses the lower rate that was measured after a partial fix', () => {

@@ -82,6 +82,38 @@ it.each([
     expect(find).toThrow(expected);
 });
 
+it('adapts a test to the nodes of a gate, and refuses one whose node is gone', () => {
+  const kill = (...nodes) => ({
+    ...plan[0],
+    kind: 'kill',
+    params: undefined,
+    targets: { select: 'nodes', nodes },
+  });
+  const { registry, find } = saved({ nodes: 3, names: ['a', 'b', 'c'], plan: [kill('b', 'c')] });
+  const deploy = (...names) => {
+    const nodes = {
+      default: names.length,
+      minimum: names.length,
+      isFixed: true,
+      names: () => names,
+    };
+    registry.systems.set('raft-kv', { ...registry.systems.get('raft-kv'), nodes });
+  };
+  deploy('a', 'b', 'c', 'd');
+  expect(find().regressions[0].spec.plan).toEqual([kill('b', 'c', 'd')]);
+  const single = saved({ nodes: 3, names: ['a', 'b', 'x'], plan: [kill('x')] });
+  single.registry.systems.set('raft-kv', registry.systems.get('raft-kv'));
+  expect(single.find).toThrow('the plan names x, which the config no longer has');
+});
+
+it('keeps the declared groups', () => {
+  const { registry, reproduction } = saved();
+  const groups = [{ name: 'data', nodes: ['n1', 'n2'], voters: ['n1'] }];
+  const spec = { ...reproduction.spec, keys: 77 };
+  const { path } = saveRegression({ ...reproduction, spec, groups }, registry);
+  expect(readRegression(path).groups).toEqual(groups);
+});
+
 it.each([{ options: { mode: 'b' } }, { keys: 77 }])('saves %j as another test', (changes) => {
   const { path, save } = saved();
   expect(save(changes).path).not.toBe(path);
@@ -100,7 +132,7 @@ it.each([
       path,
       registry,
       regression,
-      storedOptions,
+      storedSpec: reproduction.spec,
       reproduction: { ...reproduction, spec },
     };
     saveResults(subject, null, { savesTest: true, isGone, note: () => undefined });

@@ -3,22 +3,22 @@ import { HarnessError } from '../../../src/base/errors.ts';
 import { endOfOutcome, outcomeOfEnd } from '../../../src/campaign/run-end.ts';
 import { gate } from '../../../src/verdict/gate.ts';
 import { limitsClause } from '../../../src/verdict/limits.ts';
-import { acceptedLookalike } from '../../../src/verify/assess-trial.ts';
 import { premisesOf } from '../../../src/verify/premises.ts';
 import { repeatFinding } from '../../../src/verify/repeat-finding.ts';
-import { ambiguitiesOf } from '../../../src/verify/run-regression.ts';
+import { reservationOf } from '../../../src/verify/reservations.ts';
+import { limitsOfRegression } from '../../../src/verify/run-regression.ts';
 import { runSpec } from '../../support/run-spec.ts';
 
 const plan = [
   { id: 'f1', kind: 'kill', at: 0, until: 1, moment: 'election' },
   { id: 's1', kind: 'scenario', at: 0, until: 1, params: { steps: [] } },
 ];
-const scenario = { id: 's1', outcome: 'performed', there: 'n1', isPromoted: true };
+const scenario = { id: 's1', outcome: 'performed', there: 'n1', isPromoted: true, hasLeader: true };
 const PASS = {
   verdict: 'valid',
   checkers: { linearizable: { verdict: 'valid' } },
   doubts: [],
-  faults: [{ id: 'f1', kind: 'kill', evidence: { effective: true } }],
+  faults: [{ id: 'f1', kind: 'kill', resolved: {}, evidence: { effective: true } }],
   scenarios: [scenario],
   failovers: 1,
 };
@@ -49,12 +49,13 @@ async function verify(runs, { runtime = 'process', ...options } = {}) {
   const reproduction = {
     finding: { signature: 'linearizable/bad', id: 'stale-read' },
     premises: premisesOf(plan, PASS),
+    measurements: [],
     spec: runSpec({ runtime, plan, seed: 7 }),
   };
   const { signal } = new AbortController();
   const settings = { perform, signal, jobs: 1, needed: 3, ...options };
   const result = await repeatFinding(reproduction, settings);
-  return { ...result, seeds, status: gate(result.outcome).status };
+  return { ...result, reproduction, seeds, status: gate(result.outcome).status };
 }
 
 it.each([
@@ -77,11 +78,10 @@ it.each([
   ['a crash with a separate entry', violated(null, 'panic'), 'panic/bad', false],
   ['another diagnosis', violated('lost-write'), 'linearizable/bad', false],
 ])('decides whether accepting %s can hide the finding', async (_, run, signature, hides) => {
-  const { answer, trials } = await verify([run, PASS]);
+  const { reproduction, ...verification } = await verify([run, PASS]);
   const known = [{ signature, reason: 'open', expires: '2999-01-01', strict: false }];
-  const finding = { signature: 'linearizable/bad', id: 'stale-read' };
-  const lookalike = acceptedLookalike(trials, finding, { known, today: '2026-06-15' });
-  expect([answer, lookalike !== undefined]).toEqual(['gone', hides]);
+  const reservation = reservationOf(reproduction, verification, { known, today: '2026-06-15' });
+  expect([verification.answer, reservation !== null]).toEqual(['gone', hides]);
 });
 
 it.each([
@@ -92,8 +92,7 @@ it.each([
   ['the finding itself', [violated('lost-write-or-stale-read'), FAIL], false],
 ])('says in a gate whether %s leaves a regression test undecided', async (_, runs, isOpen) => {
   const verification = await verify(runs);
-  const finding = { signature: 'linearizable/bad', id: 'stale-read' };
-  const limits = ambiguitiesOf({ name: 'old', finding }, verification);
+  const limits = limitsOfRegression({ ...verification.reproduction, name: 'old' }, verification);
   const stored = JSON.parse(JSON.stringify(endOfOutcome({ ...verification.outcome, limits })));
   expect(limitsClause(outcomeOfEnd(stored).limits)).toBe(
     isOpen ? 'not tested: regression test old' : null,
@@ -105,6 +104,8 @@ it.each([
   ['panic/bad may mask', violated(null, 'panic')],
   ['the check linearizable did not run', { checkers: {} }],
   ['kill fault at election did not', { faults: [] }],
+  ['on its planned target did not', { faults: [{ ...PASS.faults[0], resolved: { note: 'any' } }] }],
+  ['leader of scenario s1 did not', { scenarios: [{ ...scenario, hasLeader: false }] }],
   ['failover did not', { failovers: 0 }],
   ['trigger of scenario s1 did not', { scenarios: [{ ...scenario, there: undefined }] }],
   ['premises of scenario s1 did not', { scenarios: [{ ...scenario, unmet: {} }] }],
@@ -115,6 +116,28 @@ it.each([
   const { status, text } = gate(outcome, { expect: 'valid', known, today: '' });
   expect([answer, status]).toEqual(['could-not-tell', 'unknown']);
   expect(text).toContain(reason);
+});
+
+it.each([
+  [[{ source: 'shrink', hits: 0, of: 10 }], 'recurred in 0 of 10 earlier trials'],
+  [[{ source: 'sweep', hits: 0, of: 2 }], 'recurred in 0 of 2 earlier trials'],
+])('calls no finding gone after the failed attempts %j', async (measurements, text) => {
+  const verification = await verify([PASS]);
+  const regression = { ...verification.reproduction, name: 'old', measurements };
+  expect(reservationOf(regression, verification)).toContain(text);
+  expect(limitsOfRegression(regression, verification)).toMatchObject([{ subject: 'old' }]);
+  const recurred = [...measurements, { source: 'verify', hits: 1, of: 12 }];
+  expect(reservationOf({ ...regression, measurements: recurred }, verification)).toBeNull();
+});
+
+it('does not pass a regression test whose plan no longer fits, but lets it fail', async () => {
+  const change = { text: 'CHANGE', misfit: 'MISFIT', isRunnable: true };
+  const limitsAfter = async (run) => {
+    const verification = await verify([run]);
+    return limitsOfRegression({ ...verification.reproduction, name: 'old', change }, verification);
+  };
+  expect(await limitsAfter(PASS)).toMatchObject([{ text: expect.stringContaining('MISFIT') }]);
+  expect(await limitsAfter(FAIL)).toEqual([]);
 });
 
 it('does not let fast passes outrun a slow failure', async () => {

@@ -55,6 +55,9 @@ export function sweepScreen(
     ),
     ...gapRows(relevantLimits(results), details),
   ];
+  const recoveries = (results.failedRecoveries ?? []).map((text) =>
+    warningRow('recovery', text, 'failed recoveries'),
+  );
   const entries = entryRows(sweep);
   const took = span('dim', ` (${formatElapsed(results.durationMs)} on ${results.runtime})`);
   if (headlineOf(sweep).style === 'valid') {
@@ -63,7 +66,7 @@ export function sweepScreen(
     return [
       ...head,
       ...fitRows(
-        [...acceptedRows(sweep), ...entries, ...rows],
+        [...acceptedRows(sweep), ...entries, ...recoveries, ...rows],
         PASS_LINES_MAX - heightOf(head) - 1,
       ),
       foot,
@@ -79,6 +82,9 @@ export function sweepScreen(
     violations,
     [
       ...reasonLines(sweep),
+      // The first is always shown, because it may be a worse bug than the findings above.
+      ...recoveries.slice(0, 1).map(({ line }) => line),
+      ...fitRows(recoveries.slice(1), LIST_LINES_MAX),
       ...entries.map(({ line }) => line),
       ...factLines(results),
       ...fitRows([...acceptedRows(sweep), ...rows], LIST_LINES_MAX),

@@ -2,12 +2,13 @@
 
 import { rmSync } from 'node:fs';
 import type { OrdealError } from '../../../base/errors.ts';
-import { findingsOfRun, findingsShow, idsOfRun } from '../../../run/findings.ts';
+import { findingsOfRun, idsOfRun } from '../../../run/findings.ts';
 import type { RunResults, RunSpec } from '../../../run/types.ts';
 import { wasOverloaded } from '../../../verdict/assess/causes.ts';
 import type { Finding } from '../../../verdict/outcome.ts';
-import { TrialRunner, type TrialRunnerOptions } from '../../trials/run-trials.ts';
-import { withoutOthers } from '../same-finding.ts';
+import { countTrial } from '../../trials/count-trial.ts';
+import { createRunner, runTrial, type TrialRunnerOptions } from '../../trials/run-trials.ts';
+import type { TrialRunner } from '../../trials/trial-runner.ts';
 import type { Clusters, Shown } from './race.ts';
 import { isTimed } from './variants.ts';
 
@@ -33,7 +34,7 @@ export class CandidateClusters implements Clusters {
 
   constructor(finding: Finding, stored: RunResults, options: TrialRunnerOptions) {
     this.#options = options;
-    this.#runner = new TrialRunner(options);
+    this.#runner = createRunner(options);
     this.#finding = finding;
     this.#storedFindings = findingsOfRun(stored);
     this.#storedMainMs = stored.durationsMs.main ?? 0;
@@ -59,9 +60,9 @@ export class CandidateClusters implements Clusters {
   }
 
   async run(next: () => RunSpec | null, unneeded: AbortSignal): Promise<Shown | null> {
-    const cancel = AbortSignal.any([unneeded, this.#expiry.signal]);
+    const signal = AbortSignal.any([this.#options.signal, unneeded, this.#expiry.signal]);
     const isAlone = this.jobs === 1;
-    const trial = await this.#runner.run(next, cancel);
+    const trial = await runTrial(this.#runner, next, { ...this.#options, signal });
     if (trial === null) return null;
     if (trial.error !== undefined) {
       this.#options.onWarning?.(`a run could not be completed: ${trial.error.message}`);
@@ -69,18 +70,18 @@ export class CandidateClusters implements Clusters {
       return null;
     }
     const { results, directory } = trial;
-    const isWhole = !cancel.aborted && !this.#options.signal.aborted;
-    const findings = withoutOthers(findingsOfRun(results), this.#finding, this.#storedFindings);
-    const shows = isWhole && findingsShow(findings, this.#finding) === 'yes';
-    if (shows) this.#failing.push(directory);
+    const isWhole = !signal.aborted;
+    const { result } = countTrial(results, this.#finding, this.#storedFindings);
+    if (isWhole && result === 'failed') this.#failing.push(directory);
     else rmSync(directory, { recursive: true, force: true });
     if (!isWhole) return null;
     this.#errors = 0;
     this.runs++;
     this.#overheadMs += (overheadOf(results) - this.#overheadMs) / (this.runs + 1);
-    if (shows) return { failing: directory };
+    if (result === 'failed') return { failing: directory };
     for (const id of idsOfRun(results)) this.otherIds.add(id);
-    return wasOverloaded(results) && !isAlone ? null : { failing: null };
+    if (wasOverloaded(results) && !isAlone) return null;
+    return { failing: null, ...(result === 'inconclusive' && { isInconclusive: true }) };
   }
 
   removeRunsExcept(kept: string | null): void {

@@ -2,6 +2,7 @@
 
 import type { Proportion } from '../../../base/proportion.ts';
 import type { RunSpec } from '../../../run/types.ts';
+import type { CountedTrial } from '../../trials/count-trial.ts';
 
 /** Fresh clusters on which candidates run. */
 export interface Clusters {
@@ -16,12 +17,16 @@ export interface Clusters {
 export interface Shown {
   /** The directory of the run if it showed the finding. */
   readonly failing: string | null;
+  /** It counts against the candidate, but not toward the finding's rate. */
+  readonly isInconclusive?: true;
 }
 
 export interface Tally {
   readonly spec: RunSpec;
   hits: number;
   of: number;
+  /** The result of each of its runs. */
+  readonly trials: Pick<CountedTrial, 'result'>[];
   /** The latest run that showed the finding. */
   failing: string | null;
 }
@@ -30,7 +35,7 @@ export interface Tally {
 export type Bar = Proportion;
 
 export function emptyTally(spec: RunSpec): Tally {
-  return { spec, hits: 0, of: 0, failing: null };
+  return { spec, hits: 0, of: 0, trials: [], failing: null };
 }
 
 export function passes({ hits, of }: Proportion, bar: Bar): boolean {
@@ -68,6 +73,8 @@ export async function race(
     running.splice(running.indexOf(chosen), 1);
     if (shown === null) return;
     chosen.of++;
+    const miss = shown.isInconclusive ? 'inconclusive' : 'passed';
+    chosen.trials.push({ result: shown.failing === null ? miss : 'failed' });
     if (shown.failing !== null) chosen.hits++;
     chosen.failing = shown.failing ?? chosen.failing;
   };

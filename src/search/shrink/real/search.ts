@@ -6,6 +6,7 @@
 import type { Proportion } from '../../../base/proportion.ts';
 import type { FaultRecord, RunSpec } from '../../../run/types.ts';
 import type { FaultPlan, PlannedFault } from '../../../runtime/faults.ts';
+import { rateOfTrials } from '../../trials/count-trial.ts';
 import { type Bar, type Clusters, emptyTally, fails, race, type Tally } from './race.ts';
 import {
   byRole,
@@ -78,6 +79,15 @@ export function shrinkReal(options: RealShrinkOptions): Promise<RealShrunk> {
   return new Search(options).run();
 }
 
+/**
+ * What the search has measured for the stored run. If its own plan did not get a turn, and no part of
+ * it showed the finding either, those attempts stand for it.
+ */
+export function rateOfOriginal({ original, tried }: RealShrunk): Proportion {
+  const isUntried = original.of === 0 && tried.every(({ hits }) => hits === 0);
+  return rateOfTrials(isUntried ? tried.flatMap(({ trials }) => trials) : original.trials);
+}
+
 class Search {
   readonly #options: RealShrinkOptions;
   readonly #excerpts: Excerpts;
@@ -93,11 +103,11 @@ class Search {
 
   async run(): Promise<RealShrunk> {
     const smallest = (await this.#search()) ?? this.#bestUndecided() ?? null;
-    const { hits = 0, of = 0 } = (smallest && this.#confirmations.get(smallest)) ?? {};
+    const { trials = [] } = (smallest && this.#confirmations.get(smallest)) ?? {};
     return {
       original: this.#tallyOf(this.#options.spec),
       smallest,
-      confirmation: { hits, of },
+      confirmation: rateOfTrials(trials),
       tried: [...this.#tallies.values()].filter((each) => each.of > 0),
       isUnfinished: this.#isUnfinished,
     };

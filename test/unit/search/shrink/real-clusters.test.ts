@@ -35,10 +35,11 @@ it.each([
   };
   const clusters = clustersOf(async () => ({
     directory,
-    results: { checkers: { set }, doubts: [], durationsMs },
+    results: { checkers: { set }, doubts: [], faults: [], durationsMs },
   }));
   expect(await clusters.run(() => raftKvSpec({}), signal)).toEqual({
     failing: counts ? directory : null,
+    ...(id.includes('-or-') && { isInconclusive: true }),
   });
   expect([existsSync(directory), clusters.otherIds.has(id)]).toEqual([counts, !counts]);
   clusters.removeRunsExcept(null);

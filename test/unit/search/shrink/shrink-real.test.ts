@@ -9,7 +9,11 @@ import { createRandom } from '../../../../src/base/random.ts';
 import { realReportOf, shrunkLines } from '../../../../src/cli/run/shrink-report.ts';
 import { planProblems } from '../../../../src/faults/plan/rules.ts';
 import type { RunSpec } from '../../../../src/run/types.ts';
-import { type RealShrinkOptions, shrinkReal } from '../../../../src/search/shrink/real/search.ts';
+import {
+  type RealShrinkOptions,
+  rateOfOriginal,
+  shrinkReal,
+} from '../../../../src/search/shrink/real/search.ts';
 import { rolesHit, suspectsOf, witnessTimes } from '../../../../src/search/shrink/real/witness.ts';
 import { raftKvSpec } from '../../../support/run-spec.ts';
 import { scaled } from '../../../support/tiers.ts';
@@ -308,3 +312,11 @@ it("prints a race's operation and functions in the shrunk plan", () => {
     '  race=all operation=trim functions=["copy"]',
   ]);
 });
+
+it.each([2, Infinity])(
+  'counts failed attempts against the stored run (%d runs)',
+  async (runsMax) => {
+    const { hits, of } = rateOfOriginal(await shrink(() => false, { runsMax }));
+    expect([hits, of > 0]).toEqual([0, true]);
+  },
+);

@@ -1,7 +1,8 @@
 // Which simulated candidates count as the same bug.
 
 import { expect, it } from 'vitest';
-import { counterpartOf, sameFindingAs } from '../../../../src/search/shrink/same-finding.ts';
+import { closestTo } from '../../../../src/run/same-bug.ts';
+import { candidateTest } from '../../../../src/search/shrink/candidate-test.ts';
 
 const signature = 'linearizable/nonlinearizable';
 const stale = { signature, id: 'stale-read' };
@@ -13,18 +14,18 @@ it.each([
   [{ id: 'lost-write', alsoFits: ['stale-read'] }, false],
   [{}, false],
 ])('a stale read may shrink to %j: %s', (found, expected) => {
-  expect(sameFindingAs(stale, [stale])(signature, [{ signature, ...found }])).toBe(expected);
+  expect(candidateTest(stale, [stale])(signature, [{ signature, ...found }])).toBe(expected);
 });
 
 it('only the first finding must stay the first', () => {
   const panic = { signature: 'panic/boom' };
-  expect(sameFindingAs(stale, [stale])(panic.signature, [panic, stale])).toBe(false);
-  expect(sameFindingAs(stale, [panic, stale])(panic.signature, [panic, stale])).toBe(true);
-  expect(sameFindingAs(stale, [panic, stale])(panic.signature, [panic])).toBe(false);
+  expect(candidateTest(stale, [stale])(panic.signature, [panic, stale])).toBe(false);
+  expect(candidateTest(stale, [panic, stale])(panic.signature, [panic, stale])).toBe(true);
+  expect(candidateTest(stale, [panic, stale])(panic.signature, [panic])).toBe(false);
 });
 
 it('an unclassified anomaly does not shrink to the stale read beside it', () => {
-  const isSame = sameFindingAs({ signature }, [stale, { signature }]);
+  const isSame = candidateTest({ signature }, [stale, { signature }]);
   expect(isSame(signature, [stale])).toBe(false);
   expect(isSame(signature, [stale, { signature }])).toBe(true);
 });
@@ -33,5 +34,5 @@ it.each([
   ['an unclassified anomaly', { signature }],
   ['a tie', { signature, id: 'lost-write-or-stale-read' }],
 ])('takes %s itself as its counterpart, not an earlier finding that fits it', (_, wanted) => {
-  expect(counterpartOf(wanted, [stale, wanted])).toBe(wanted);
+  expect(closestTo(wanted, [stale, wanted], 'tied')).toBe(wanted);
 });

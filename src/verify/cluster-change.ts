@@ -1,0 +1,125 @@
+// Compares the cluster of a finding with the current one, and decides whether its plan still fits.
+
+import { sentenceList } from '../base/text.ts';
+import type { RunSpec } from '../run/types.ts';
+import type { FaultPlan } from '../runtime/faults.ts';
+import { problemsOfPlan } from '../spec/plan-file.ts';
+import { dataGroupsFirst, type Group, votersOf } from '../system/cluster-map.ts';
+import { nodeNames } from '../system/node-names.ts';
+import type { System } from '../system/system.ts';
+import { adaptPlan, type Members, namesIn } from './adapt-plan.ts';
+import type { ClusterChange, Reproduction } from './types.ts';
+
+type Nodes = Members['before'];
+type Groups = NonNullable<Reproduction['groups']>;
+
+const REMEDY =
+  'reproduce the finding on the current cluster with the unfixed code, and verify that run in place of this one; or, in a regression test, update spec.nodes, spec.names and spec.plan, and remove groups';
+
+export interface FittedPlan {
+  readonly plan: FaultPlan | null;
+  /** Absent if no change concerns the plan. */
+  readonly change?: ClusterChange;
+}
+
+/** `nodes` are those of the current config. */
+export function fitPlan(
+  { spec, groups }: Pick<Reproduction, 'spec' | 'groups'>,
+  nodes: Nodes,
+  system: System,
+): FittedPlan {
+  const before = nodeNames(spec);
+  const declared = system.groups && dataGroupsFirst(system.groups(nodes));
+  const added = nodes.filter((node) => !before.includes(node));
+  const removed = before.filter((node) => !nodes.includes(node));
+  const implied = (all: Nodes): readonly Pick<Group, 'nodes'>[] =>
+    system.recovery?.isApplication ? replicasIn(all, before) : [{ nodes: all }];
+  const peers = [...(groups ?? implied(before)), ...(declared ?? implied(nodes))]
+    .filter((group) => [...added, ...removed].some((node) => group.nodes.includes(node)))
+    .flatMap((group) => group.nodes);
+  const members = {
+    before: before.filter((node) => peers.includes(node)),
+    after: nodes.filter((node) => peers.includes(node)),
+  };
+  const isResized = members.before.length > 0;
+  const { plan, singled } = adaptPlan(spec.plan ?? [], members);
+  const named = namesIn(plan, removed);
+  const current = { ...spec, nodes: nodes.length, names: nodes, system };
+  // A point can name a removed service in its path. Its trials show whether it still occurs.
+  const lost = named.length > 0 && problemsOfPlan(plan, current).length > 0 ? named : [];
+  const regrouping = groups && declared && regroupingOf(groups, declared, namesIn(plan, before));
+  const why =
+    lost.length > 0
+      ? `the plan names ${sentenceList(lost)}, which the config no longer has`
+      : (regrouping ?? (isResized ? ambiguityOf(singled, members, spec, system) : undefined));
+  if (why === undefined && !isResized) return { plan: spec.plan };
+  const text =
+    added.length + removed.length > 0
+      ? `the nodes changed from ${before.join(', ')} to ${nodes.join(', ')}`
+      : 'the groups changed';
+  const change = {
+    text,
+    isRunnable: lost.length === 0,
+    ...(why && { misfit: `${text}, and ${why}; ${REMEDY}` }),
+  };
+  return { plan: spec.plan && plan, change };
+}
+
+/**
+ * The services of an application are not peers, so a new one changes the meaning of no fault. Without
+ * `groups`, the exception is a service that already had several numbered replicas, such as `db1` and `db2`.
+ */
+function replicasIn(nodes: Nodes, before: Nodes): readonly Pick<Group, 'nodes'>[] {
+  const like = (node: string, all: Nodes): Nodes =>
+    all.filter((each) => each.replace(/\d+$/, '') === node.replace(/\d+$/, ''));
+  return before.flatMap((node) =>
+    like(node, before).length > 1 ? { nodes: like(node, nodes) } : [],
+  );
+}
+
+/** Only "one node" and "all others" mean the same in a group of another size. */
+function ambiguityOf(
+  singled: Nodes,
+  { before }: Members,
+  { zones }: RunSpec,
+  { recovery }: System,
+): string | undefined {
+  if (zones !== undefined) return 'the zones of the run are those of the former nodes';
+  const [first, ...others] = singled;
+  if (first === undefined) return undefined;
+  if (others.length > 0)
+    return `the plan's faults on ${sentenceList(singled)} may no longer affect the same quorums`;
+  if (!before.includes(first)) return `the plan names ${first}, which was not a member`;
+  if (before.length === 1) return `a fault on ${first} was also a fault on all members`;
+  return recovery?.topology === 'sharded' ? `${first} may now hold other shards` : undefined;
+}
+
+/** A fault that names a role targets the main group. One that names a node relies on its place. */
+function regroupingOf(stored: Groups, declared: Groups, named: Nodes): string | undefined {
+  const [[was], [is]] = [stored, declared];
+  if (was && is && was.name !== is.name && !was.nodes.some((node) => is.nodes.includes(node)))
+    return `the main group is now ${is.name}, not ${was.name}`;
+  const isIn = (groups: Groups, node: string): boolean =>
+    groups.some(({ nodes }) => nodes.includes(node));
+  // A node that has joined or left the cluster does not move the others.
+  const common = stored.flatMap(({ nodes }) => nodes).filter((node) => isIn(declared, node));
+  const placeOf = (groups: Groups, node: string): string => {
+    // The stored groups also have the voters and witnesses that their run observed.
+    const stated = declared.filter(({ nodes }) => nodes.includes(node));
+    const among = (nodes: Nodes = []): Nodes =>
+      nodes.filter((each) => common.includes(each)).sort();
+    const places = groups
+      .filter(({ nodes }) => nodes.includes(node))
+      .map((group) => [
+        among(group.nodes),
+        stated.some(({ voters }) => voters) && among(votersOf(group)),
+        stated.some(({ witnesses }) => witnesses) && among(group.witnesses),
+      ]);
+    return places
+      .map((place) => JSON.stringify(place))
+      .sort()
+      .join();
+  };
+  const moved = named.find((node) => placeOf(stored, node) !== placeOf(declared, node));
+  return moved && `${moved}, which the plan names, has other peers or another role`;
+}

@@ -1,0 +1,54 @@
+// The reasons why passing trials do not show that a finding is gone. They apply to `ordeal verify` and
+// to regression tests alike.
+
+import { count } from '../base/text.ts';
+import { closestTo } from '../run/same-bug.ts';
+import { mayMask } from '../search/trials/count-trial.ts';
+import { NOTHING_KNOWN, type Policy } from '../verdict/gate.ts';
+import { gateFindings, matches } from '../verdict/known.ts';
+import { type Finding, idOf } from '../verdict/outcome.ts';
+import { lacksRate, rateOf } from './confidence.ts';
+import type { Reproduction, Verification } from './types.ts';
+
+const MEASURE = 'run ordeal verify on the unfixed code until the finding recurs';
+
+/** The one that is known before the first trial, if any. */
+export function priorReservationOf(reproduction: Reproduction): string | null {
+  return reproduction.change?.misfit ?? (lacksRate(reproduction) ? lackText(reproduction) : null);
+}
+
+/** Null if the answer stands. */
+export function reservationOf(
+  reproduction: Reproduction,
+  { answer, trials }: Pick<Verification, 'answer' | 'trials'>,
+  policy: Policy = NOTHING_KNOWN,
+): string | null {
+  if (answer !== 'gone') return null;
+  const prior = priorReservationOf(reproduction);
+  if (prior !== null) return prior;
+  const { finding } = reproduction;
+  const violations = trials.flatMap(({ outcome }) => outcome.violations);
+  const other =
+    closestTo(finding, violations, 'possible') ?? maskWithSameEntry(violations, finding, policy);
+  return other ? `${idOf(other)} occurred, and may be another form of ${idOf(finding)}` : null;
+}
+
+function lackText(reproduction: Reproduction): string {
+  const { of } = rateOf(reproduction);
+  return of === 0
+    ? `a failure from a search or a shrunk simulation can be very rare, and this one has not recurred on another seed; ${MEASURE}`
+    : `the unfixed code also passed this plan: the finding recurred in 0 of ${count(of, 'earlier trial')}; ${MEASURE}, or verify a run whose failure is reproducible`;
+}
+
+/** Further trials cannot show that such a violation was something else. */
+function maskWithSameEntry(
+  violations: readonly Finding[],
+  wanted: Reproduction['finding'],
+  { known, today }: Policy,
+): Finding | undefined {
+  const finding: Finding = { ...wanted, kind: 'violation', text: '' };
+  return gateFindings(violations, known, today).find(
+    (other) =>
+      other.isAccepted && other.known && mayMask(other, wanted) && matches(other.known, finding),
+  );
+}

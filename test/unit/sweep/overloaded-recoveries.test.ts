@@ -1,0 +1,61 @@
+// A recovery that failed on an overloaded host is repeated without other clusters, and is reported.
+
+import { expect, it } from 'vitest';
+import { plainText } from '../../../src/report/line.ts';
+import { sweepScreen } from '../../../src/report/sweep/screen/screen.ts';
+import { diagnosed, sweepEvents } from './scripted-events.ts';
+
+const STALE = diagnosed('linearizable/bad', 'stale-read');
+const down = (...causes) => ({ doubts: [{ code: 'no-recovery', text: 'n2 is down', causes }] });
+const OVERLOADED = { verdict: 'unknown', ...down('overloaded') };
+const selection = { only: ['bridge', 'leader-killed'] };
+
+/** The runs with the scenario `bridge` have these results, and then `rest`. */
+function sweepWith(results, rest, settings) {
+  return sweepEvents({
+    ...{ selection, jobs: 4, ...settings },
+    result: (plan) => plan.at(-1)?.name === 'bridge' && (results.shift() ?? rest),
+  });
+}
+
+it.each([
+  ['it recovered', null, 'valid'],
+  ['it failed again', { verdict: 'unknown', ...down() }, 'unknown'],
+  ['it failed again', OVERLOADED, 'unknown'],
+])('reports the repetition: %s', async (text, rest, verdict) => {
+  const results = await sweepWith([OVERLOADED], rest);
+  expect(results).toMatchObject({
+    verdict,
+    failedRecoveries: [expect.stringMatching(`n2 is down .*repeated alone in run-\\d+, ${text}$`)],
+  });
+});
+
+it('runs no other cluster beside the repetition', async () => {
+  const active = new Set();
+  const besideBridge = [];
+  const during = async (params) => {
+    active.add(params);
+    for (let turn = 0; turn < 5; turn++) await new Promise(setImmediate);
+    if (params.name === 'bridge') besideBridge.push(active.size - 1);
+    active.delete(params);
+  };
+  const both = { ...STALE, ...down('overloaded') };
+  const settings = { during, jobs: 8, selection: { only: ['bridge'] } };
+  // The two confirmations would otherwise run together.
+  await sweepWith([both], STALE, settings);
+  expect(besideBridge.slice(0, 3)).toEqual([0, 0, 0]);
+  await sweepWith([STALE], STALE, settings);
+  expect(Math.max(...besideBridge)).toBeGreaterThan(0);
+});
+
+it('shows it beside a violation, even if only a confirmation had it', async () => {
+  const both = { ...STALE, ...down('overloaded') };
+  const results = await sweepWith([STALE], both, { selection: { only: ['bridge'] } });
+  expect(results.gaps).toMatchObject([{ code: 'no-recovery' }]);
+  const sweep = { results, directory: 'runs/x', page: null, resume: null };
+  const screen = sweepScreen(sweep, { advice: [], unmet: new Map() }, []).map(plainText).join('\n');
+  expect(screen).toMatch(/1\. TITLE[\s\S]*recovery +if .*n2 is down.*it failed again/);
+  expect(
+    (await sweepEvents({ stored: results, selection: results.selection })).failedRecoveries,
+  ).toEqual(results.failedRecoveries);
+});
