@@ -134,7 +134,8 @@ final-reads-failed: |-
 
 fix-unverified: |-
   Too few trials of a [verification or regression test](verify.md) passed. Read the reasons of the other trials, or raise
-  `--budget`.
+  `--budget`. `verify` also gives this reason if the finding never recurred on the unfixed code, or if its plan no longer
+  fits the cluster.
 
 full-restart-untested: |-
   The run took the cluster for one that keeps its data only in memory, and left out the restarts of all nodes. It does so
@@ -249,6 +250,10 @@ no-recovery: |-
   The system did not serve after its start or [after a fault](recovery.md#verdicts). Read its logs. If it is only slow,
   raise `recoverWithin`, or widen the gaps of a written plan.
 
+  If a cluster did not recover from a scenario on an overloaded machine, the sweep repeats that scenario while no other
+  cluster runs. The summary has a `recovery` line with both results, even beside a violation. If the recovery keeps
+  failing, this reason stays.
+
 no-stored-data-hit: |-
   [Storage faults](disk-faults.md) reached no stored data. Keep it in `data()` or a Compose volume, and target that node.
 
@@ -356,7 +361,9 @@ record-lost: |-
 
 regression-ambiguous: |-
   A trial of a [regression test](verify.md#regression-tests) had an accepted violation that may be the test's finding in
-  another form. The test does not count as passed until you fix that violation.
+  another form, the finding never recurred on the unfixed code, or the plan
+  [no longer fits the cluster](verify.md#if-the-cluster-has-changed). The test does not count as passed. The limit's text
+  gives the remedy.
 
 regression-skipped: |-
   A [regression test](verify.md#regression-tests) was not run, for example because it is simulated and the gate is real.
