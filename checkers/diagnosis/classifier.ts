@@ -15,6 +15,8 @@ export interface Occurrence {
    * still accepts the occurrence, and it joins no finding of a less likely hypothesis.
    */
   readonly formerly?: readonly Hypothesis[];
+  /** The kinds of anomaly that it may explain. Absent if it may explain any of them. */
+  readonly kinds?: readonly string[];
   /** The assumption and its evidence. It continues "The history is valid if ". */
   readonly assumption: string;
   readonly key?: string;

@@ -155,12 +155,12 @@ function diagnosisOf(
   isOnly: boolean,
   faultsOf: FaultsOf | undefined,
 ): Diagnosis {
-  const { assumption, key, ops } = group[0] as Occurrence;
+  const { assumption, key, ops, kinds } = group[0] as Occurrence;
   const own = hypothesesOf(id);
   const others = group.flatMap(({ hypotheses, alsoFits = [] }) =>
     [...hypotheses, ...alsoFits].filter((name) => !own.includes(name)),
   );
-  const faults = faultsOf && new Map(group.map(faultsOf).map((kinds) => [kinds.join(), kinds]));
+  const faults = faultsOf && new Map(group.map(faultsOf).map((each) => [each.join(), each]));
   return {
     id,
     title: titleOf(own),
@@ -168,6 +168,7 @@ function diagnosisOf(
     ...(key !== undefined && { key }),
     ops,
     count: group.length,
+    ...(kinds && { kinds }),
     ...(others.length > 0 && { alsoFits: [...new Set(others)].sort() }),
     ...(faults && { faultKinds: [...faults.values()] }),
   };

@@ -22,6 +22,6 @@ export function checkDiagnosably(
         everyModel: false,
         budget: { ...budget, timeMsMax: budget.deadline - budget.now() },
       });
-    return classifyRegisterTransactions(history, report, recheck, budget);
+    return classifyRegisterTransactions({ history, options, report, check: recheck }, budget);
   });
 }

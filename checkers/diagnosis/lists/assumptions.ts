@@ -39,6 +39,7 @@ export function assumptionsOf(
     ...lostWrites(
       table,
       losses.filter(({ append }) => !excluded.has(append.txn)),
+      'append',
     ),
     ...lists.flatMap((list) => [
       ...repeatedWrites(table, list),

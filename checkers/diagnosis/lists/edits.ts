@@ -106,7 +106,10 @@ function withoutAppends(table: TransactionTable, appends: ReadonlySet<number>): 
 }
 
 /** Moves the invocation of each transaction in `starts` before the given position. */
-function backdated(table: TransactionTable, starts: ReadonlyMap<number, number>): TransactionTable {
+export function backdated(
+  table: TransactionTable,
+  starts: ReadonlyMap<number, number>,
+): TransactionTable {
   const { length } = table.history;
   const moves = [...starts].sort(([, a], [, b]) => b - a);
   const oldPosition = new Int32Array(length);

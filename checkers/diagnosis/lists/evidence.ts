@@ -10,6 +10,9 @@ import type { Operation } from './observations.ts';
 /** More values would not fit in a line. */
 const VALUES_MAX = 4;
 
+/** How a sentence refers to the writes of a list or of a register. */
+export type WriteNoun = 'append' | 'write';
+
 /** For example `#12 (n1, 3.20 s)`. */
 export function nameOf(table: TransactionTable, { txn, node }: Operation): string {
   const time = table.history.at(table.source[txn]!)?.time ?? 0;

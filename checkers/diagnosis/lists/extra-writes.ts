@@ -2,8 +2,9 @@
 
 import { FAIL, type TransactionTable } from '../../elle/transactions.ts';
 import type { Assumption } from './edits.ts';
-import { evidenceOf, keyOf, nameOf, valuesOf } from './evidence.ts';
+import { evidenceOf, keyOf, nameOf, valuesOf, type WriteNoun } from './evidence.ts';
 import type { Lineage } from './lineage.ts';
+import type { Write } from './observations.ts';
 
 export function repeatedWrites(table: TransactionTable, list: Lineage): Assumption[] {
   return list.appends
@@ -29,13 +30,17 @@ export function refusedWrites(
     .filter(
       ({ txn, firstRead }) => table.outcome[txn] === FAIL && firstRead && !rolledBack.has(txn),
     )
-    .map((append) => ({
-      hypotheses: ['refused-write-applied'],
-      assumption:
-        `the append of ${valuesOf(table, [append])} to ${keyOf(table, append)} by ` +
-        `${nameOf(table, append)} took effect although it was refused: ` +
-        `${nameOf(table, append.firstRead!)} read it`,
-      ...evidenceOf(table, append, append.firstRead),
-      edits: [{ kind: 'indeterminate', txn: append.txn }],
-    }));
+    .map((append) => refusedWrite(table, append, 'append'));
+}
+
+export function refusedWrite(table: TransactionTable, write: Write, noun: WriteNoun): Assumption {
+  return {
+    hypotheses: ['refused-write-applied'],
+    assumption:
+      `the ${noun} of ${valuesOf(table, [write])} to ${keyOf(table, write)} by ` +
+      `${nameOf(table, write)} took effect although it was refused: ` +
+      `${nameOf(table, write.firstRead!)} read it`,
+    ...evidenceOf(table, write, write.firstRead),
+    edits: [{ kind: 'indeterminate', txn: write.txn }],
+  };
 }

@@ -4,9 +4,9 @@ import { firstPosition } from '../../../src/history/recorded-history.ts';
 import type { TransactionTable } from '../../elle/transactions.ts';
 import { groupBy } from '../../group-by.ts';
 import type { Assumption } from './edits.ts';
-import { evidenceOf, keyOf, nameOf, valuesOf } from './evidence.ts';
+import { evidenceOf, keyOf, nameOf, valuesOf, type WriteNoun } from './evidence.ts';
 import type { Lineage } from './lineage.ts';
-import type { Append, Observations, Read } from './observations.ts';
+import type { Append, Observations, Operation, Read, Write } from './observations.ts';
 
 /**
  * How many reads must miss the end of a list to rule out staleness. One stale read is as small an
@@ -14,14 +14,19 @@ import type { Append, Observations, Read } from './observations.ts';
  */
 const MISSES_MIN = { withNodes: 2, withoutNodes: 3 } as const;
 
-/** An append that no read contains from `read` on. */
-export interface Absence {
+/** A write that no read contains from `read` on. */
+export interface Loss {
+  readonly append: Write;
+  readonly read: Operation;
+  /** Whether a diverged node may still have it, which only the nodes of the reads could rule out. */
+  readonly mayBeDiverged?: boolean;
+}
+
+export interface Absence extends Loss {
   readonly append: Append;
   readonly read: Read;
   /** False if stale reads explain it as well. */
   readonly isLost: boolean;
-  /** Whether a diverged node may still have it, which only the nodes of the reads could rule out. */
-  readonly mayBeDiverged: boolean;
 }
 
 export function absencesOf(seen: Observations, list: Lineage, isRealTime: boolean): Absence[] {
@@ -68,12 +73,16 @@ function isMissedEverywhere(seen: Observations, list: Lineage, first: number): b
   return misses >= MISSES_MIN.withNodes && seen.nodesServingAfter(from).every(hasMissed);
 }
 
-/** Appends that vanished before the same read are one occurrence. */
-export function lostWrites(table: TransactionTable, losses: readonly Absence[]): Assumption[] {
+/** Writes that vanished before the same read are one occurrence. */
+export function lostWrites(
+  table: TransactionTable,
+  losses: readonly Loss[],
+  noun: WriteNoun,
+): Assumption[] {
   return [...groupBy(losses, ({ read }) => read)].map(([read, group]) => {
-    const appends = group.map(({ append }) => append);
-    const first = appends.find(({ isAcknowledged }) => isAcknowledged) ?? appends[0]!;
-    const [noun, verb] = appends.length === 1 ? ['append', 'was'] : ['appends', 'were'];
+    const writes = group.map(({ append }) => append);
+    const first = writes.find(({ isAcknowledged }) => isAcknowledged) ?? writes[0]!;
+    const [subject, verb] = writes.length === 1 ? [noun, 'was'] : [`${noun}s`, 'were'];
     const known = first.isAcknowledged
       ? `acknowledged to ${nameOf(table, first)}`
       : `read by ${nameOf(table, first.lastRead!)}`;
@@ -82,10 +91,10 @@ export function lostWrites(table: TransactionTable, losses: readonly Absence[]):
         ? ['lost-write', 'diverged-nodes']
         : ['lost-write'],
       assumption:
-        `the ${noun} of ${valuesOf(table, appends)} to ${keyOf(table, read)} ${verb} lost: ` +
+        `the ${subject} of ${valuesOf(table, writes)} to ${keyOf(table, read)} ${verb} lost: ` +
         `${valuesOf(table, [first])} was ${known}, but is missing from ${nameOf(table, read)} on`,
       ...evidenceOf(table, first, first.lastRead, read),
-      edits: appends.map(({ txn }) => ({ kind: 'erase', txn })),
+      edits: writes.map(({ txn }) => ({ kind: 'erase', txn })),
     };
   });
 }

@@ -32,13 +32,17 @@ export interface Read extends Operation {
   state: State;
 }
 
-export interface Append extends Operation {
+/** An append, or a write of a register. */
+export interface Write<Reader extends Operation = Operation> extends Operation {
   readonly isAcknowledged: boolean;
   /** When it was first acknowledged or read, or Infinity. */
   knownAt: number;
   /** Of the reads that contain it, the first to complete and the last to begin. */
-  firstRead?: Read;
-  lastRead?: Read;
+  firstRead?: Reader;
+  lastRead?: Reader;
+}
+
+export interface Append extends Write<Read> {
   repeatedIn?: Read;
 }
 

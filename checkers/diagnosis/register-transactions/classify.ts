@@ -1,49 +1,104 @@
-// Diagnoses an invalid history of register transactions. Its only hypothesis is a partial commit.
+// Diagnoses an invalid history of register transactions: proposes assumptions, and checks the edited
+// history. Partial commits come first, because their missing writes also look stale or lost.
 
-import { canonicalJson, type Json } from '../../../src/base/json.ts';
 import type { Events } from '../../../src/history/events.ts';
 import type { History } from '../../../src/history/types.ts';
-import type { TransactionReport } from '../../elle/report.ts';
-import { readTransactions, type TransactionTable } from '../../elle/transactions.ts';
-import type { Classification, DiagnosisBudget } from '../classifier.ts';
-import { type PartialCommit, partialCommits } from './partial-commits.ts';
+import { inEffectiveOrder } from '../../elle/buffered-writes.ts';
+import { attempt, Stopped } from '../../elle/limit.ts';
+import type { RegisterCheckOptions } from '../../elle/register-options.ts';
+import { takeAsInitial } from '../../elle/register-reads.ts';
+import { demandsOf, type TransactionReport } from '../../elle/report.ts';
+import { opIndex, readTransactions, type TransactionTable } from '../../elle/transactions.ts';
+import type { Classification, DiagnosisBudget, Occurrence } from '../classifier.ts';
+import type { Assumption, Edit } from '../lists/edits.ts';
+import { Observations } from '../lists/observations.ts';
+import { type Found, INEXPLICABLE, recheckOf, withoutAllowed } from '../lists/trials.ts';
+import { assumptionsOf } from './assumptions.ts';
+import { edited } from './edits.ts';
+import { partialCommits } from './partial-commits.ts';
+import type { RegisterAssumption } from './stale-reads.ts';
 
-/** `check` is the checker with the options of the original check, whose result is `report`. */
+export interface InvalidRegisters {
+  readonly history: Events;
+  readonly options: RegisterCheckOptions;
+  readonly report: Found;
+  /** The checker, with the options of the original check. */
+  check(history: History): TransactionReport;
+}
+
 export function classifyRegisterTransactions(
-  history: Events,
-  report: TransactionReport,
-  check: (history: History) => TransactionReport,
+  invalid: InvalidRegisters,
   budget: DiagnosisBudget,
 ): Classification {
+  const { history, options, report } = invalid;
   const undecided = { occurrences: [], rest: report.anomalies };
   if (!budget.spend(history.length)) return undecided;
-  const table = readTransactions(history, 'rw-register');
-  const found = partialCommits(table);
-  if (found.length === 0 || !budget.spend(history.length)) return undecided;
-  const { verdict, anomalies } = check(withoutMissingWrites(table, found));
-  if (verdict === 'unknown') return undecided;
+  const table = tableOf(inEffectiveOrder(history, options), options);
+  const partial = partialCommits(table);
+  if (partial.length === 0) return classifyOthers(table, invalid, budget);
+  if (!budget.spend(history.length)) return undecided;
+  const repaired = edited(table, editsOf(partial));
+  const remaining = invalid.check(repaired);
+  if (remaining.verdict === 'unknown') return undecided;
+  const alone = { occurrences: partial.map(withoutEdits), rest: remaining.anomalies };
+  if (remaining.verdict === 'valid' || !hasKindsOf(report.anomalies, alone.rest)) return alone;
+  const others = classifyOthers(
+    tableOf(repaired, options),
+    { ...invalid, report: remaining },
+    budget,
+  );
+  // Entries for the remaining signatures accept these, without those of the partial commits.
+  if (!hasKindsOf(alone.rest, others.rest)) return alone;
+  const kinds = [...new Set(alone.rest.map(({ kind }) => kind))];
   return {
-    occurrences: found.map(({ txn: _, missingKeys: __, ...occurrence }) => occurrence),
-    rest: anomalies,
+    occurrences: [...alone.occurrences, ...others.occurrences.map((one) => ({ ...one, kinds }))],
+    rest: others.rest,
   };
 }
 
-/** Each transaction keeps its reads of a missing key up to its first write of that key. */
-function withoutMissingWrites(table: TransactionTable, found: readonly PartialCommit[]): History {
-  const events = Array.from(table.history);
-  for (const { txn, missingKeys } of found) {
-    const missing = new Set([...missingKeys].map((key) => canonicalJson(table.mops.keys[key]!)));
-    for (const position of new Set([table.invoked[txn]!, table.source[txn]!])) {
-      const op = events[position];
-      if (!Array.isArray(op?.value)) continue;
-      const written = new Set<string>();
-      const value = (op.value as readonly (readonly Json[])[]).filter(([name, key = null]) => {
-        const id = canonicalJson(key);
-        if (name !== 'r' && missing.has(id)) written.add(id);
-        return !written.has(id);
-      });
-      events[position] = { ...op, value };
-    }
-  }
-  return events;
+function classifyOthers(
+  table: TransactionTable,
+  { options, report, check }: InvalidRegisters,
+  budget: DiagnosisBudget,
+): Classification {
+  const demands = demandsOf(options);
+  const recheck = recheckOf(report, table.history.length, budget, (assumptions) =>
+    check(edited(table, editsOf(assumptions))),
+  );
+  const trial = attempt(() => {
+    const assumptions = assumptionsOf(new Observations(table, budget), demands);
+    return withoutAllowed(recheck(assumptions), demands, recheck);
+  });
+  if (trial instanceof Stopped) return { occurrences: [], rest: report.anomalies };
+  // A reader that is anomalous even at an earlier time was not merely stale.
+  const anomalous = new Set(
+    trial.anomalies.flatMap(({ kind, ops }) => (INEXPLICABLE.has(kind) ? [] : ops)),
+  );
+  const isConfirmed = ({ edits, isGuess }: RegisterAssumption): boolean =>
+    isGuess
+      ? anomalous.size === 0
+      : !edits.some((edit) => edit.kind === 'backdate' && anomalous.has(opIndex(table, edit.txn)));
+  const kept = report.anomalies.filter(({ kind }) => INEXPLICABLE.has(kind));
+  return {
+    occurrences: trial.assumptions.filter(isConfirmed).map(withoutEdits),
+    rest: [...new Set([...kept, ...trial.anomalies])],
+  };
+}
+
+function tableOf(history: Events, { initialValue = null }: RegisterCheckOptions): TransactionTable {
+  const table = readTransactions(history, 'rw-register');
+  takeAsInitial(table, initialValue);
+  return table;
+}
+
+function hasKindsOf(all: Classification['rest'], some: Classification['rest']): boolean {
+  return some.every(({ kind }) => all.some((anomaly) => anomaly.kind === kind));
+}
+
+function editsOf(assumptions: readonly Assumption[]): readonly Edit[] {
+  return assumptions.flatMap(({ edits }) => edits);
+}
+
+function withoutEdits({ edits: _, isGuess: __, ...occurrence }: RegisterAssumption): Occurrence {
+  return occurrence;
 }

@@ -11,18 +11,12 @@ import {
   settledAt,
   type TransactionTable,
 } from '../../elle/transactions.ts';
-import type { Occurrence } from '../classifier.ts';
+import type { Assumption } from '../lists/edits.ts';
 import { evidenceOf, keyOf, nameOf, valuesOf } from '../lists/evidence.ts';
 import { mopsOf, operationOf } from '../lists/observations.ts';
 
 /** Fewer reads directly after the transaction may be fractured reads that would have healed. */
 const MISSES_MIN = 3;
-
-export interface PartialCommit extends Occurrence {
-  readonly txn: number;
-  /** The ids of the keys that lack the transaction's writes. */
-  readonly missingKeys: ReadonlySet<number>;
-}
 
 /** The committed reads of other transactions' values, in the order of invocation. */
 interface Reads {
@@ -31,9 +25,9 @@ interface Reads {
   readonly lastWrite: number;
 }
 
-export function partialCommits(table: TransactionTable): PartialCommit[] {
+export function partialCommits(table: TransactionTable): Assumption[] {
   const reads = readsOf(table);
-  const found: PartialCommit[] = [];
+  const found: Assumption[] = [];
   for (let txn = 0; txn < table.count; txn++) {
     const one = table.outcome[txn] === FAIL ? undefined : partialCommitOf(table, reads, txn);
     if (one !== undefined) found.push(one);
@@ -69,7 +63,7 @@ function partialCommitOf(
   table: TransactionTable,
   reads: Reads,
   txn: number,
-): PartialCommit | undefined {
+): Assumption | undefined {
   const { mops, invoked, completed } = table;
   const writes = mopsOf(table, txn).filter(
     (mop) => mops.kind[mop] === WRITE && mops.intermediate[mop] === 0,
@@ -110,8 +104,7 @@ function partialCommitOf(
       `${parts.length === 1 ? `write of ${parts[0]} is` : `writes of ${sentenceList(parts)} are`} ` +
       `missing from ${nameOf(table, first.read)} on`,
     ...evidenceOf(table, first.write, witness, first.read),
-    txn,
-    missingKeys: new Set(missing.map(({ write }) => mops.key[write.mop]!)),
+    edits: missing.map(({ write }) => ({ kind: 'omit', mop: write.mop })),
   };
 }
 
