@@ -15,6 +15,8 @@ export interface Occurrence {
    * still accepts the occurrence, and it joins no finding of a less likely hypothesis.
    */
   readonly formerly?: readonly Hypothesis[];
+  /** Whether the lost writes were only read, so that they may never have been committed. */
+  readonly isUnacknowledged?: boolean;
   /** The kinds of anomaly that it may explain. Absent if it may explain any of them. */
   readonly kinds?: readonly string[];
   /** The assumption and its evidence. It continues "The history is valid if ". */

@@ -155,7 +155,13 @@ function diagnosisOf(
   isOnly: boolean,
   faultsOf: FaultsOf | undefined,
 ): Diagnosis {
-  const { assumption, key, ops, kinds } = group[0] as Occurrence;
+  const first = group[0] as Occurrence;
+  // The loss of an acknowledged write is the stronger evidence, and decides the title.
+  const shown =
+    group.find(
+      (each) => !each.isUnacknowledged && each.hypotheses.length === first.hypotheses.length,
+    ) ?? first;
+  const { assumption, key, ops, kinds } = shown;
   const own = hypothesesOf(id);
   const others = group.flatMap(({ hypotheses, alsoFits = [] }) =>
     [...hypotheses, ...alsoFits].filter((name) => !own.includes(name)),
@@ -163,7 +169,7 @@ function diagnosisOf(
   const faults = faultsOf && new Map(group.map(faultsOf).map((each) => [each.join(), each]));
   return {
     id,
-    title: titleOf(own),
+    title: titleOf(own, shown.isUnacknowledged),
     summary: summaryOf(assumption, isOnly),
     ...(key !== undefined && { key }),
     ops,

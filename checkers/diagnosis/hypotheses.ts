@@ -34,8 +34,14 @@ export function hypothesesOf(id: string): readonly Hypothesis[] {
   return parts.every((part): part is Hypothesis => Object.hasOwn(HYPOTHESES, part)) ? parts : [];
 }
 
-export function titleOf(hypotheses: readonly Hypothesis[]): string {
+/** The title of `lost-write` if no missing write was acknowledged. */
+const UNACKNOWLEDGED_LOSS = 'Reads return uncommitted writes, or writes are lost after being read';
+
+export function titleOf(hypotheses: readonly Hypothesis[], isUnacknowledged = false): string {
   return hypotheses
-    .map((name, index) => (index === 0 ? HYPOTHESES[name] : HYPOTHESES[name].toLowerCase()))
+    .map((name) =>
+      name === 'lost-write' && isUnacknowledged ? UNACKNOWLEDGED_LOSS : HYPOTHESES[name],
+    )
+    .map((title, index) => (index === 0 ? title : title.toLowerCase()))
     .join(', or ');
 }

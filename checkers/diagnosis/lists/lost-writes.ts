@@ -86,13 +86,15 @@ export function lostWrites(
     const known = first.isAcknowledged
       ? `acknowledged to ${nameOf(table, first)}`
       : `read by ${nameOf(table, first.lastRead!)}`;
+    const orDirty = first.isAcknowledged ? '' : ', or read without being committed';
     return {
       hypotheses: group.every(({ mayBeDiverged }) => mayBeDiverged)
         ? ['lost-write', 'diverged-nodes']
         : ['lost-write'],
       assumption:
-        `the ${subject} of ${valuesOf(table, writes)} to ${keyOf(table, read)} ${verb} lost: ` +
+        `the ${subject} of ${valuesOf(table, writes)} to ${keyOf(table, read)} ${verb} lost${orDirty}: ` +
         `${valuesOf(table, [first])} was ${known}, but is missing from ${nameOf(table, read)} on`,
+      isUnacknowledged: !first.isAcknowledged,
       ...evidenceOf(table, first, first.lastRead, read),
       edits: writes.map(({ txn }) => ({ kind: 'erase', txn })),
     };

@@ -60,6 +60,7 @@ function staleRead(
       `the read of ${keyOf(table, read)} by ${nameOf(table, read)} was stale` +
       `${others.includes('lost-write') ? ', or an append was lost' : ''}: it lacks ${value}, which ` +
       `${nameOf(table, witness)} had already ${witness === missed ? 'appended' : 'read'}`,
+    isUnacknowledged: !missed.isAcknowledged && others.includes('lost-write'),
     ...evidenceOf(table, read, missed, witness),
     edits: [{ kind: 'backdate', txn: read.txn, before: missed.knownAt }],
   };

@@ -103,6 +103,7 @@ function staleRead(
     assumption:
       `the read of ${keyOf(table, read)} by ${nameOf(table, read)} was stale` +
       `${returns ? '' : ', or a write was lost'}: it returned ${value}, but ${known}`,
+    isUnacknowledged: !missed.isAcknowledged && !returns,
     ...evidenceOf(table, read, missed, witness),
     // The state that it read cannot be older than the write of that state.
     edits: [{ kind: 'backdate', txn: read.txn, before: Math.max(0, read.version?.invoked ?? 0) }],

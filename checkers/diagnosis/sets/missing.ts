@@ -58,14 +58,16 @@ function lost(element: Element, misses: readonly Read[], set: SetIndex): Occurre
   const acknowledgement = element.adds.find(({ ended }) => ended?.type === 'ok')?.ended;
   const reads =
     misses.length === 1 ? 'the only later read,' : `${count(misses.length, 'later read')}, first`;
-  return occurrenceOf(
+  const orDirty = acknowledgement ? '' : ', or read without being committed';
+  const occurrence = occurrenceOf(
     {
-      'lost-write': `the add of ${nameOf(element)} was lost`,
+      'lost-write': `the add of ${nameOf(element)} was lost${orDirty}`,
       'stale-read': mayBeStale(element, misses, set) && 'the last read was stale',
     },
     `the element was ${sighting(present)}, and is missing from ${reads} ${placeOf(first)}`,
     [...(acknowledgement ? [acknowledgement] : []), present, first],
   );
+  return { ...occurrence, isUnacknowledged: acknowledgement === undefined };
 }
 
 function diverged(
