@@ -9,17 +9,22 @@ export function tokenAnomalies(grants: readonly Grant[]): Anomaly[] {
     grants.filter(({ token }) => token !== null),
     ({ key }) => key,
   );
-  return [...byKey.values()].flatMap((ofKey) => [
-    ...reusedTokens(ofKey),
-    ...fallenTokens(
+  return [...byKey.values()].flatMap((ofKey) => {
+    const [byRequest] = fallenTokens(
       ofKey.map((grant) => ({ grant, from: grant.asked.from, until: grant.told?.until ?? 0 })),
-    ),
-    ...fallenTokens(
+    );
+    const byHold = fallenTokens(
       ofKey
         .filter(({ release }) => release?.completion?.type === 'ok')
         .map((grant) => ({ grant, from: grant.told?.until ?? 0, until: grant.release?.from ?? 0 })),
-    ),
-  ]);
+    );
+    return [
+      ...reusedTokens(ofKey),
+      ...(byRequest ? [byRequest] : []),
+      // Both orders of grants often show the same pair.
+      ...byHold.filter(({ ops }) => ops.join() !== byRequest?.ops.join()),
+    ];
+  });
 }
 
 function reusedTokens(grants: readonly Grant[]): Anomaly[] {

@@ -23,7 +23,7 @@ import {
   ruleDetails,
   type ShownInside,
 } from './anomaly-details.ts';
-import { diagnosedFindings, isDiagnosed } from './diagnoses.ts';
+import { diagnosedFindings, isDiagnosed, leadsDiagnosis } from './diagnoses.ts';
 import { type FaultsThen, isActive } from './faults.ts';
 import { finalReadFaults } from './final-read-faults.ts';
 import { heldTwice } from './held-twice.ts';
@@ -61,9 +61,9 @@ export interface BrokenInside extends ShownInside {
 }
 
 /**
- * Everything that the checkers object to, the most telling of each checker first: two holds of one
- * lock at once need no explanation and lead; what says little comes last, but for what only
- * invariants say: clients come first.
+ * All anomalies, the most informative first. Overlapping holds of a lock need no explanation, so they
+ * lead. Anomalies without a small witness come late, and internal invariants last. Among equals, the
+ * checker whose guarantee the first diagnosis violates leads.
  */
 export function findingsOf(results: RunResults): Finding[] {
   const findings = Object.entries(results.checkers).flatMap(([checker, result]) =>
@@ -73,7 +73,10 @@ export function findingsOf(results: RunResults): Finding[] {
     if (checker === INSIDE) return 3;
     return holdDetails(anomaly) !== null ? 0 : saysLittle(anomaly) ? 2 : 1;
   };
-  return findings.sort((a, b) => rank(a) - rank(b));
+  const [first] = diagnosedFindings(results);
+  const follows = ({ checker }: Finding): number =>
+    Number(first === undefined || !leadsDiagnosis(checker, first.diagnosis.id));
+  return findings.sort((a, b) => rank(a) - rank(b) || follows(a) - follows(b));
 }
 
 /**

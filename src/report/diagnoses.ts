@@ -2,6 +2,7 @@
 
 import type { Anomaly, CheckResult, Diagnosis } from '../../checkers/checker.ts';
 import { groupBy } from '../../checkers/group-by.ts';
+import { baseName } from '../../checkers/result-names.ts';
 import { count, sentenceList } from '../base/text.ts';
 import { type Violation, violationsOf } from '../run/signature.ts';
 import type { RunResults } from '../run/types.ts';
@@ -11,6 +12,13 @@ type Checked = Pick<RunResults, 'checkers'>;
 
 export interface DiagnosedFinding extends Finding {
   readonly diagnosis: Diagnosis;
+}
+
+/** The checker whose guarantee a diagnosis violates. `mutex` also detects these tokens. */
+const LEADING_CHECKERS: Readonly<Record<string, string>> = { 'token-regressed': 'fencing' };
+
+export function leadsDiagnosis(checker: string, id: string): boolean {
+  return baseName(checker) === LEADING_CHECKERS[id];
 }
 
 /** The `anomaly` of each holds the evidence of its diagnosis. */
@@ -24,8 +32,9 @@ export function diagnosedFindings({ checkers }: Checked): readonly DiagnosedFind
         }))
       : [],
   );
-  return [...groupBy(all, ({ diagnosis }) => diagnosis.id).values()].map((same) => {
-    const first = same[0] as DiagnosedFinding;
+  return [...groupBy(all, ({ diagnosis }) => diagnosis.id)].map(([id, same]) => {
+    const leading = same.find(({ checker }) => leadsDiagnosis(checker, id));
+    const first = leading ?? (same[0] as DiagnosedFinding);
     // Checkers of one history see the same occurrences, so a sum would count them twice.
     const most = Math.max(...same.map(({ diagnosis }) => diagnosis.count));
     const alsoFits = [...new Set(same.flatMap(({ diagnosis }) => diagnosis.alsoFits ?? []))];
