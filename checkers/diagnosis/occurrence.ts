@@ -13,14 +13,18 @@ export function occurrenceOf(
   evidence: string,
   events: readonly Op[],
 ): Occurrence {
-  const fitting = Object.entries(alternatives).filter(([, text]) => text !== false);
+  const hypotheses = hypothesesIn(alternatives);
   const key = events[0]?.key;
   return {
-    hypotheses: fitting.map(([name]) => name as Hypothesis),
-    assumption: `${fitting.map(([, text]) => text).join(', or if ')}: ${evidence}.`,
+    hypotheses,
+    assumption: `${hypotheses.map((name) => alternatives[name]).join(', or if ')}: ${evidence}.`,
     ...(key !== undefined && { key }),
     ops: [...new Set(events.map(({ index }) => index))].sort((a, b) => a - b),
   };
+}
+
+export function hypothesesIn(alternatives: Alternatives): readonly Hypothesis[] {
+  return (Object.keys(alternatives) as Hypothesis[]).filter((name) => alternatives[name] !== false);
 }
 
 /** For example `on n2 at 1.203s`. */

@@ -34,6 +34,11 @@ export function isMarkedFinal({ began, ended }: Pick<Read, 'began' | 'ended'>): 
   return began.final === true || ended.final === true;
 }
 
+/** Without nodes or a mark, any number of last reads may have come from one replica that is behind. */
+export function provesFinalState(last: Pick<Read, 'began' | 'ended'>): boolean {
+  return (last.ended.node ?? last.began.node) !== undefined || isMarkedFinal(last);
+}
+
 /** The last final read of each replica. */
 export function finalStates<R extends Read>(reads: readonly R[]): readonly R[] {
   const final = reads.filter(({ isFinal }) => isFinal);

@@ -5,9 +5,9 @@
 import type { History, Op } from '../../../src/history/types.ts';
 import type { Operation } from '../../operations.ts';
 import type { DiagnosisBudget, Occurrence } from '../classifier.ts';
-import { type Alternatives, occurrenceOf } from '../occurrence.ts';
+import { type Alternatives, hypothesesIn, occurrenceOf } from '../occurrence.ts';
 import type { Proposal } from '../recheck.ts';
-import { isMarkedFinal } from '../replica-reads.ts';
+import { isMarkedFinal, provesFinalState } from '../replica-reads.ts';
 import { additionsOf, correction, type Difference, extraEffects, lossOf } from './additions.ts';
 import {
   allows,
@@ -31,6 +31,8 @@ const AMOUNTS_PER_EVENT = 20;
 
 interface Explanation {
   readonly alternatives: Alternatives;
+  /** The likeliest of them, if the others are unlikely but not ruled out. */
+  readonly likeliest?: Alternatives;
   /** What the later reads show. */
   readonly sequel: string;
   /** By how much all later reads move; 0 if only this read is wrong. */
@@ -64,7 +66,9 @@ export function proposeForCounter(history: History, budget: DiagnosisBudget): Pr
       if (found === null) continue;
       const evidence = `${describeCount(count, timeline.offset)}, and ${found.sequel}`;
       const since = found.shift === 0 ? began : (lastRight ?? began);
-      occurrences.add(occurrenceOf(found.alternatives, evidence, [since, ended]));
+      const occurrence = occurrenceOf(found.alternatives, evidence, [since, ended]);
+      const formerly = found.likeliest && hypothesesIn(found.likeliest);
+      occurrences.add({ ...occurrence, ...(formerly && { formerly }) });
       if (found.shift === 0) {
         dropped.add(ended);
         continue;
@@ -163,8 +167,17 @@ class Timeline {
     // Indeterminate additions can later hide a loss. But not all nodes lag while the count advances.
     const nodes = new Set(wrong.map(({ ended }) => ended.node)).size;
     const isEverywhere = nodes > 1 && nodes === this.#nodes && values >= STEADY_VALUES;
-    if (size <= lasting ? isConfirmed || isSteady || isEverywhere : isSteady && atEnd > 0)
-      return { alternatives: lost, sequel: 'later reads agree with it', shift: sign * least };
+    if (size <= lasting ? isConfirmed || isSteady || isEverywhere : isSteady && atEnd > 0) {
+      const found = {
+        alternatives: lost,
+        sequel: 'later reads agree with it',
+        shift: sign * least,
+      };
+      // If the count never advanced, no addition was built on the low value.
+      if (last.value !== count.value || provesFinalState(last)) return found;
+      const alternatives = { ...lost, 'stale-read': 'the last reads were stale' };
+      return { ...found, alternatives, likeliest: lost };
+    }
     return {
       alternatives: { ...lost, ...stale },
       sequel: 'no later read decides between them',

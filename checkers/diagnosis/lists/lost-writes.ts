@@ -1,15 +1,16 @@
 // An append is lost if it was acknowledged or read, and is then missing for good.
 
 import { firstPosition } from '../../../src/history/recorded-history.ts';
-import type { TransactionTable } from '../../elle/transactions.ts';
+import { isMarkedFinal, type TransactionTable } from '../../elle/transactions.ts';
 import { groupBy } from '../../group-by.ts';
+import type { Hypothesis } from '../hypotheses.ts';
 import type { Assumption } from './edits.ts';
 import { evidenceOf, keyOf, nameOf, valuesOf, type WriteNoun } from './evidence.ts';
 import type { Lineage } from './lineage.ts';
 import type { Append, Observations, Operation, Read, Write } from './observations.ts';
 
 /**
- * How many reads must miss the end of a list to rule out staleness. One stale read is as small an
+ * How many reads must miss the end of a list to make a loss likelier than staleness. One stale read is as small an
  * assumption as one loss. Without nodes, two reads in a row often come from the same replica.
  */
 const MISSES_MIN = { withNodes: 2, withoutNodes: 3 } as const;
@@ -20,12 +21,14 @@ export interface Loss {
   readonly read: Operation;
   /** Whether a diverged node may still have it, which only the nodes of the reads could rule out. */
   readonly mayBeDiverged?: boolean;
+  /** Whether the loss is likely but not proven, because the reads may all be from a stale replica. */
+  readonly mayBeStale?: boolean;
 }
 
 export interface Absence extends Loss {
   readonly append: Append;
   readonly read: Read;
-  /** False if stale reads explain it as well. */
+  /** False if stale reads are as likely. */
   readonly isLost: boolean;
 }
 
@@ -58,7 +61,13 @@ export function absenceOf(
   const isLost = isReplaced || (trustsLastReads && isMissedEverywhere(seen, list, first));
   const fork = append.lastRead && list.forks.get(append.lastRead);
   const mayBeDiverged = fork?.coexists === true && fork.read.node === undefined;
-  return { append, read, isLost, mayBeDiverged };
+  const mayBeStale = !isReplaced && !provesFinalState(seen, list);
+  return { append, read, isLost, mayBeDiverged, mayBeStale };
+}
+
+/** Without nodes, any number of last reads may have come from one replica that is behind. */
+function provesFinalState({ table }: Observations, { reads, lastReads }: Lineage): boolean {
+  return lastReads.length > 0 || isMarkedFinal(table, reads.at(-1)!.txn);
 }
 
 /** Whether the reads from this one on include every node that still served reads. */
@@ -87,12 +96,16 @@ export function lostWrites(
       ? `acknowledged to ${nameOf(table, first)}`
       : `read by ${nameOf(table, first.lastRead!)}`;
     const orDirty = first.isAcknowledged ? '' : ', or read without being committed';
+    const likeliest: Hypothesis[] = group.every(({ mayBeDiverged }) => mayBeDiverged)
+      ? ['lost-write', 'diverged-nodes']
+      : ['lost-write'];
+    const mayBeStale = group.every((loss) => loss.mayBeStale);
+    const orStale = mayBeStale ? ', or the last reads were stale' : '';
     return {
-      hypotheses: group.every(({ mayBeDiverged }) => mayBeDiverged)
-        ? ['lost-write', 'diverged-nodes']
-        : ['lost-write'],
+      hypotheses: mayBeStale ? [...likeliest, 'stale-read'] : likeliest,
+      ...(mayBeStale && { formerly: likeliest }),
       assumption:
-        `the ${subject} of ${valuesOf(table, writes)} to ${keyOf(table, read)} ${verb} lost${orDirty}: ` +
+        `the ${subject} of ${valuesOf(table, writes)} to ${keyOf(table, read)} ${verb} lost${orDirty}${orStale}: ` +
         `${valuesOf(table, [first])} was ${known}, but is missing from ${nameOf(table, read)} on`,
       isUnacknowledged: !first.isAcknowledged,
       ...evidenceOf(table, first, first.lastRead, read),

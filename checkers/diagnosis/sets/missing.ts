@@ -4,7 +4,7 @@ import { count } from '../../../src/base/text.ts';
 import type { Op } from '../../../src/history/types.ts';
 import type { Occurrence } from '../classifier.ts';
 import { occurrenceOf, placeOf } from '../occurrence.ts';
-import { coexisted, isMarkedFinal, type Read } from '../replica-reads.ts';
+import { coexisted, isMarkedFinal, provesFinalState, type Read } from '../replica-reads.ts';
 import { type Element, missesOf, nameOf, type SetIndex } from './elements.ts';
 
 /** `forbidden` are the reads that lack the element although the checker requires it in them. */
@@ -59,15 +59,26 @@ function lost(element: Element, misses: readonly Read[], set: SetIndex): Occurre
   const reads =
     misses.length === 1 ? 'the only later read,' : `${count(misses.length, 'later read')}, first`;
   const orDirty = acknowledgement ? '' : ', or read without being committed';
+  const isAsLikely = mayBeStale(element, misses, set);
+  const isUnproven =
+    !isAsLikely &&
+    !provesFinalState(misses.at(-1) as Read) &&
+    showEarlierState(element, misses, set);
   const occurrence = occurrenceOf(
     {
       'lost-write': `the add of ${nameOf(element)} was lost${orDirty}`,
-      'stale-read': mayBeStale(element, misses, set) && 'the last read was stale',
+      'stale-read': isUnproven
+        ? 'the last reads were stale'
+        : isAsLikely && 'the last read was stale',
     },
     `the element was ${sighting(present)}, and is missing from ${reads} ${placeOf(first)}`,
     [...(acknowledgement ? [acknowledgement] : []), present, first],
   );
-  return { ...occurrence, isUnacknowledged: acknowledgement === undefined };
+  return {
+    ...occurrence,
+    ...(isUnproven && { formerly: ['lost-write'] }),
+    isUnacknowledged: acknowledgement === undefined,
+  };
 }
 
 function diverged(
@@ -91,9 +102,13 @@ function diverged(
 }
 
 /** Whether the reads show a state from before the add, and no final read confirms that it stays. */
-function mayBeStale({ known }: Element, misses: readonly Read[], set: SetIndex): boolean {
+function mayBeStale(element: Element, misses: readonly Read[], set: SetIndex): boolean {
   const last = misses.at(-1) as Read;
   if (isMarkedFinal(last) || (last.isFinal && misses.length > 1)) return false;
+  return showEarlierState(element, misses, set);
+}
+
+function showEarlierState({ known }: Element, misses: readonly Read[], set: SetIndex): boolean {
   return misses.every((read) => (set.newestAdd.get(read) as number) < (known as Op).index);
 }
 
