@@ -5,9 +5,9 @@
 import type { JsonObject } from '../base/json.ts';
 import { pointKinds } from '../faults/vocabulary/point.ts';
 import { sweepLevels } from '../run/points/types.ts';
+import { text } from '../schema/text.ts';
 import { acceptableCodes } from '../verdict/reasons.ts';
 
-const text = (description: string): JsonObject => ({ type: 'string', minLength: 1, description });
 const duration = (description: string): JsonObject => ({
   type: 'string',
   pattern: '^\\d{1,9}(\\.\\d{1,6})?(ms|s|m|h)$',

@@ -3,11 +3,10 @@
 import type { Json, JsonObject } from '../../base/json.ts';
 import { hintFor } from '../../base/suggest.ts';
 import { servers } from '../../registry/servers.ts';
+import { text } from '../../schema/text.ts';
 import type { ClientProblem } from '../client-maker.ts';
 import { tlsSchema } from '../tls/settings.ts';
 import type { ServerFacts } from './server-facts.ts';
-
-const text = (description: string): JsonObject => ({ type: 'string', minLength: 1, description });
 
 const COMMON: Readonly<Record<string, JsonObject>> = {
   user: text('the user; default: inferred from the Compose file'),

@@ -1,6 +1,7 @@
 // The `tls` setting of a client, and the options that a driver receives for it.
 
 import type { JsonObject } from '../../base/json.ts';
+import { text } from '../../schema/text.ts';
 
 /** `true` checks the server's certificate against the CAs that Node.js trusts. */
 export type TlsSetting = boolean | TlsFields;
@@ -36,8 +37,6 @@ export interface TlsOptions {
   /** Checks the node's own name, and ignores `host`, which may be a tunnel. */
   readonly checkServerIdentity: (host: string, certificate: object) => Error | undefined;
 }
-
-const text = (description: string): JsonObject => ({ type: 'string', minLength: 1, description });
 
 export const tlsSchema: JsonObject = {
   type: ['boolean', 'object'],

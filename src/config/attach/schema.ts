@@ -1,8 +1,7 @@
 // The schemas of `attach`, and of the commands that inject its faults.
 
 import type { JsonObject } from '../../base/json.ts';
-
-const text = (description: string): JsonObject => ({ type: 'string', minLength: 1, description });
+import { text } from '../../schema/text.ts';
 
 const kubernetes: JsonObject = {
   type: 'object',

@@ -1,13 +1,13 @@
 // The schemas of `setup`, `session`, `actions` and `checks`.
 
 import type { JsonObject } from '../../base/json.ts';
+import { text } from '../../schema/text.ts';
 import {
   credentialSchemas,
   matchSchema,
   selectorSchema,
   stepProperties,
   stepsSchema,
-  text,
 } from '../steps/step-schema.ts';
 
 const bound: JsonObject = { type: 'integer', minimum: -1e9, maximum: 1e9 };

@@ -2,14 +2,9 @@
 
 import type { JsonObject } from '../../base/json.ts';
 import { METHODS } from '../../clients/mapping/http-mapping.ts';
+import { text } from '../../schema/text.ts';
 import { basicAuthSchema } from '../basic-auth-schema.ts';
 import { databaseSchemas } from '../databases/read-database-step.ts';
-
-export const text = (description: string): JsonObject => ({
-  type: 'string',
-  minLength: 1,
-  description,
-});
 
 const commandSchema = (description: string): JsonObject => ({
   description,

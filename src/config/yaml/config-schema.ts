@@ -4,6 +4,7 @@
 import type { JsonObject } from '../../base/json.ts';
 import { processClientSchema } from '../../clients/process/process-client.ts';
 import { readyClientSchema } from '../../clients/ready/settings.ts';
+import { text } from '../../schema/text.ts';
 import { attachSchema, commandNemesesSchema } from '../attach/schema.ts';
 import { loadSchema } from '../default-load.ts';
 import { disksSchema } from '../disks.ts';
@@ -15,7 +16,6 @@ import { recoverySchemas } from '../recovery.ts';
 import { rulesSchemas } from '../rules/rules-schema.ts';
 import { stubsSchema } from '../stubs/stubs-schema.ts';
 
-const text = (description: string): JsonObject => ({ type: 'string', minLength: 1, description });
 const texts = (description: string): JsonObject => ({
   ...{ type: 'array', items: { type: 'string', minLength: 1 }, minItems: 1, uniqueItems: true },
   description,
