@@ -5,11 +5,8 @@ import { assert, CapabilityError } from '../base/errors.ts';
 import type { JsonObject } from '../base/json.ts';
 import { isFile, packageRootOf } from '../base/node-package.ts';
 import { findCommand } from '../runtime/host/host-tools.ts';
-import type {
-  ServerProcess,
-  ServerSource,
-  SpeakerImplementation,
-} from '../runtime/implementation.ts';
+import { imageSource } from '../runtime/image-source.ts';
+import type { ServerProcess, SpeakerImplementation } from '../runtime/implementation.ts';
 import { findProgram, nodeProgramOf } from '../runtime/process/commands.ts';
 import { identifyProgram } from '../runtime/sim/nodejs/program-hash.ts';
 import { readDockerfile } from '../runtime/sim/nodejs/recognize/dockerfile.ts';
@@ -90,8 +87,4 @@ function imageInputs(process: ServerProcess): ProgramInputs {
 
 function moduleInputs(file: string): ProgramInputs {
   return { settings: identifyProgram({ file }), paths: [packageRootOf(file)] };
-}
-
-function imageSource({ sources }: ServerProcess): ServerSource | undefined {
-  return sources.find(({ kind }) => kind !== 'command');
 }

@@ -6,6 +6,7 @@ import { hostWallMs } from '../../base/clock.ts';
 import { ownerName, stateOfOwner } from '../../base/owner.ts';
 import { randomSeed } from '../../base/random.ts';
 import { shortHash } from '../../base/short-hash.ts';
+import { imageSource } from '../image-source.ts';
 import type { ServerProcess } from '../implementation.ts';
 import { call, type Engine } from './engine.ts';
 import { findImage } from './find-image.ts';
@@ -65,12 +66,12 @@ export async function keepBuild(engine: Engine, name: string): Promise<string> {
 export async function addStableTag(
   { docker }: Engine,
   id: string,
-  { sources, container }: ServerProcess,
+  server: ServerProcess,
 ): Promise<string | null> {
-  const source = sources.find(({ kind }) => kind !== 'command');
+  const source = imageSource(server);
   if (source?.kind !== 'build') return null;
   const { kind: _, ...settings } = source;
-  const tag = shortHash(JSON.stringify({ ...settings, platform: container?.platform }));
+  const tag = shortHash(JSON.stringify({ ...settings, platform: server.container?.platform }));
   const name = `${BUILD_REPOSITORY}:${tag}`;
   await call(`tagging the image ${name}`, docker.getImage(id).tag({ repo: BUILD_REPOSITORY, tag }));
   return name;

@@ -2,6 +2,7 @@
 // clocks cannot be set. For an image that is not pulled yet, the clock's agent detects the emulator.
 
 import type { Deployment } from '../deployment/deployment.ts';
+import { imageSource } from '../image-source.ts';
 import type { ServerProcess } from '../implementation.ts';
 import type { Capability } from '../types.ts';
 import type { Engine } from './engine.ts';
@@ -29,9 +30,9 @@ export async function emulatedClock(
 
 async function imageArchitecture(
   engine: Engine,
-  { sources }: ServerProcess,
+  server: ServerProcess,
 ): Promise<string | undefined> {
-  const source = sources.find(({ kind }) => kind !== 'command');
+  const source = imageSource(server);
   if (source?.kind !== 'image') return undefined;
   // The start of the node reports an invalid name or a lost engine.
   return (await findImage(engine, source.name).catch(() => null))?.Architecture;

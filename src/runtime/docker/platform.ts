@@ -1,5 +1,6 @@
 // Platforms in Docker's notation: `linux/amd64`, `linux/arm/v7`, `arm64`.
 
+import { imageSource } from '../image-source.ts';
 import type { ServerProcess } from '../implementation.ts';
 
 const ALIASES: Readonly<Record<string, string>> = {
@@ -24,8 +25,8 @@ export function fitsPlatform(architecture: string, platform: string | undefined)
 }
 
 /** The platform that the user requests. Images that Ordeal assembles always have the engine's. */
-export function platformOf({ sources, container }: ServerProcess): string | undefined {
-  const source = sources.find(({ kind }) => kind !== 'command');
+export function platformOf(server: ServerProcess): string | undefined {
+  const source = imageSource(server);
   if (source?.kind === 'node' || source?.kind === 'debian') return undefined;
-  return container?.platform ?? (process.env['DOCKER_DEFAULT_PLATFORM'] || undefined);
+  return server.container?.platform ?? (process.env['DOCKER_DEFAULT_PLATFORM'] || undefined);
 }

@@ -3,7 +3,8 @@
 import { posix } from 'node:path';
 import type Docker from 'dockerode';
 import { assert, CapabilityError, InputError, messageOf } from '../../base/errors.ts';
-import type { ServerNode, ServerProcess, ServerSource } from '../implementation.ts';
+import { type ImageSource, imageSource } from '../image-source.ts';
+import type { ServerNode, ServerProcess } from '../implementation.ts';
 import { describeBaseImage, ensureBaseImage } from './base-image.ts';
 import { buildImage } from './build-image.ts';
 import { ensureDebianImage } from './debian-image.ts';
@@ -33,12 +34,6 @@ export interface ServerImage {
   /** For a `nodeProgram`: the file of this machine that the image's Node.js runs. */
   readonly mainModule?: string;
   readonly health: ImageHealth;
-}
-
-type ImageSource = Exclude<ServerSource, { readonly kind: 'command' }>;
-
-function isImage(source: ServerSource): source is ImageSource {
-  return source.kind !== 'command';
 }
 
 /** What the types of the engine's interface lack. */
@@ -73,8 +68,8 @@ export class ServerImages {
 
   /** Rejects with an `InputError` where there is no such image and none can be had. */
   of(process: ServerProcess): Promise<ServerImage> {
-    const { name, sources, container } = process;
-    const source = sources.find(isImage);
+    const { name, container } = process;
+    const source = imageSource(process);
     if (source === undefined) {
       return Promise.reject(
         new CapabilityError({

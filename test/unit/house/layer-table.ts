@@ -345,6 +345,7 @@ export const layers: readonly Layer[] = [
       'src/run/runs-directory.ts',
       'src/run/stored-run.ts',
       'src/runtime/host/host-tools.ts',
+      'src/runtime/image-source.ts',
       'src/runtime/process/commands.ts',
       'src/runtime/sim/',
     ],
