@@ -9,6 +9,7 @@ import { probeTls } from '../tls/probe.ts';
 import type { TlsOptions } from '../tls/settings.ts';
 import { withTls } from '../tls/with-tls.ts';
 import { HTTP_ACCESS, type HttpLinks, type PortAccess } from './access.ts';
+import { addressedPorts } from './addressed-ports.ts';
 import { get, HandshakeError, type HttpResponse, type Send, send } from './send.ts';
 
 const NEEDS_TLS: AccessProblem = {
@@ -119,16 +120,11 @@ export class Endpoint {
   }
 
   /** Null for a server outside the system, and for another scheme than the configured one. */
-  #targetOf({ origin, protocol, hostname, port }: URL): Endpoint | null {
+  #targetOf(url: URL): Endpoint | null {
+    const { origin, protocol, hostname } = url;
     if (origin === new URL(this.url).origin) return this;
     const links = this.#links;
     const { isAttached, namesOf } = tlsContextOf(links);
-    const number = Number(port || (protocol === 'https:' ? 443 : 80));
-    const byAddress = links.nodes.flatMap((node) =>
-      Object.entries(links.addresses[node] ?? {})
-        .filter(([, address]) => address.host === hostname && address.port === number)
-        .map(([name]) => [node, name] as const),
-    );
     // Servers name each other by their own addresses, which differ from those of a forwarder.
     const byHost = links.nodes
       .filter(
@@ -136,8 +132,8 @@ export class Endpoint {
           !isAttached && links.addresses[node]?.[this.#port] && namesOf(node).includes(hostname),
       )
       .map((node) => [node, this.#port] as const);
-    const [found] = [...byAddress, ...byHost];
-    const target = found && new Endpoint(links, ...found);
+    const [found] = [...addressedPorts(links, url), ...byHost];
+    const target = found && new Endpoint(links, found[0], found[1]);
     return target?.url.startsWith(protocol) ? target : null;
   }
 }

@@ -3,9 +3,9 @@
 import type { OperationShape } from '../../../workloads/workload.ts';
 import type { Json, JsonObject } from '../../base/json.ts';
 import type { ClientLinks } from '../../config/definition.ts';
-import type { Address } from '../../runtime/types.ts';
 import { type Call, fail, info } from '../../system/outcome.ts';
 import { ClientDefinitionError } from '../client-maker.ts';
+import { addressedPorts } from '../http/addressed-ports.ts';
 import { classifier } from '../http/classify.ts';
 import { followRedirects } from '../http/redirects.ts';
 import { answerReaderFor } from '../http/responses.ts';
@@ -134,12 +134,8 @@ function partsIn(value: Json, names: readonly string[]): Scope {
 }
 
 /** Servers refer to each other by name or by address. */
-function noteRedirect({ nodes, addresses, routedTo }: ClientLinks, target: URL): void {
-  const isTarget = ({ host, port }: Address): boolean =>
-    host === target.hostname &&
-    port === Number(target.port || (target.protocol === 'https:' ? 443 : 80));
-  const node = nodes.find(
-    (id) => id === target.hostname || Object.values(addresses[id] ?? {}).some(isTarget),
-  );
-  routedTo?.(node ?? target.hostname);
+function noteRedirect(links: ClientLinks, target: URL): void {
+  const addressed = addressedPorts(links, target).map(([node]) => node);
+  const node = links.nodes.find((id) => id === target.hostname || addressed.includes(id));
+  links.routedTo?.(node ?? target.hostname);
 }
