@@ -6,6 +6,7 @@ import type { NodeId } from '../node/types.ts';
 import type { AccessProblem } from './tls/access-problem.ts';
 import { tlsContextOf } from './tls/context.ts';
 import { AccessError } from './tls/guard-access.ts';
+import { FailureTimers, RunMaps } from './tls/run-state.ts';
 
 /** How long a new server may take to create its accounts. Checks wait as long for their tables. */
 export const STARTING_MS = 15_000;
@@ -14,9 +15,10 @@ export const DOUBTFUL_MS = 2_000;
 /** For a refusal that may be an application's regular answer. Less than the default time limit. */
 export const PERSISTENT_MS = 10_000;
 
-type State = 'accepted' | { readonly refusedAt: number; pendingId?: string };
+type State = 'accepted' | { pendingId?: string };
 
-const runs = new WeakMap<object, Map<unknown, State>>();
+const states = new RunMaps<unknown, State>();
+const refusals = new FailureTimers();
 
 export class FirstUse {
   readonly #links: Links;
@@ -25,11 +27,9 @@ export class FirstUse {
 
   /** `subject` identifies an address or a step within the run. */
   constructor(links: Links, subject: unknown) {
-    const { run = links } = tlsContextOf(links);
     this.#links = links;
     this.#subject = subject;
-    this.#states = runs.get(run) ?? new Map();
-    runs.set(run, this.#states);
+    this.#states = states.of(links);
   }
 
   get isAccepted(): boolean {
@@ -52,10 +52,10 @@ export class FirstUse {
     const context = tlsContextOf(this.#links);
     const { startingAt: now, isAttached, startWithinMs = defaultStartMs } = context;
     if (now === null) return;
-    const state: State = this.#states.get(this.#subject) ?? { refusedAt: now };
+    const state: State = this.#states.get(this.#subject) ?? {};
     if (state === 'accepted') return;
     this.#states.set(this.#subject, state);
-    const refusedMs = (now - state.refusedAt) / 1e6;
+    const refusedMs = refusals.elapsedMs(this.#links, this.#subject, now);
     if (refusedMs < graceMs) return;
     const error = new AccessError(node, problem);
     const mayBeStarting = problem.kind === 'login' && !isAttached && refusedMs < startWithinMs;

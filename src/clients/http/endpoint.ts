@@ -6,6 +6,7 @@ import { type AccessProblem, accessProblemOf, CLIENT_WITHOUT_TLS } from '../tls/
 import { tlsContextOf } from '../tls/context.ts';
 import { mayBeTlsMismatch } from '../tls/guard-access.ts';
 import { probeTls } from '../tls/probe.ts';
+import { RunMaps } from '../tls/run-state.ts';
 import type { TlsOptions } from '../tls/settings.ts';
 import { withTls } from '../tls/with-tls.ts';
 import { HTTP_ACCESS, type HttpLinks, type PortAccess } from './access.ts';
@@ -26,7 +27,7 @@ const SILENT_REFUSAL: AccessProblem = {
 const NGINX_REFUSAL = /No required SSL certificate was sent|The SSL certificate error/;
 
 /** By run and address. Requests share connections if they share these options. */
-const tlsOptions = new WeakMap<object, Map<string, TlsOptions | undefined>>();
+const tlsOptions = new RunMaps<string, TlsOptions | undefined>();
 
 export class Endpoint {
   /** `https://host:port` */
@@ -111,11 +112,10 @@ export class Endpoint {
 
   #tls(): TlsOptions | undefined {
     if (!this.#access?.tls) return undefined;
-    const { run } = tlsContextOf(this.#links);
-    const known = tlsOptions.get(run) ?? new Map<string, TlsOptions | undefined>();
+    const known = tlsOptions.of(this.#links);
     const key = `${this.#node} ${this.#port}`;
     const options = known.get(key) ?? withTls(this.#links, this.#access.tls).tls?.(this.#node);
-    tlsOptions.set(run, known.set(key, options));
+    known.set(key, options);
     return options;
   }
 

@@ -6,6 +6,7 @@ import type { NodeId } from '../../node/types.ts';
 import { type AccessProblem, accessProblemOf } from './access-problem.ts';
 import { tlsContextOf } from './context.ts';
 import { probeTls } from './probe.ts';
+import { FailureTimers } from './run-state.ts';
 
 /** Thrown by `status` before the cluster has started, or by `setup`, it ends the run with 254. */
 export class AccessError extends HookError {
@@ -21,10 +22,10 @@ const CLOSED = /ECONNRESET|EPIPE|HPE_|socket hang up|Connection is closed|Protoc
 /** A server without TLS may wait for the rest of what it takes for a request. */
 const SILENT = /ETIMEDOUT|aborted/;
 /** A starting server also closes connections, and would log a probe as an invalid request. */
-const PROBE_AFTER_NS = 2e9;
+const PROBE_AFTER_MS = 2_000;
 
-/** By run and node: since when each connection has failed without a reason. */
-const unexplained = new WeakMap<object, Map<NodeId, number>>();
+/** By node: for how long its connections have failed without a reason. */
+const unexplained = new FailureTimers();
 
 /**
  * Runs a request of `status` or `setup` to `links.home`. While the cluster starts, a certificate
@@ -36,22 +37,22 @@ export async function guardAccess<T>(
   request: () => Promise<T> | T,
   port?: string,
 ): Promise<T> {
-  const { run, startingAt } = tlsContextOf(links);
-  const since = unexplained.get(run) ?? new Map<NodeId, number>();
-  unexplained.set(run, since);
+  const { startingAt } = tlsContextOf(links);
   const { home } = links;
   try {
     const result = await request();
-    since.delete(home);
+    unexplained.stop(links, home);
     return result;
   } catch (error) {
     let problem = accessProblemOf(error);
-    if (problem !== null || !mayBeTlsMismatch(links, error)) since.delete(home);
-    else if (port !== undefined && startingAt !== null) {
-      const first = since.get(home) ?? startingAt;
-      const isDue = startingAt - first >= PROBE_AFTER_NS;
-      since.set(home, isDue ? startingAt : first);
-      if (isDue) problem = await probeTls(links.address(port), links.tls?.());
+    if (problem !== null || !mayBeTlsMismatch(links, error)) unexplained.stop(links, home);
+    else if (
+      port !== undefined &&
+      startingAt !== null &&
+      unexplained.elapsedMs(links, home, startingAt) >= PROBE_AFTER_MS
+    ) {
+      unexplained.restart(links, home, startingAt);
+      problem = await probeTls(links.address(port), links.tls?.());
     }
     throw problem?.kind === 'tls' ? new AccessError(home, problem) : error;
   }
