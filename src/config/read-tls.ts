@@ -14,6 +14,17 @@ export function readTls(
   variables: ConfigVariables,
   placeOf: (field: string) => string = () => '',
 ): TlsSetting | undefined {
+  const setting = fillTls(written, variables, placeOf);
+  variables.used.push(...tlsVariables(setting, variables.folder, placeOf));
+  return setting;
+}
+
+/** Like `readTls`, but loads no file. For a setting that is merged with another one first. */
+export function fillTls(
+  written: TlsSetting | undefined,
+  variables: ConfigVariables,
+  placeOf: (field: string) => string,
+): TlsSetting | undefined {
   if (typeof written !== 'object') return written;
   const fields = Object.entries(written).map(([field, value]) => {
     if (typeof value !== 'string') return [field, value];
@@ -26,7 +37,5 @@ export function readTls(
     }
     return [field, fillKnown(value, variables.scope)];
   });
-  const setting = Object.fromEntries(fields);
-  variables.used.push(...tlsVariables(setting, variables.folder, placeOf));
-  return setting;
+  return Object.fromEntries(fields);
 }

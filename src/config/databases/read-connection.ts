@@ -10,7 +10,7 @@ import type { LocatedValue } from '../../yaml/located-value.ts';
 import { instancesOf } from '../compose/composed-nodes.ts';
 import { type Credentials, credentialsOf } from '../compose/logins.ts';
 import { writtenView } from '../compose/service-view.ts';
-import { readTls } from '../read-tls.ts';
+import { fillTls } from '../read-tls.ts';
 import { isComposed, type RuleTargets } from '../rules/targets.ts';
 import type { SystemContext } from '../steps/context.ts';
 import { type DatabaseUrl, parseDatabaseUrl } from './database-url.ts';
@@ -29,30 +29,36 @@ export function readConnection(
 ): DatabaseAccess | null {
   const { variables, targets } = context;
   const [urlAt, tlsAt] = [step.field('url'), step.field('tls')];
-  const tls = readTls(
-    tlsAt?.value as TlsSetting | undefined,
-    variables,
-    (field) => (tlsAt?.field(field) ?? step).place,
-  );
-  if (urlAt === null) return { ...inferConnection(step, query, targets), tls };
+  const placeIn =
+    (fallback: LocatedValue) =>
+    (field: string): string =>
+      (tlsAt?.field(field) ?? fallback).place;
+  const ofStep = fillTls(tlsAt?.value as TlsSetting | undefined, variables, placeIn(step));
+  const load = (tls: TlsSetting | undefined, at: LocatedValue): TlsSetting | undefined => {
+    variables.used.push(...tlsVariables(tls, variables.folder, placeIn(at)));
+    return tls;
+  };
+  if (urlAt === null) return { tls: load(ofStep, step), ...inferConnection(step, query, targets) };
   const [other] = ['service', 'port', 'driver'].flatMap((name) => step.field(name) ?? []);
   if (other !== undefined)
     throw other.problem(`${other.key} cannot be combined with url`, 'remove one of the two');
   const url = readUrl(urlAt, context);
-  if (url === null) return null;
+  if (url === null) {
+    load(ofStep, step);
+    return null;
+  }
   const database = DATABASES.find(({ name, kind }) => name === url.driver && kind === query.key);
   if (database === undefined)
     throw urlAt.problem(
       `url: ${query.key} cannot query ${url.driver}`,
       'correct the scheme, or the kind of the step',
     );
-  const merged = mergeTls(urlAt, url.tls, tls);
-  variables.used.push(...tlsVariables(merged, variables.folder, () => urlAt.place));
+  const tls = load(mergeTls(urlAt, url.tls, ofStep), typeof url.tls === 'object' ? urlAt : step);
   return {
     database,
     instances: instancesAt(urlAt, url, database, context),
     inferred: url.login,
-    tls: merged,
+    tls,
   };
 }
 
