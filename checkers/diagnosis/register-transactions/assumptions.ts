@@ -9,12 +9,11 @@ import { orderOf } from '../lists/trials.ts';
 import { lossesOf } from './lost-writes.ts';
 import { missesOf } from './misses.ts';
 import { staleReads } from './stale-reads.ts';
-import { observeRegisters } from './versions.ts';
+import type { Registers } from './versions.ts';
 
-export function assumptionsOf(seen: Observations, demands: Demands): Assumption[] {
+export function assumptionsOf(seen: Observations, all: Registers, demands: Demands): Assumption[] {
   const { table } = seen;
   const order = orderOf(demands);
-  const all = observeRegisters(seen);
   const misses = all.registers.map((register) => missesOf(seen, register));
   const losses = all.registers.flatMap((register, key) =>
     lossesOf(seen, all, register, misses[key]!, order === 'realtime'),

@@ -12,11 +12,13 @@ import { opIndex, readTransactions, type TransactionTable } from '../../elle/tra
 import type { Classification, DiagnosisBudget, Occurrence } from '../classifier.ts';
 import type { Assumption, Edit } from '../lists/edits.ts';
 import { Observations } from '../lists/observations.ts';
-import { type Found, INEXPLICABLE, recheckOf, withoutAllowed } from '../lists/trials.ts';
+import { type Found, INEXPLICABLE, orderOf, recheckOf, withoutAllowed } from '../lists/trials.ts';
 import { assumptionsOf } from './assumptions.ts';
 import { edited } from './edits.ts';
 import { partialCommits } from './partial-commits.ts';
 import type { RegisterAssumption } from './stale-reads.ts';
+import { staleSnapshots } from './stale-snapshots.ts';
+import { observeRegisters } from './versions.ts';
 
 export interface InvalidRegisters {
   readonly history: Events;
@@ -66,23 +68,44 @@ function classifyOthers(
     check(edited(table, editsOf(assumptions))),
   );
   const trial = attempt(() => {
-    const assumptions = assumptionsOf(new Observations(table, budget), demands);
-    return withoutAllowed(recheck(assumptions), demands, recheck);
+    const seen = new Observations(table, budget);
+    const all = observeRegisters(seen);
+    const first = recheck(assumptionsOf(seen, all, demands));
+    const more =
+      orderOf(demands) === 'none' ? undefined : staleSnapshots(table, all, first.anomalies);
+    const second = more && attempt(() => recheck([...first.assumptions, more]));
+    // So broad an assumption counts only if it makes the history valid.
+    const isValid =
+      second !== undefined && !(second instanceof Stopped) && second.anomalies.length === 0;
+    return withoutAllowed(isValid ? second : first, demands, recheck);
   });
   if (trial instanceof Stopped) return { occurrences: [], rest: report.anomalies };
   // A reader that is anomalous even at an earlier time was not merely stale.
   const anomalous = new Set(
-    trial.anomalies.flatMap(({ kind, ops }) => (INEXPLICABLE.has(kind) ? [] : ops)),
+    trial.anomalies.flatMap(({ kind, ops }) => (isInexplicable(kind) ? [] : ops)),
   );
   const isConfirmed = ({ edits, isGuess }: RegisterAssumption): boolean =>
     isGuess
       ? anomalous.size === 0
       : !edits.some((edit) => edit.kind === 'backdate' && anomalous.has(opIndex(table, edit.txn)));
-  const kept = report.anomalies.filter(({ kind }) => INEXPLICABLE.has(kind));
+  const erased = new Set(
+    editsOf(trial.assumptions).flatMap((edit) =>
+      edit.kind === 'erase' ? opIndex(table, edit.txn) : [],
+    ),
+  );
+  const kept = report.anomalies.filter(
+    ({ kind, ops }) =>
+      isInexplicable(kind) || (INEXPLICABLE.has(kind) && ops.some((op) => erased.has(op))),
+  );
   return {
     occurrences: trial.assumptions.filter(isConfirmed).map(withoutEdits),
     rest: [...new Set([...kept, ...trial.anomalies])],
   };
+}
+
+/** A stale read can cause a G1c of registers, because reads decide the order of their versions. */
+function isInexplicable(kind: string): boolean {
+  return kind !== 'G1c' && INEXPLICABLE.has(kind);
 }
 
 function tableOf(history: Events, { initialValue = null }: RegisterCheckOptions): TransactionTable {

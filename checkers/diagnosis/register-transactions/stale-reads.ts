@@ -2,7 +2,7 @@
 
 import { WRITE } from '../../elle/micro-ops.ts';
 import type { TransactionTable } from '../../elle/transactions.ts';
-import type { Assumption } from '../lists/edits.ts';
+import type { Assumption, Edit } from '../lists/edits.ts';
 import { evidenceOf, keyOf, nameOf, valuesOf } from '../lists/evidence.ts';
 import { mopsOf, type Observations } from '../lists/observations.ts';
 import type { Miss } from './misses.ts';
@@ -105,7 +105,11 @@ function staleRead(
       `${returns ? '' : ', or a write was lost'}: it returned ${value}, but ${known}`,
     isUnacknowledged: !missed.isAcknowledged && !returns,
     ...evidenceOf(table, read, missed, witness),
-    // The state that it read cannot be older than the write of that state.
-    edits: [{ kind: 'backdate', txn: read.txn, before: Math.max(0, read.version?.invoked ?? 0) }],
+    edits: [backdating(read)],
   };
+}
+
+/** The state that it read cannot be older than the write of that state. */
+export function backdating({ txn, version }: Read): Edit {
+  return { kind: 'backdate', txn, before: Math.max(0, version?.invoked ?? 0) };
 }

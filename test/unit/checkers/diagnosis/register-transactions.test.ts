@@ -220,6 +220,14 @@ it('calls a fractured read stale only if lists do, or if that makes the history 
   expect(invalid).toBeGreaterThan(0);
 });
 
+it('explains all anomalies of a replica that lags all the time', async () => {
+  const ids = new Set<string>();
+  for (let seed = 1; seed <= scaled(160); seed++)
+    for (const id of await idsOf(plantedHistory(seed, [], 4, 'n3'))) ids.add(id);
+  ids.delete(EITHER);
+  expect([...ids]).toEqual(['stale-read']);
+});
+
 describe.each(firstOrAll([1, 4]))('generated transactions of up to %i operations', (size) => {
   const seeds = Array.from({ length: scaled(160) }, (_, at) => at + 1);
 

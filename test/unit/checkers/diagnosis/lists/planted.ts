@@ -21,6 +21,8 @@ export function plantedHistory(
   seed: number,
   planted: readonly Hypothesis[],
   sizeMax: number,
+  /** A node on which every read-only transaction may be stale. */
+  laggingNode?: string,
 ): Op[] {
   const random = createRandom(seed);
   const due = new Map(planted.map((name) => [name, STEPS / 4 + random.fork(name).int(STEPS / 2)]));
@@ -48,7 +50,9 @@ export function plantedHistory(
   function execute(request: MicroOp[], node: string): Result {
     const isReadOnly = request.every(([name]) => name === 'r');
     const uses = (name: string): boolean => request.some((mop) => mop[0] === name && mop[1] === 0);
-    const lag = isReadOnly && uses('r') && isDue('stale-read') ? 1 + random.fork('lag').int(20) : 0;
+    const once =
+      isReadOnly && uses('r') && isDue('stale-read') ? 1 + random.fork('lag').int(20) : 0;
+    const lag = isReadOnly && node === laggingNode && step < STEPS ? random.int(8) : once;
     const snapshot = log.slice(0, Math.max(0, log.length - lag)).flat();
     const own: Entry[] = [];
     const value = request.map(([name, key, element]): MicroOp => {
