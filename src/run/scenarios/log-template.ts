@@ -11,6 +11,10 @@ const DATE_WORD =
   /^(Mon|Tue|Wed|Thu|Fri|Sat|Sun|Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec|UTC|GMT|AM|PM)$/;
 /** The message field of JSON and logfmt. */
 const MESSAGE = /(?:"(?:@?message|msg|M)"\s*:\s*|(?:^|\s)(?:msg|message)=)"((?:[^"\\]|\\.)*)/;
+/** The message of TiKV and TiDB: `[time] [INFO] [raft.rs:12] ["message"] [key=value]`. */
+const BRACKETED_MESSAGE = /^\[[^\]]*\] \[[A-Z]+\] \[[^\]]*\] \[(?:"((?:[^"\\]|\\.)*)|([^\]=]*)\])/;
+/** ClickHouse's thread, query and level: `time [ 42 ] {query} <Information> `. */
+const QUERY_HEADER = /^[^[]*\[ \d+ \] \{[^}]*\} <\w+> /;
 const ENCLOSED = /"(?:[^"\\]|\\.)*"?|(?<!\w)'[^']*'?|`[^`]*`?|\[[^\]]*\]?|\{.*|\([^)]*\)?|<[^>]*>/g;
 /** Whatever follows such a word may be a secret that Ordeal does not know. */
 const SENSITIVE = /passw|passphrase|pwd|secret|token|credential|bearer|auth|cookie|key$/i;
@@ -30,7 +34,7 @@ export function logTemplate(
   if (/^\s+(at |File )|^\t/.test(line)) return null;
   const plain = stripVTControlCharacters(line);
   const safe = (secrets?.redact(plain) ?? plain).slice(0, READ_LENGTH_MAX);
-  const message = sanitize((MESSAGE.exec(safe)?.[1] ?? safe).replace(/\s/g, ' '));
+  const message = sanitize(messageIn(safe).replace(/\s/g, ' '));
   const words: string[] = [];
   // Python's default format is `INFO:logger:message`.
   for (const token of message
@@ -44,6 +48,11 @@ export function logTemplate(
     if (words.length >= WORDS_MAX || SENSITIVE.test(bare)) break;
   }
   return words.join(' ').replace(/[ *.,:;]+$/, '') || null;
+}
+
+function messageIn(line: string): string {
+  const [, quoted, bare] = BRACKETED_MESSAGE.exec(line) ?? MESSAGE.exec(line) ?? [];
+  return quoted ?? bare ?? line.replace(QUERY_HEADER, '');
 }
 
 function isPlainWord(text: string): boolean {

@@ -21,6 +21,19 @@ describe('the template of a log line', () => {
     ['7:S 02 Jan 2026 03:04:05.678 * Full resync from master: 9f8e:0', 'Full resync from master'],
     ['\u001b[32mINFO\u001b[0m stored "private note" for xKqPzW', 'stored * for'],
     ['joined with password hunter as admin', 'joined with password'],
+    [
+      '[2026/01/02 03:04:05.678 +08:00] [INFO] [region.rs:300] ["begin apply snap data"] [region_id=2]',
+      'begin apply snap data',
+    ],
+    ['[2026/01/02 03:04:05.678 +00:00] [WARN] [peer.rs:9] [stepping] [msg="vote"]', 'stepping'],
+    [
+      '2026.01.02 03:04:05.678901 [ 38 ] {} <Information> RaftInstance: [BECOME LEADER] appended new config at 1',
+      'RaftInstance: * appended new config at',
+    ],
+    [
+      '2026.01.02 03:04:05.678901 [ 7 ] {5f-a1} <Debug> executeQuery: Read 3 rows',
+      'executeQuery: Read * rows',
+    ],
     ['    at apply (file:///server.js:1:2)', null],
     ['12 34', null],
     ['login "password": hunter', 'login'],
