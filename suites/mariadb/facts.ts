@@ -11,7 +11,14 @@ export const facts: ServerFacts = {
   ports: { mysql: 3306 },
   peers: [4567, 4568, 4444, 33_061],
   services,
-  logs: { snapshotInstalled: /WSREP: Installed new state from SST/ },
+  logs: {
+    snapshotInstalled: /WSREP: Installed new state from SST/,
+    // A failed storage engine, and then each part of the server that needs it.
+    closing:
+      /\] (\[MY-\d+\] \[\w+\] )?(Aborting$|(InnoDB: )?Plugin initialization aborted|Plugin '\w+' (init function returned error|registration as a STORAGE ENGINE failed)|Unknown\/unsupported storage engine|Failed to initialize (DD Storage Engine|(builtin )?plugins)|Data Dictionary initialization failed)/,
+    // The line before it has only the source position.
+    cause: /^InnoDB: (Failing assertion: .*)/,
+  },
   client: {
     workloads: ['append', 'set', 'register', 'list-append', 'rw-register'],
     copies: { read: ['append', 'set', 'register', 'list-append', 'rw-register'] },

@@ -34,6 +34,10 @@ export const facts: ServerFacts = {
   services,
   logs: {
     snapshotInstalled: /\bInitial sync done\b/,
+    // A bare assertion and its report, and WiredTiger's diagnostics after a failed read.
+    closing:
+      /"msg":"(Fatal assertion","attr":\{"msgid":\d+,"(location|file)"|\\n\\n\*\*\*aborting after|Writing fatal message|__\w*(corrupt_dump|fs_free_space)|__\w+:\d+:(Error at src|the process must exit|\S+ fatal read error))/,
+    errorFields: ['errmsg', 'error_str', 'expr', 'location'],
     // A shard's new primary logs this at the default verbosity, also with `quiet`.
     commitsResumed:
       /"msg":"Need to resume coordinating commit [^"]*","attr":\{"numPendingTransactions":(\d+)/,

@@ -23,6 +23,10 @@ export const facts: ServerFacts = {
   logs: {
     // Patroni's and repmgr's reports of a base backup.
     snapshotInstalled: /replica has been created using|standby clone .*complete/,
+    closing: /\bLOG: {2}(shutting down due to startup process failure|aborting startup due to)/,
+    // FATAL also ends a single session, or the receiver of the WAL.
+    harmless:
+      /\bFATAL: {2}(the database system is |terminating (connection|walreceiver)|could not (connect to the primary|(receive|send) data|start WAL streaming)|connection to client lost|\w+ authentication failed|no pg_hba\.conf entry|(role|database) ".*" does not exist|sorry, too many clients)/,
     // In a statement that PostgreSQL logs, this text follows another label or a tab. The lookahead
     // rejects other lines quickly.
     childKilled:

@@ -17,6 +17,12 @@ export const facts: ServerFacts = {
   ports: { amqp: 5672 },
   peers: [4369, 25_672],
   services,
+  logs: {
+    // The innermost reason of a failed boot, after those of the supervisors that pass it on.
+    // It ends before any binary data.
+    cause:
+      /^Kernel pid terminated .*?\{application_start_failure,\w+,(?:\{+(?:shutdown|failed_to_start_child,\w+|badmatch|error|bad_return|'EXIT'|\w+,start,\[normal,\[\]\]\}),)*\{*([^}<]+)/,
+  },
   snapshotRemedy: 'expected, as quorum queues rarely take one',
   client: {
     workloads: ['total-queue', 'set'],

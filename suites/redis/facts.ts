@@ -16,7 +16,11 @@ export const facts: ServerFacts = {
   title: 'Redis',
   ports: { redis: 6379, sentinel: 26_379 },
   services,
-  logs: { snapshotInstalled: /REPLICA sync: Finished with success/ },
+  logs: {
+    snapshotInstalled: /REPLICA sync: Finished with success/,
+    header: /^\d+:[A-Z] .{24} [#*] /,
+    closing: / # Fatal error loading the DB|^--- RDB ERROR DETECTED ---$/,
+  },
   snapshotRemedy: 'lower repl-backlog-size',
   client: {
     // Not `lock`, because Redlock needs independent servers.

@@ -13,7 +13,11 @@ export const facts: ServerFacts = {
   ports: { zookeeper: 2181 },
   peers: [2888, 3888],
   services,
-  logs: { snapshotInstalled: /Getting a snapshot from leader/ },
+  logs: {
+    snapshotInstalled: /Getting a snapshot from leader/,
+    closing:
+      /\bExiting JVM with code|\b(Invalid config|Unable to access datadir), exiting abnormally$/,
+  },
   snapshotRemedy: 'set -Dzookeeper.snapCount=50 -Dzookeeper.forceSnapshotSync=true',
   client: {
     workloads: ['set', 'register'],

@@ -4,10 +4,15 @@
 import { clip, sanitize } from '../../../src/base/text.ts';
 import { KIND_LENGTH_MAX, withoutValues } from '../../panic.ts';
 
-const JSON_MESSAGE = /"@?(?:msg|message|err|error|reason|text)": ?"((?:[^"\\]|\\.)+)/g;
-const LOGFMT_MESSAGE = /\b(msg|message|err|error|reason)="((?:[^"\\]|\\.)*)"/g;
-/** The process and role in a Redis line, and the header of a glog line. */
-const LOG_HEADER = /^(\d+:[A-Z] .{24} [#*] |[EF]\d{4,8} [\d:. ]+ \S+:\d+\] )/;
+const SOURCE_LINE =
+  /(?<=\w\.(?:go|rs|[ch]|cc|[ch]pp|java|kt|scala|clj|py|rb|[cm]?[jt]s|erl|exs?|cs|zig|php|lua))(:\d+)+/g;
+const PORT = /(?<=\w\.[a-z]{1,5}):[1-9]\d*/g;
+/** Its last part may differ between nodes, unlike the name of a file. */
+const NAMED_DIRECTORY = /(?<=(?:directory|dir|folder|drive)[:=]? ?["'`]?)\/[\w./@+~%=-]+/gi;
+/** A secret that Ordeal does not know. */
+const SECRET_VALUE = /(?<=(?:password|passwd|pwd|secret|token|api_?key)=)("[^"]*"|\S+)/gi;
+/** From the first to the last byte that is not text. */
+const BINARY = /(?<!\S)\S*[^\P{Cc}\t](.*[^\P{Cc}\t])?\S*/su;
 const CREDENTIALS = /(?<=:\/\/)[^\s/@]+@/g;
 const DIRECTORIES = /(?<![\w.@:/-])(file:\/\/|\.{1,2})?\/([\w.@:+~%=-]+\/)+/g;
 const QUOTED_FILE = /"([\w-]+\.[a-z]{1,5})"/g;
@@ -17,8 +22,21 @@ const HEX = /\b[a-f]{8,}\b/gi;
 const ERROR_CODE = /(\b(?:errno|error code|os error|SQLSTATE)[ :=]+-?\d\w{0,4}\b)/i;
 
 /** Replace secrets first: afterwards they can no longer be found. `names` are those of nodes. */
-export function errorKind(error: string, names: readonly string[]): string {
-  const message = messageOf(error)
+export function errorKind(message: string, names: readonly string[]): string {
+  // `withoutVariables` keeps a source position, which protects the file's name.
+  const stable = message
+    .replaceAll('\ufffd', '\0')
+    .replace(BINARY, '…')
+    .replace(SECRET_VALUE, '…')
+    .replace(NAMED_DIRECTORY, '…')
+    .replace(SOURCE_LINE, ':0')
+    .replace(PORT, '');
+  return withoutVariables(stable, names).replace(/(?<=\.[a-z]{1,5}):0/g, '');
+}
+
+/** Former ids use this too, so add new rules to `errorKind`. */
+export function withoutVariables(text: string, names: readonly string[]): string {
+  const message = text
     .replace(CREDENTIALS, '')
     .replace(DIRECTORIES, '')
     .replace(QUOTED_FILE, '$1')
@@ -30,13 +48,6 @@ export function errorKind(error: string, names: readonly string[]): string {
   const kind = sanitize(parts.join('').trim());
   // Wrapped errors differ only at their ends.
   return kind.length <= KIND_LENGTH_MAX ? kind : `${clip(kind, KIND_LENGTH_MAX)}${hashOf(kind)}`;
-}
-
-/** The message and the error of a structured log line. */
-export function messageOf(line: string): string {
-  const fields = line.startsWith('{') ? [...line.matchAll(JSON_MESSAGE)] : [];
-  const text = fields.length > 0 ? fields.map(([, value]) => value).join(': ') : line;
-  return text.replace(LOG_HEADER, '').replace(LOGFMT_MESSAGE, '$1=$2').replaceAll('\\"', '"');
 }
 
 /** Keeps the names of source files, such as `store.go:12` on a node that is called `store`. */

@@ -24,6 +24,16 @@ export interface ServerFacts {
     readonly snapshotInstalled?: RegExp;
     /** Matches a line that reports the death of a child process, and captures the signal's number. */
     readonly childKilled?: RegExp;
+    /** Matches the start of a line up to its message, if the format has no level. */
+    readonly header?: RegExp;
+    /** Matches an error line that only reports the consequence of an earlier error. */
+    readonly closing?: RegExp;
+    /** Matches an error line that the server survives, whatever its level. */
+    readonly harmless?: RegExp;
+    /** Matches a line that states why the server ends, and captures the cause. */
+    readonly cause?: RegExp;
+    /** The fields of a JSON line that describe an error, besides the usual `msg` and `error`. */
+    readonly errorFields?: readonly string[];
     /** Matches a line in which a coordinator takes over unfinished commits, and captures their number. */
     readonly commitsResumed?: RegExp;
   };

@@ -1,7 +1,6 @@
-// Gives each node that cannot start, crashes or panics a diagnosis whose id is its error.
+// Gives each node that cannot start, crashes or panics a diagnosis whose id is its cause.
 
 import type { Anomaly, CheckResult, Diagnosis } from '../../../checkers/checker.ts';
-import { messageOf } from '../../../checkers/diagnosis/nodes/error-kind.ts';
 import { groupBy } from '../../../checkers/group-by.ts';
 import type { LivenessAttempt } from '../../../checkers/liveness.ts';
 import { clip, sanitize } from '../../base/text.ts';
@@ -69,7 +68,7 @@ function diagnosisOf(failures: readonly NodeFailure[], { faults, secrets }: Node
   const first = failures[0] as NodeFailure;
   const { id, type, node, error, startedAt } = first;
   const { title, verb } = WORDS[type];
-  const quoted = clip(messageOf(error).replaceAll('\t', ' '), ERROR_LENGTH_MAX).replace(/\.$/, '');
+  const quoted = clip(error.replaceAll('\t', ' '), ERROR_LENGTH_MAX).replace(/\.$/, '');
   const isAtStart = type === 'cannot-start' || startedAt !== undefined;
   const summary = `${node} ${verb}: ${quoted}.${isAtStart ? unsyncedFilesText(faults, first) : ''}`;
   const faultKinds = failures.map(({ type, time, startedAt = time }) => {
@@ -77,8 +76,12 @@ function diagnosisOf(failures: readonly NodeFailure[], { faults, secrets }: Node
     const around = faultsAround(faults, type === 'cannot-start' ? startedAt : time, time);
     return [...new Set(around.map(({ kind }) => kind))].sort();
   });
+  const formerIds = [...new Set(failures.map(({ formerId }) => formerId))].filter(
+    (each) => each !== null,
+  );
   return {
     id,
+    ...(formerIds.some((each) => each !== id) && { formerIds }),
     title,
     summary: sanitize(secrets?.redact(summary) ?? summary),
     ops: [],

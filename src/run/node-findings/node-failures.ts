@@ -9,9 +9,11 @@ import type { Secrets } from '../../base/secrets/secrets.ts';
 import type { NodeId } from '../../node/types.ts';
 import { type Group, plainMap } from '../../system/cluster-map.ts';
 import { hasMajorities } from '../../system/quorum.ts';
+import { messageOf } from '../panics/cause/log-line.ts';
 import type { ExitError } from '../panics/exit-error.ts';
 import type { NodeEnd, PanicWatch } from '../panics/watch.ts';
 import type { Crash, FaultRecord } from '../types.ts';
+import { formerKind } from './former-id.ts';
 
 /** As in Docker, a node that has run for ten seconds has started. */
 const START_NS = 10e9;
@@ -33,9 +35,11 @@ export interface NodeFacts {
 
 export interface NodeFailure {
   readonly id: string;
+  /** See `former-id.ts`. Null if the failure had only a broad signature. */
+  readonly formerId: string | null;
   readonly type: 'cannot-start' | 'crash' | 'panic';
   readonly node: NodeId;
-  /** Without secrets. */
+  /** The message of its cause, without secrets. */
   readonly error: string;
   readonly time: number;
   /** Set if the node failed while it was starting. */
@@ -45,6 +49,8 @@ export interface NodeFailure {
 export class NodeFailures {
   readonly #facts: NodeFacts;
   readonly #unstartable = new Map<NodeId, NodeFailure>();
+  /** The same by former ids, which did not distinguish as many failures. */
+  readonly #formerlyUnstartable = new Map<NodeId, NodeFailure>();
 
   /** `anomalies` are those of `restart` and `recovery`. */
   constructor(facts: NodeFacts, anomalies: readonly Anomaly[]) {
@@ -52,8 +58,10 @@ export class NodeFailures {
     for (const anomaly of anomalies.filter(({ kind }) => FAILED_STARTS.includes(kind))) {
       const node = nodeOf(anomaly);
       const all = this.#endsOf(node).map((end) => this.#ofEnd(end, 'cannot-start'));
-      const first = all[all.findLastIndex((each) => each?.id !== all.at(-1)?.id) + 1];
-      if (first) this.#unstartable.set(first.node, first);
+      const [first, former] = [firstOfLastSeries(all, 'id'), firstOfLastSeries(all, 'formerId')];
+      if (first)
+        this.#unstartable.set(first.node, { ...first, formerId: former?.formerId ?? null });
+      if (former) this.#formerlyUnstartable.set(former.node, former);
     }
   }
 
@@ -61,11 +69,12 @@ export class NodeFailures {
   ofPanic({ kind }: Anomaly): readonly NodeFailure[] {
     return this.#facts.watch.panics
       .filter(({ text, how }) => text !== how && panicKind(this.#redact(text)) === kind)
-      .flatMap(({ text, occurrences }) =>
+      .flatMap(({ text, cause, occurrences }) =>
         occurrences.map(({ node, time }) => {
           const end = this.#endsOf(node).find((each) => each.time >= time);
-          const own = end?.error?.text === text || end?.time === time ? end : { node, time };
-          return this.#orFailedStart(this.#failure({ text, isPanic: true }, own, 'panic'));
+          const own = end?.error?.line === text || end?.time === time ? end : { node, time };
+          const error = { cause, line: text, isPanic: true };
+          return this.#orFailedStart(this.#failure(error, own, 'panic'));
         }),
       );
   }
@@ -117,10 +126,11 @@ export class NodeFailures {
 
   /** Ordeal's attempts to start a node repeat its failure, possibly during unrelated faults. */
   #orFailedStart(failure: NodeFailure): NodeFailure {
-    const { node, error, time } = failure;
-    const first = this.#unstartable.get(node);
-    const isSame = first && this.#kindOf(first.error, node) === this.#kindOf(error, node);
-    return isSame && time >= first.time ? first : failure;
+    const first = this.#unstartable.get(failure.node);
+    if (first && repeats(failure, first, 'id')) return first;
+    const former = this.#formerlyUnstartable.get(failure.node);
+    const wasSame = former && repeats(failure, former, 'formerId');
+    return wasSame ? { ...failure, formerId: former.formerId } : failure;
   }
 
   #ofEnd(end: NodeEnd, type: NodeFailure['type']): NodeFailure | null {
@@ -129,19 +139,18 @@ export class NodeFailures {
 
   /** A panic has the same id whichever check reports it. */
   #failure(
-    { text, isPanic }: ExitError,
+    { cause, line, isPanic }: ExitError,
     { node, time, startedAt }: Pick<NodeFailure, 'node' | 'time' | 'startedAt'>,
     type: NodeFailure['type'],
   ): NodeFailure {
-    const error = this.#redact(text);
-    const id = `${isPanic ? 'panic' : type}/${this.#kindOf(error, node)}`;
+    // In an application, errors about different services are different errors.
+    const names = this.#facts.isApplication ? [node] : [node, ...this.#facts.nodes];
+    const prefix = isPanic ? 'panic' : type;
+    const error = messageOf(this.#redact(cause));
+    const id = `${prefix}/${errorKind(error, names)}`;
+    const formerId = line && `${prefix}/${formerKind(this.#redact(line), names)}`;
     const isStarting = startedAt !== undefined && time - startedAt < START_NS;
-    return { id, type, node, error, time, ...(isStarting && { startedAt }) };
-  }
-
-  /** In an application, errors about different services are different errors. */
-  #kindOf(error: string, node: NodeId): string {
-    return errorKind(error, this.#facts.isApplication ? [node] : [node, ...this.#facts.nodes]);
+    return { id, formerId, type, node, error, time, ...(isStarting && { startedAt }) };
   }
 
   #redact(text: string): string {
@@ -151,6 +160,22 @@ export class NodeFailures {
   #endsOf(node: NodeId | undefined): readonly NodeEnd[] {
     return this.#facts.watch.ends.get(node ?? '') ?? [];
   }
+}
+
+type IdField = 'id' | 'formerId';
+
+function firstOfLastSeries(
+  failures: readonly (NodeFailure | null)[],
+  field: IdField,
+): NodeFailure | null {
+  const last = failures.at(-1)?.[field];
+  return failures[failures.findLastIndex((each) => each?.[field] !== last) + 1] ?? null;
+}
+
+/** Whether it has the error of an earlier failure, possibly with another type. */
+function repeats(failure: NodeFailure, earlier: NodeFailure, field: IdField): boolean {
+  const [kind, earlierKind] = [failure, earlier].map((each) => each[field]?.replace(/^.*?\//, ''));
+  return kind === earlierKind && failure.time >= earlier.time;
 }
 
 function nodeOf({ details }: Anomaly): NodeId | undefined {

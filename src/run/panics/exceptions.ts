@@ -2,7 +2,7 @@
 // and programming errors. Their exit code is also that of a deliberate exit, so the log must have a
 // whole stack trace that the program did not survive.
 
-import { type PanicReport, withPosition } from './report.ts';
+import { type PanicReport, withFunction, withPosition } from './report.ts';
 
 const ASSERTION = /^(java\.lang\.)?AssertionError\b/;
 const PROGRAMMING_ERRORS = [
@@ -16,6 +16,8 @@ const JAVA_THREAD = /^Exception in thread ".*?" /;
 const HEADER = /^(Exception in thread "|[\w.$]*(Error|Exception)( \[\w+\])?(:|$))/;
 const FRAME = /^\s+at \S/;
 const INTERNAL_FRAME = /\bnode:|\bat java\.|<anonymous>\)/;
+/** In a frame of Node.js or Java, and in one of Python. */
+const FUNCTION = /^\s+at (?:async |new )?\S*?([\w$]+(?:\.[\w$<>]+)?) ?\(|, in (\w+)$/;
 const REST_OF_TRACE = /^(\s|[}\]]$|Caused by: |npm (ERR!|error))/;
 
 /** `isFresh`: the last line was logged just before the exit. */
@@ -79,5 +81,7 @@ function reportOf(
   const isAssertion = ASSERTION.test(message);
   if (!isAssertion && !PROGRAMMING_ERRORS.some((pattern) => pattern.test(message))) return null;
   const text = withPosition(message, frame);
-  return { text, index, context, nature: isAssertion ? 'assertion' : 'exception' };
+  const [, name, pythonName] = FUNCTION.exec(frame ?? '') ?? [];
+  const cause = withFunction(message, name ?? pythonName);
+  return { text, cause, index, context, nature: isAssertion ? 'assertion' : 'exception' };
 }

@@ -4,7 +4,7 @@
 import { servers } from '../../registry/servers.ts';
 import type { ProcessEnd } from '../../runtime/observation/process-output.ts';
 import { findException } from './exceptions.ts';
-import { natureOf, type PanicReport, withPosition } from './report.ts';
+import { natureOf, type PanicReport, withFunction, withPosition } from './report.ts';
 
 /** By their numbers on Linux. */
 const FATAL_SIGNALS = new Map([
@@ -46,6 +46,10 @@ const CRASH_LINES = [
 /** Less specific, so they must be near the end. */
 const LAST_WORDS = [/\bPANIC: {2}.*/, /^(panic|fatal|assert).*/i, /^.*\b(FATAL|PANIC|BUG)\b.*/];
 const GO_HEADER = /^(panic: |fatal error: |SIG(SEGV|ABRT|BUS|ILL|FPE|TRAP): )/;
+/** A call in a goroutine's stack. It captures the function, without the path of its package. */
+const GO_CALL = /^(?=.*\)$)(?:\S*\/)?([^\s/]+)\([^()]*\)$/;
+/** These only pass on a panic. */
+const GO_PANIC_CALL = /^(panic$|(runtime|log|zap|zapcore|logrus)\.)|\.(Panic|Fatal)\w*$/;
 const RUST_HEADER = /^thread '.*' (\(\d+\) )?(panicked at .*:\d+:\d+:?|has overflowed its stack)$/;
 const UNDEFINED_BEHAVIOUR = /^\S+:\d+:\d+: runtime error: /;
 const SANITIZER_HEADER = /^(==\d+== ?)?(ERROR|WARNING): \w+Sanitizer: /;
@@ -163,7 +167,10 @@ function findGoPanic(lines: readonly string[]): PanicReport | null {
   // A logger such as zap writes the error first, and then panics with the message alone.
   const previous = lines[index - 1] ?? '';
   const context = previous.includes(header.replace(GO_HEADER, '')) ? [previous] : [];
-  return { text: withPosition(header, frame), index, nature: natureOf(header), context };
+  const calls = trace.slice(0, 2 * NEARBY_LINES).flatMap((line) => GO_CALL.exec(line)?.[1] ?? []);
+  const caller = calls.find((call) => !GO_PANIC_CALL.test(call));
+  const cause = context.find((line) => line.startsWith('{')) ?? withFunction(header, caller);
+  return { text: withPosition(header, frame), cause, index, nature: natureOf(header), context };
 }
 
 function findRustPanic(lines: readonly string[]): PanicReport | null {

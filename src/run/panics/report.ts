@@ -3,6 +3,8 @@
 export interface PanicReport {
   /** The panic's line, with its source position if the stack trace has one. */
   readonly text: string;
+  /** Names the panic in its id, if that differs from `text`. */
+  readonly cause?: string | undefined;
   /** The index of its first line in the log. */
   readonly index: number;
   /**
@@ -21,6 +23,11 @@ export function natureOf(message: string): PanicReport['nature'] {
     /runtime error: |concurrent map |out of bounds|attempt to \w+ (with overflow|by zero)/;
   if (defect.test(message)) return 'defect';
   return /\bassert|\bcheck failed|is not true$/i.test(message) ? 'assertion' : 'abort';
+}
+
+/** Appends a function's name. Unlike a line number, it survives unrelated edits of its file. */
+export function withFunction(message: string, name: string | undefined): string | undefined {
+  return name && `${message} (in ${name})`;
 }
 
 /** Appends the file name and line of a stack frame. */

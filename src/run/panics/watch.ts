@@ -11,8 +11,10 @@ import { clip } from '../../base/text.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { ProcessEnd, RecordOutput } from '../../runtime/observation/process-output.ts';
 import type { RecoverySettings } from '../../system/system.ts';
+import type { LogLine } from './cause/find-cause.ts';
+import { messageOf } from './cause/log-line.ts';
 import { type ExitCause, isDeliberate, reportsDiskFault } from './deliberate.ts';
-import { type ExitError, exitError } from './exit-error.ts';
+import { type ExitError, exitError, panicError } from './exit-error.ts';
 import { fatalSignalOf, findLoggedPanic, findPanicAtEnd, mayEndReport } from './recognise.ts';
 import type { PanicReport } from './report.ts';
 
@@ -43,13 +45,24 @@ const LOSS_REPORT_NS = 2e9;
 const GO_TRACE = /^(goroutine \d|created by |\t\S+\.(go|s):\d|[^\s(]+\(.*\)$)/;
 /** Go can print the stacks of all goroutines, which must not displace the panic's message. */
 const GO_TRACE_LINES_MAX = 200;
+/** A JSON line may hold a Java stack trace, whose root exception is at the end. */
+const JSON_FRAME = /\\n\\t(at|\.\.\.) [^\\"]*/g;
+/** Bounds the time for such a line. Java prints at most 1,024 frames for each exception. */
+const JSON_TRACE_LENGTH_MAX = 500_000;
 
 interface Log {
-  readonly lines: { readonly time: number; readonly text: string }[];
+  readonly lines: LogLine[];
+  /** The lines up to the last panic that the main process survived. */
+  readonly reported?: readonly LogLine[];
   goTraceLines: number;
 }
 
-export interface RepeatedPanic extends Panic {
+interface NamedPanic extends Panic {
+  /** See `ExitError`. */
+  readonly cause: string;
+}
+
+export interface RepeatedPanic extends NamedPanic {
   readonly occurrences: Pick<Panic, 'node' | 'time'>[];
 }
 
@@ -122,18 +135,18 @@ export class PanicWatch {
     const log = this.#logs.get(node) ?? { lines: [], goTraceLines: 0 };
     this.#logs.set(node, log);
     log.goTraceLines = GO_TRACE.test(text) ? log.goTraceLines + 1 : 0;
-    if (log.goTraceLines <= GO_TRACE_LINES_MAX) log.lines.push({ time, text });
+    if (log.goTraceLines <= GO_TRACE_LINES_MAX) log.lines.push({ time, text, ...briefOf(whole) });
     if (log.lines.length > LINES_KEPT) log.lines.shift();
     if (this.#isDeclared(node, whole)) {
       const lastLines = log.lines.slice(-SHOWN_LINES).map((line) => line.text);
-      this.#add({ node, time, text, how: 'logged', lastLines });
+      this.#add({ node, time, text, cause: text, how: 'logged', lastLines });
     }
     if (!mayEndReport(text)) return;
     const report = findLoggedPanic(this.#recent(node, time));
     if (report === null) return;
     this.#check({ node, time, how: 'logged' }, report, this.causeOf(node));
-    // This report must not explain the next crash.
-    this.#logs.delete(node);
+    // This report must not count as another panic at the next crash.
+    this.#logs.set(node, { lines: [], reported: log.lines, goTraceLines: 0 });
   }
 
   #isDeclared(node: NodeId, line: string): boolean {
@@ -150,12 +163,30 @@ export class PanicWatch {
 
   #noteEnd(node: NodeId, time: number, end: ProcessEnd, report: PanicReport | null): void {
     if (end.isStopping || this.isSuspended()) return;
-    const found = exitError(this.#recent(node, time, SHUTDOWN_NS), end, report);
-    const error = found && this.#isDeclared(node, found.text) ? { ...found, isPanic: true } : found;
+    const error = this.#errorOf(node, time, end, report);
     const ends = this.ends.get(node) ?? [];
     const startedAt = this.#startedAt.get(node) ?? 0;
     ends.push({ node, time, error, startedAt, restartedAt: Number.POSITIVE_INFINITY });
     this.ends.set(node, ends);
+  }
+
+  #errorOf(
+    node: NodeId,
+    time: number,
+    end: ProcessEnd,
+    report: PanicReport | null,
+  ): ExitError | null {
+    const { lines = [], reported = [] } = this.#logs.get(node) ?? {};
+    if (report !== null)
+      return report.text === fatalSignalOf(end) ? null : panicError(recent(lines, time), report);
+    const error = exitError(
+      recent(lines, time, SHUTDOWN_NS),
+      recent(reported, time, SHUTDOWN_NS),
+      end,
+    );
+    const line = error?.line ?? null;
+    const isDeclared = line !== null && this.#isDeclared(node, line);
+    return isDeclared ? { cause: line, line, isPanic: true } : error;
   }
 
   #checkEnd(node: NodeId, time: number, end: ProcessEnd): void {
@@ -183,31 +214,47 @@ export class PanicWatch {
     const described = [text, lines[index] ?? text, event.how, ...context];
     if (described.some((line) => this.#isAllowed(line))) return;
     const lastLines = lines.slice(0, index + SHOWN_LINES).slice(-SHOWN_LINES);
-    this.#add({ ...event, text, lastLines });
+    const error = panicError(recent(this.#logs.get(event.node)?.lines ?? [], event.time), report);
+    this.#add({ ...event, text, cause: error.cause, lastLines });
   }
 
   #isAllowed(line: string): boolean {
     return this.#settings.panics?.allow.some((pattern) => pattern.test(line)) ?? false;
   }
 
-  #recent(node: NodeId, now: number, withinNs: number = RECENT_NS): readonly string[] {
-    const lines = this.#logs.get(node)?.lines ?? [];
-    return lines.filter(({ time }) => now - time <= withinNs).map(({ text }) => text);
+  #recent(node: NodeId, now: number): readonly string[] {
+    return recent(this.#logs.get(node)?.lines ?? [], now).map(({ text }) => text);
   }
 
-  #add(panic: Panic): void {
+  #add(panic: NamedPanic): void {
     if (this.isSuspended()) return;
     const { node, time } = panic;
     this.#panicked.add(node);
-    const kind = `${panicKind(panic.text)}\n${errorKind(panic.text, [])}`;
+    const kind = `${panicKind(panic.text)}\n${errorKind(messageOf(panic.cause), [])}`;
     const isListed = this.#panics.has(kind) || this.#panics.size < PANICS_MAX;
-    const [key, text] = isListed ? [kind, panic.text] : [TOO_MANY, TOO_MANY];
-    const known = this.#panics.get(key) ?? { ...panic, text, occurrences: [] };
+    const key = isListed ? kind : TOO_MANY;
+    const listed = isListed ? panic : { ...panic, text: TOO_MANY, cause: TOO_MANY };
+    const known = this.#panics.get(key) ?? { ...listed, occurrences: [] };
     this.#panics.set(key, known);
     const last = known.occurrences.at(-1);
     if (last === undefined || time - last.time >= REPEATS_APART_NS)
       known.occurrences.push({ node, time });
   }
+}
+
+function recent(
+  lines: readonly LogLine[],
+  now: number,
+  withinNs: number = RECENT_NS,
+): readonly LogLine[] {
+  return lines.filter(({ time }) => now - time <= withinNs);
+}
+
+function briefOf(line: string): Pick<LogLine, 'brief'> {
+  if (line.length <= LINE_LENGTH_MAX || !line.startsWith('{')) return {};
+  const trace = clip(line, JSON_TRACE_LENGTH_MAX);
+  if (!trace.includes('\\nCaused by: ')) return {};
+  return { brief: Buffer.from(shortened(trace.replace(JSON_FRAME, ''))).toString() };
 }
 
 /** A slice would keep the whole of a huge line in memory. */

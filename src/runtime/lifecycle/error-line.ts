@@ -6,16 +6,17 @@ import { stripVTControlCharacters } from 'node:util';
 /** How many messages may follow the error. Stack traces do not count. */
 const MESSAGES_MAX = 40;
 /** A fatal error takes precedence over this many later messages, which report its consequences. */
-const CONSEQUENCES_MAX = 5;
+export const CONSEQUENCES_MAX = 5;
 
 const ERROR_WORD =
   /\b(error|exception|fatal|fault|panic|failed|failure|cannot|can't|could not|unable to|invalid|not (defined|found|permitted)|denied|refused|no such|out of memory)\b/i;
 const ERROR_CLASS = /\w(Error|Exception)\b/;
 const FATAL = /\b(FATAL|PANIC|CRITICAL)\b|^(panic|fatal error): |\[(F|emerg)\]|level\W{1,3}fatal\b/;
 const STACK_FRAME = /^\s+(at |from |File "|\d+: |\/|\.\.\. \d+ )/;
-const GO_FRAME = /^(goroutine \d+ |created by |\[signal |[\w./*()[\]-]+\(.*\)$)/;
+const GO_FRAME = /^(goroutine \d+ |created by |\[signal |(?=.*\)$)[\w./*()[\]-]+\()/;
 const TRAILER =
   /^\s*(Node\.js v\d|npm (ERR!|error|notice)|error Command failed|ELIFECYCLE|make(\[\d+\])?: \*\*\*|note: |stack backtrace:|[}\]]?$)/;
+export const TRACEBACK = 'Traceback (most recent call last):';
 const RUBY_EXCEPTION = /^\S+:\d+:in [`'].*\([A-Z][\w:]*\)$/;
 const RUST_PANIC = /^thread '.* panicked at /;
 /** Node.js prints it below the source line that threw, and above the error. */
@@ -29,13 +30,16 @@ export function findErrorLine(log: readonly string[]): string | null {
   return (chooseError(unindented) ?? chooseError(messages))?.text.trim() ?? null;
 }
 
-interface Message {
+export interface Message {
+  /** Of its last line. */
+  readonly index: number;
   readonly text: string;
   /** Whether a language runtime printed it as an uncaught error. */
   readonly isUncaught: boolean;
 }
 
-function messagesIn(lines: readonly string[]): readonly Message[] {
+/** The lines without stack frames and the trailers of wrappers. */
+export function messagesIn(lines: readonly string[]): readonly Message[] {
   const messages: Message[] = [];
   let isInTraceback = false;
   for (const [index, text] of lines.entries()) {
@@ -44,21 +48,24 @@ function messagesIn(lines: readonly string[]): readonly Message[] {
     const previous = lines[index - 1] ?? '';
     // Since Rust 1.73, the message follows the position on a separate line.
     if (RUST_PANIC.test(previous) && previous.endsWith(':')) {
-      messages.push({ text: `${previous} ${text}`, isUncaught: true });
+      messages.push({ index, text: `${previous} ${text}`, isUncaught: true });
       continue;
     }
     const isUncaught =
       isInTraceback || CARET.test(previous) || RUBY_EXCEPTION.test(text) || RUST_PANIC.test(text);
-    messages.push({ text, isUncaught });
-    isInTraceback = text === 'Traceback (most recent call last):';
+    messages.push({ index, text, isUncaught });
+    isInTraceback = text === TRACEBACK;
   }
   return messages;
 }
 
+export function mentionsError(line: string): boolean {
+  return ERROR_WORD.test(line) || ERROR_CLASS.test(line);
+}
+
 function chooseError(messages: readonly Message[]): Message | undefined {
   const isFatal = ({ text, isUncaught }: Message): boolean => isUncaught || FATAL.test(text);
-  const isError = (message: Message): boolean =>
-    isFatal(message) || ERROR_WORD.test(message.text) || ERROR_CLASS.test(message.text);
+  const isError = (message: Message): boolean => isFatal(message) || mentionsError(message.text);
   return (
     messages.slice(-1 - CONSEQUENCES_MAX).findLast(isFatal) ??
     messages.slice(-MESSAGES_MAX).findLast(isError)

@@ -8,6 +8,7 @@ import { findingsOfRun, idsOfRun } from '../../../src/run/findings.ts';
 import { diagnoseNodes, type NodeResults } from '../../../src/run/node-findings/diagnose-nodes.ts';
 import type { NodeFacts } from '../../../src/run/node-findings/node-failures.ts';
 import { unsyncedFilesText } from '../../../src/run/node-findings/unsynced-files.ts';
+import { messageOf } from '../../../src/run/panics/cause/log-line.ts';
 import { PanicWatch } from '../../../src/run/panics/watch.ts';
 import type { Crash, FaultRecord } from '../../../src/run/types.ts';
 
@@ -63,24 +64,35 @@ const goPanic = (node: string, text: string): Exit => [
 ];
 
 describe('an error without its values', () => {
+  const kindOf = (line: string) => errorKind(messageOf(line), NODES);
+
   it.each([
     ['east: cannot reach west after 3µs', 'north: cannot reach east after 1.5s'],
     ['open /tmp/run-x/east/10.0.0.1:9000/meta', 'open /data/meta'],
     ['7:M 01 Jan 2026 10:00:00.123 # Bad file', '19:S 02 Feb 2026 11:00:00.456 # Bad file'],
     ['{"ts":1,"msg":"bad wal","peer":"x"}', '{"ts":2,"msg":"bad wal","peer":"y"}'],
+    ['panicked at src/kv.rs:3:5: gap', 'panicked at src/kv.rs:41:9: gap'],
+    ['Mon 9:59PM east.local:2379 [main] ERROR gap', 'Tue 10:00AM west.local:80 [pool-2] ERROR gap'],
+    ['ERROR [Peer[myid=1](a):Log@12] - gap', 'ERROR [main:Log@340] - gap'],
+    ['ts=1 level=error caller=a.go:1 msg=gap host=x', 'level=error msg="gap" host=y'],
+    ['cannot lock directory /srv/one', 'cannot lock directory /var/two'],
+    ['login failed with password=hunter', 'login failed with password="correct horse"'],
+    ['bad magic a\0b \ufffdc in log', 'bad magic \u0007x in log'],
     ['dial pg://a:one@db failed', 'dial pg://b:two@db failed'],
   ])('is the same for %s', (one, other) => {
-    expect(errorKind(one, NODES)).toBe(errorKind(other, NODES));
+    expect(kindOf(one)).toBe(kindOf(other));
   });
 
   it.each([
     [`${LONG}empty id`, `${LONG}bad checksum`],
     ['start failed error="EOF"', 'start failed error="corrupt"'],
     ['cannot read "/data/peers.json"', 'cannot read "/data/raft.db"'],
+    ['level=error msg=gap path=/data/wal', 'level=error msg=gap path=/data/epoch'],
+    ['ERROR [wal] gap', 'ERROR [snapshot] gap'],
     ['open failed: errno 2', 'open failed: errno 13'],
     ['{"msg":"failed","error":"no wal"}', '{"msg":"failed","error":"no snapshot"}'],
   ])('differs for %s', (one, other) => {
-    expect(errorKind(one, NODES)).not.toBe(errorKind(other, NODES));
+    expect(kindOf(one)).not.toBe(kindOf(other));
   });
 });
 

@@ -1,0 +1,123 @@
+// Finds the line that names why a process ended: its first fatal error, or else its last error
+// that is not a closing line. The search runs backwards from the end, because the first error of a
+// log is often one that the process survived.
+
+import { servers } from '../../../registry/servers.ts';
+import {
+  CONSEQUENCES_MAX,
+  type Message,
+  mentionsError,
+  messagesIn,
+} from '../../../runtime/lifecycle/error-line.ts';
+import { isClosingLine } from './closing-line.ts';
+import { isDeclaredCause, severityOf } from './log-line.ts';
+import { CAUSED_BY, JAVA_EXCEPTION, rootException, tracebackStart } from './root-exception.ts';
+
+/** Bounds the time, with room for an orderly shutdown. Stack traces do not count. */
+const MESSAGES_MAX = 300;
+/**
+ * A process that gives up starts to close at once, so it survived an error that a longer silence
+ * follows. InnoDB's pause of 0.5 s is the longest that was observed.
+ */
+const REACTION_NS = 1e9;
+
+const HARMLESS = servers.flatMap(({ logs }) => logs?.harmless ?? []);
+const PROBLEM =
+  /\b(bad|wrong|corrupt\w*|mismatch|missing|unknown|unexpected|unsupported|unrecognized|already in use|does not exist)\b/i;
+const TOLERATED = /\b(retrying|will retry|ignoring|ignored|skipping|continuing|falling back)\b/i;
+const PROGRESS =
+  /\b(ready (to|for) (accept|serve|connections)|is ready|listening on|(server|node) started|reconnected|retrying)\b/i;
+const SHUTDOWN = /\b(shut(ting)? ?down|stopp(ing|ed)|clos(ing|ed)|exiting|terminating)\b/i;
+
+export interface LogLine {
+  /** Nanoseconds since the start of the run. */
+  readonly time: number;
+  readonly text: string;
+  /** The line without its stack frames, if `text` had to be clipped because of them. */
+  readonly brief?: string;
+}
+
+interface Entry extends Message {
+  readonly time: number;
+  readonly role: 'fatal' | 'error' | 'closing' | 'shutdown' | 'progress' | 'other';
+}
+
+/** The result is as the node logged it. It is a closing line only if the log has nothing better. */
+export function findCause(log: readonly LogLine[]): string | null {
+  const lines = log.map(({ text, brief = text }) => brief);
+  const entries = messagesIn(lines)
+    .filter(({ text }) => !/^\s/.test(text))
+    .slice(-MESSAGES_MAX)
+    .map((message) => ({
+      ...message,
+      time: log[message.index]?.time ?? 0,
+      role: roleOf(message, lines),
+    }));
+  const ending = endingOf(entries);
+  const cause = firstFatal(ending) ?? lastError(ending) ?? ending.findLast(isClosingSeriesStart);
+  if (cause === undefined) return null;
+  return cause.text === lines[cause.index] ? rootException(lines, cause.index) : cause.text;
+}
+
+function roleOf(message: Message, lines: readonly string[]): Entry['role'] {
+  const { text, index } = message;
+  if (HARMLESS.some((pattern) => pattern.test(text))) return 'other';
+  if (isDeclaredCause(text)) return 'fatal';
+  const severity = isInWarning(lines, index) ? 'warning' : severityOf(text);
+  const isUncaught = message.isUncaught && !isCaughtInPython(lines, index);
+  const isFatal = severity === 'fatal' || isUncaught;
+  const isError =
+    severity === null
+      ? message.isUncaught || CAUSED_BY.test(text) || mentionsError(text) || PROBLEM.test(text)
+      : severity === 'error';
+  if (isFatal || isError) {
+    if (isClosingLine(text)) return 'closing';
+    if (isFatal) return 'fatal';
+    return TOLERATED.test(text) ? 'other' : 'error';
+  }
+  if (SHUTDOWN.test(text)) return 'shutdown';
+  return PROGRESS.test(text) ? 'progress' : 'other';
+}
+
+/** A Java logger prints the exception of a warning below it, without a level. */
+function isInWarning(lines: readonly string[], index: number): boolean {
+  let at = index;
+  while (/^(\s|Caused by: )/.test(lines[at] ?? '')) at--;
+  return JAVA_EXCEPTION.test(lines[at] ?? '') && severityOf(lines[at - 1] ?? '') === 'warning';
+}
+
+/** The traceback of a caught exception begins where it was caught. */
+function isCaughtInPython(lines: readonly string[], index: number): boolean {
+  const start = tracebackStart(lines, index);
+  return start >= 0 && !/in (<module>|_run_module_as_main)$/.test(lines[start + 1] ?? '');
+}
+
+/** The entries after the process last made progress, up to its last error. */
+function endingOf(entries: readonly Entry[]): readonly Entry[] {
+  const last = entries.findLastIndex(({ role }) => ['fatal', 'error', 'closing'].includes(role));
+  const before = entries.slice(0, last + 1);
+  return before.slice(before.findLastIndex(({ role }) => role === 'progress') + 1);
+}
+
+function firstFatal(ending: readonly Entry[]): Entry | undefined {
+  return ending
+    .filter(({ role }) => role !== 'closing' && role !== 'shutdown')
+    .slice(-1 - CONSEQUENCES_MAX)
+    .find(({ role }) => role === 'fatal');
+}
+
+function lastError(ending: readonly Entry[]): Entry | undefined {
+  let closedAt = ending.at(-1)?.time ?? 0;
+  for (const entry of ending.toReversed()) {
+    if (entry.role === 'other') continue;
+    if (entry.role === 'fatal' || entry.role === 'error')
+      return closedAt - entry.time <= REACTION_NS ? entry : undefined;
+    closedAt = entry.time;
+  }
+  return undefined;
+}
+
+/** Of several closing lines in a row, the first is the most specific. */
+function isClosingSeriesStart({ role }: Entry, at: number, ending: readonly Entry[]): boolean {
+  return role === 'closing' && ending[at - 1]?.role !== 'closing';
+}

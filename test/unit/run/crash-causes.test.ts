@@ -1,0 +1,159 @@
+// Which line names a failure. These logs are written for the tests; server-logs.test.ts has real ones.
+
+import { describe, expect, it } from 'vitest';
+import { Secrets } from '../../../src/base/secrets/secrets.ts';
+import { failedStart } from './support/failed-start.ts';
+
+const CAUSE = 'ERROR the epoch file is empty';
+const CLOSING = 'ERROR the server stops with code 1';
+const HARMLESS = 'ERROR cannot reach a peer';
+
+const kindOf = (...log: (string | number)[]): string | undefined =>
+  failedStart(log)?.id.replace(/^[\w-]+\//, '');
+const traceback = (caller: string, error: string): string =>
+  `Traceback (most recent call last):\n  File "kv.py", line 3, in ${caller}\n    load()\n${error}`;
+
+describe('a closing line', () => {
+  it.each([
+    CLOSING,
+    'FATAL Aborting',
+    'ERROR: Kestrel did not exit normally - check the logs at /var/log/kestrel.log',
+    'ERROR failed to start kestrel',
+    'level=fatal msg="exiting due to previous errors"',
+    '{"level":"error","msg":"shutting down","code":1}',
+  ])('names no failure: %s', (line) => {
+    expect(kindOf(CAUSE, 'INFO bye', line)).toBe(CAUSE);
+  });
+
+  it.each(['ERROR ENOSPC, exiting', 'ERROR recovery failed, exiting', 'ERROR cannot start: EOF'])(
+    'has no cause, unlike %s',
+    (line) => {
+      expect(kindOf(HARMLESS, line)).toBe(line);
+    },
+  );
+
+  it('remains the former id', () => {
+    expect(failedStart([CAUSE, CLOSING])).toMatchObject({
+      summary: `east exits at every start: ${CAUSE}.`,
+      formerIds: ['cannot-start/ERROR the server stops with code N'],
+    });
+    expect(failedStart([CAUSE])).not.toHaveProperty('formerIds');
+  });
+
+  it('may follow a slow shutdown', () => {
+    expect(kindOf(CAUSE, 'INFO stopping the listeners', 3, CLOSING)).toBe(CAUSE);
+  });
+});
+
+describe('an error that the process survived', () => {
+  it.each([
+    [[HARMLESS, CAUSE]],
+    [['CRITICAL running as root', CAUSE]],
+    [[traceback('poll', 'OSError: unreachable'), CAUSE]],
+    [['[7] FATAL:  the database system is starting up', CAUSE]],
+    [[CAUSE, 'WARN interrupted\njava.io.IOException: closed\n\tat a.B.c(B.java:1)']],
+    [[CAUSE, 'ERROR cannot reach a peer, retrying']],
+  ])('does not replace the cause in %j', (log) => {
+    expect(kindOf(...log, CLOSING)).toBe(CAUSE);
+  });
+
+  it.each([[2], ['INFO listening on port 80']])('names no failure after %j', (survival) => {
+    expect(kindOf(HARMLESS, survival, CLOSING)).toBe(kindOf(CLOSING));
+  });
+});
+
+describe('the cause', () => {
+  const frames = '\\n\\tat kv.Store.open(Store.java:12)'.repeat(200);
+  const link = 'The above exception was the direct cause of the following exception:';
+
+  it.each([
+    ['FATAL bad epoch', 'FATAL bad epoch\nERROR cannot flush\nFATAL storage is unavailable'],
+    [
+      'bad epoch: EOF',
+      '{"level":50,"msg":"bad epoch","err":{"message":"EOF"}}\n{"level":60,"msg":"exiting"}',
+    ],
+    [
+      'bad epoch: EOF',
+      '[2026/01/02 03:04:05.678 +00:00] [FATAL] [server.rs:9] ["bad epoch"] [err=EOF] [thread_id=1]',
+    ],
+    [
+      '<Error> Application: bad epoch',
+      '2026.01.02 03:04:05.678 [ 7 ] {} <Error> Application: bad epoch',
+    ],
+    [
+      'kv.Gap: bad epoch',
+      'FATAL no store\njava.io.IOException: a\nCaused by: kv.B: b\nCaused by: kv.Gap: bad epoch',
+    ],
+    [
+      'kv.Gap: bad epoch',
+      `{"level":"ERROR","message":"no store","stack_trace":"a${frames}\\nCaused by: kv.Gap: bad epoch${frames}"}`,
+    ],
+    ['Error: bad epoch', 'Error: no store\n    at a (kv.js:1:2) {\n  [cause]: Error: bad epoch\n}'],
+    [
+      'OSError: bad epoch',
+      [
+        traceback('open', 'OSError: bad epoch'),
+        link,
+        traceback('<module>', 'StoreError: no store'),
+      ].join('\n'),
+    ],
+    ['Error: no epoch: EOF', 'Error: no epoch\n\nCaused by:\n    0: cannot read\n    1: EOF'],
+  ])('is "%s" in log %#', (kind, log) => {
+    expect(kindOf(log)).toBe(kind);
+  });
+});
+
+describe('a panic', () => {
+  const inGo = (name: string, line: number) =>
+    failedStart(
+      [
+        'panic: gap\ngoroutine 1 [running]:',
+        'example.org/raft.(*DefaultLogger).Panicf(0x1, {0x2, 0x3})\n\t/src/logger.go:127 +0x1d',
+        `example.org/raft.(*raftLog).${name}(...)\n\t/src/log.go:${line}`,
+      ],
+      { code: 2 },
+    );
+
+  it('is named after its function, and not after a line or a logger', () => {
+    expect(inGo('commitTo', 10)).toMatchObject({
+      id: 'panic/panic: gap (in raft.(*raftLog).commitTo)',
+      formerIds: ['panic/panic: gap (logger.go:127)'],
+    });
+    expect(inGo('commitTo', 11)?.id).toBe(inGo('commitTo', 10)?.id);
+    expect(inGo('appliedTo', 10)?.id).not.toBe(inGo('commitTo', 10)?.id);
+  });
+
+  it.each([
+    [
+      'ReferenceError: x\n    at Store.apply (/app/kv.js:4:9)',
+      'ReferenceError: x (in Store.apply)',
+    ],
+    ['ReferenceError: x\n    at /app/kv.js:4:9', 'ReferenceError: x (kv.js)'],
+    [
+      'java.lang.AssertionError\n\tat org.kv.Store.apply(Store.java:4)',
+      'java.lang.AssertionError (in Store.apply)',
+    ],
+    [traceback('apply', 'KeyError: x'), 'KeyError: x (in apply)'],
+  ])('%j is named without a line number', (log, kind) => {
+    expect(kindOf(log)).toBe(kind);
+  });
+});
+
+describe('bad input', () => {
+  it.each(['ERROR cannot use %s', '{"level":"fatal","error":"%s"}', 'level=error msg=x err=%s'])(
+    'leaks no secret from %s',
+    (format) => {
+      const secret = 'hunter\\nhorse staple';
+      const secrets = new Secrets({ values: [secret], names: [] });
+      const diagnosis = failedStart([format.replace('%s', secret), CLOSING], { secrets });
+      expect(diagnosis?.id).toContain('[redacted');
+      expect(JSON.stringify(diagnosis)).not.toMatch(/hunter|horse|staple/);
+    },
+  );
+
+  it('does not hide the cause after long lines and binary data', () => {
+    const binary = Buffer.from(Array.from({ length: 4_096 }, (_, at) => at * 37)).toString();
+    const noise = [binary, '('.repeat(100_000), `{"msg":"${'\\'.repeat(100_000)}`];
+    expect(kindOf(...noise, CAUSE, ...noise, CLOSING)).toBe(CAUSE);
+  });
+});
