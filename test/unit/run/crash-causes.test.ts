@@ -25,12 +25,14 @@ describe('a closing line', () => {
     expect(kindOf(CAUSE, 'INFO bye', line)).toBe(CAUSE);
   });
 
-  it.each(['ERROR ENOSPC, exiting', 'ERROR recovery failed, exiting', 'ERROR cannot start: EOF'])(
-    'has no cause, unlike %s',
-    (line) => {
-      expect(kindOf(HARMLESS, line)).toBe(line);
-    },
-  );
+  it.each([
+    'ERROR ENOSPC, exiting',
+    'ERROR recovery failed, exiting',
+    'ERROR cannot start: EOF',
+    'ERROR cannot open database',
+  ])('has no cause, unlike %s', (line) => {
+    expect(kindOf(HARMLESS, line)).toBe(line);
+  });
 
   it('remains the former id', () => {
     expect(failedStart([CAUSE, CLOSING])).toMatchObject({

@@ -25,6 +25,9 @@ const EMPTY_WORD = new RegExp(
 /** The program's name, as in "Kestrel exited" and "failed to start Kestrel". */
 const PROGRAM =
   /[\w-]+ (?=(server |is |has |will )?(exit|stop|shut|terminat|died|did not|failed to start))|(?<=\b(start|starting|stopping|shutting down) )[\w-]+/gi;
+/** A failed operation without a reason. It captures the object. */
+const BARE_FAILURE =
+  /\b(?:could ?n[o']t|can(?:no|')t|unable to|failed to) \w+ (?:the )?([a-z]+)\.?$/i;
 const LOG_PATH = /(?<=\blogs? (at|in) )\S+/;
 
 export function isClosingLine(line: string): boolean {
@@ -35,4 +38,10 @@ export function isClosingLine(line: string): boolean {
     (text.match(/\b[a-z][\w']+/gi) ?? []).every((word) => EMPTY_WORD.test(word));
   const text = message.replace(LOG_PATH, '');
   return hasNoCause(text) || hasNoCause(text.replace(PROGRAM, ''));
+}
+
+/** Whether the line only passes on the previous error, as "Couldn't open database" may. */
+export function restates(line: string, previous: string): boolean {
+  const object = BARE_FAILURE.exec(line)?.[1];
+  return object !== undefined && previous.split(/\W/).includes(object);
 }

@@ -9,7 +9,7 @@ import {
   mentionsError,
   messagesIn,
 } from '../../../runtime/lifecycle/error-line.ts';
-import { isClosingLine } from './closing-line.ts';
+import { isClosingLine, restates } from './closing-line.ts';
 import { isDeclaredCause, severityOf } from './log-line.ts';
 import { CAUSED_BY, JAVA_EXCEPTION, rootException, tracebackStart } from './root-exception.ts';
 
@@ -108,8 +108,10 @@ function firstFatal(ending: readonly Entry[]): Entry | undefined {
 
 function lastError(ending: readonly Entry[]): Entry | undefined {
   let closedAt = ending.at(-1)?.time ?? 0;
-  for (const entry of ending.toReversed()) {
+  for (const [at, entry] of [...ending.entries()].reverse()) {
+    const previous = ending[at - 1];
     if (entry.role === 'other') continue;
+    if (previous?.role === 'error' && restates(entry.text, previous.text)) continue;
     if (entry.role === 'fatal' || entry.role === 'error')
       return closedAt - entry.time <= REACTION_NS ? entry : undefined;
     closedAt = entry.time;
