@@ -105,6 +105,22 @@ describe('the cause', () => {
   });
 });
 
+describe('a line without a level or an error word', () => {
+  it.each(['mkdir wal: not a directory', 'run: open store: the lock is held'])(
+    'is the cause: %s',
+    (line) => {
+      expect(kindOf(HARMLESS, line)).toBe(line);
+    },
+  );
+
+  it.each(['loaded 5 keys', 'kv: store: closed', 'kv: http: listening on port 80'])(
+    'is not the cause: %s',
+    (line) => {
+      expect(kindOf(CAUSE, line)).toBe(CAUSE);
+    },
+  );
+});
+
 describe('a panic', () => {
   const inGo = (name: string, line: number) =>
     failedStart(

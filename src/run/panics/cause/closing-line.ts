@@ -28,6 +28,8 @@ const PROGRAM =
 /** A failed operation without a reason. It captures the object. */
 const BARE_FAILURE =
   /\b(?:could ?n[o']t|can(?:no|')t|unable to|failed to) \w+ (?:the )?([a-z]+)\.?$/i;
+/** A failed call with only a code, which it captures. */
+const CODED_FAILURE = /\bfailed[.!]? (\(-?\d+\))\.?$/;
 const LOG_PATH = /(?<=\blogs? (at|in) )\S+/;
 
 export function isClosingLine(line: string): boolean {
@@ -42,6 +44,8 @@ export function isClosingLine(line: string): boolean {
 
 /** Whether the line only passes on the previous error, as "Couldn't open database" may. */
 export function restates(line: string, previous: string): boolean {
+  const code = CODED_FAILURE.exec(line)?.[1];
+  if (code !== undefined) return previous.includes(code);
   const object = BARE_FAILURE.exec(line)?.[1];
   return object !== undefined && previous.split(/\W/).includes(object);
 }

@@ -24,6 +24,11 @@ const REACTION_NS = 1e9;
 const HARMLESS = servers.flatMap(({ logs }) => logs?.harmless ?? []);
 const PROBLEM =
   /\b(bad|wrong|corrupt\w*|mismatch|missing|unknown|unexpected|unsupported|unrecognized|already in use|does not exist)\b/i;
+/** The operating system's descriptions of errors, unless they already have a word such as "error". */
+const SYSTEM_ERROR =
+  /: ((is|not) a directory|file exists|file too large|directory not empty|no space left|disk quota exceeded|read-only file system|too many open files|device or resource busy|resource temporarily unavailable|broken pipe|connection (reset|timed out)|EOF)\b/i;
+/** Each caller adds its part, as in "run: open store: the lock is held". */
+const WRAPPED_ERROR = /[a-z]: .*[a-z]: \w/i;
 const TOLERATED = /\b(retrying|will retry|ignoring|ignored|skipping|continuing|falling back)\b/i;
 const PROGRESS =
   /\b(ready (to|for) (accept|serve|connections)|is ready|listening on|(server|node) started|reconnected|retrying)\b/i;
@@ -45,21 +50,21 @@ interface Entry extends Message {
 /** The result is as the node logged it. It is a closing line only if the log has nothing better. */
 export function findCause(log: readonly LogLine[]): string | null {
   const lines = log.map(({ text, brief = text }) => brief);
-  const entries = messagesIn(lines)
+  const messages = messagesIn(lines)
     .filter(({ text }) => !/^\s/.test(text))
-    .slice(-MESSAGES_MAX)
-    .map((message) => ({
-      ...message,
-      time: log[message.index]?.time ?? 0,
-      role: roleOf(message, lines),
-    }));
+    .slice(-MESSAGES_MAX);
+  const entries = messages.map((message) => ({
+    ...message,
+    time: log[message.index]?.time ?? 0,
+    role: roleOf(message, lines, message === messages.at(-1)),
+  }));
   const ending = endingOf(entries);
   const cause = firstFatal(ending) ?? lastError(ending) ?? ending.findLast(isClosingSeriesStart);
   if (cause === undefined) return null;
   return cause.text === lines[cause.index] ? rootException(lines, cause.index) : cause.text;
 }
 
-function roleOf(message: Message, lines: readonly string[]): Entry['role'] {
+function roleOf(message: Message, lines: readonly string[], isLast: boolean): Entry['role'] {
   const { text, index } = message;
   if (HARMLESS.some((pattern) => pattern.test(text))) return 'other';
   if (isDeclaredCause(text)) return 'fatal';
@@ -67,9 +72,7 @@ function roleOf(message: Message, lines: readonly string[]): Entry['role'] {
   const isUncaught = message.isUncaught && !isCaughtInPython(lines, index);
   const isFatal = severity === 'fatal' || isUncaught;
   const isError =
-    severity === null
-      ? message.isUncaught || CAUSED_BY.test(text) || mentionsError(text) || PROBLEM.test(text)
-      : severity === 'error';
+    severity === null ? message.isUncaught || readsAsError(text, isLast) : severity === 'error';
   if (isFatal || isError) {
     if (isClosingLine(text)) return 'closing';
     if (isFatal) return 'fatal';
@@ -77,6 +80,13 @@ function roleOf(message: Message, lines: readonly string[]): Entry['role'] {
   }
   if (SHUTDOWN.test(text)) return 'shutdown';
   return PROGRESS.test(text) ? 'progress' : 'other';
+}
+
+/** For a line without a level. */
+function readsAsError(text: string, isLast: boolean): boolean {
+  if (mentionsError(text) || [CAUSED_BY, PROBLEM, SYSTEM_ERROR].some((each) => each.test(text)))
+    return true;
+  return isLast && WRAPPED_ERROR.test(text) && !SHUTDOWN.test(text) && !PROGRESS.test(text);
 }
 
 /** A Java logger prints the exception of a warning below it, without a level. */
