@@ -10,7 +10,8 @@ const PORT = /(?<=\w\.[a-z]{1,5}):[1-9]\d*/g;
 /** Its last part may differ between nodes, unlike the name of a file. */
 const NAMED_DIRECTORY = /(?<=(?:directory|dir|folder|drive)[:=]? ?["'`]?)\/[\w./@+~%=-]+/gi;
 /** A secret that Ordeal does not know. */
-const SECRET_VALUE = /(?<=(?:password|passwd|pwd|secret|token|api_?key)=)("[^"]*"|\S+)/gi;
+const SECRET_VALUE =
+  /(?<=(?:password|passwd|pwd|secret|token|api_?key)(?:=|": ?(?="))|authorization: \w{1,9} )("[^"]*"|\S+)/gi;
 /** From the first to the last byte that is not text. */
 const BINARY = /(?<!\S)\S*[^\P{Cc}\t](.*[^\P{Cc}\t])?\S*/su;
 const CREDENTIALS = /(?<=:\/\/)[^\s/@]+@/g;

@@ -59,6 +59,12 @@ describe('an error that the process survived', () => {
     expect(kindOf(...log, CLOSING)).toBe(CAUSE);
   });
 
+  it('names no failure if it is an earlier warning', () => {
+    const warning = 'WARN cannot reach a peer';
+    for (const gap of [2, 'INFO loading'])
+      expect(kindOf(warning, gap, CLOSING)).toBe(kindOf(CLOSING));
+  });
+
   it.each([[2], ['INFO listening on port 80']])('names no failure after %j', (survival) => {
     expect(kindOf(HARMLESS, survival, CLOSING)).toBe(kindOf(CLOSING));
   });
@@ -102,6 +108,29 @@ describe('the cause', () => {
     ['Error: no epoch: EOF', 'Error: no epoch\n\nCaused by:\n    0: cannot read\n    1: EOF'],
   ])('is "%s" in log %#', (kind, log) => {
     expect(kindOf(log)).toBe(kind);
+  });
+});
+
+describe('two causes', () => {
+  const context = 'During handling of the above exception, another exception occurred:';
+
+  it.each([
+    '{"level":"error","msg":"no store","cause":"%s"}',
+    '{"level":"ERROR","fields":{"message":"no store","error.cause":"%s"}}',
+    'level=error msg="no store" root_cause="%s"',
+    'level=error msg="no store" detail=%s',
+    '2026-01-02T03:04:05.678Z\tFATAL\tmain.go:12\tno store\t{"error": "%s"}',
+    'wal: %s ERROR at offset 5',
+    'ERROR %s - cannot write',
+    'ERROR %s, not continuing',
+    'ERROR %s: giving up after retrying',
+    'WARN cannot load the store: %s',
+    'System.Exception: no store\n ---> System.IO.IOException: %s\n   at Kv.Open()',
+    [traceback('open', 'OSError: %s'), context, traceback('<module>', 'StoreError: x')].join('\n'),
+    [traceback('open', 'OSError: x'), context, traceback('<module>', 'StoreError: %s')].join('\n'),
+  ])('have different ids in %j', (format) => {
+    for (const cause of ['EIO', 'ENOSPC'])
+      expect(kindOf(format.replace('%s', cause), CLOSING)).toContain(cause);
   });
 });
 
@@ -166,6 +195,13 @@ describe('bad input', () => {
       const diagnosis = failedStart([format.replace('%s', secret), CLOSING], { secrets });
       expect(diagnosis?.id).toContain('[redacted');
       expect(JSON.stringify(diagnosis)).not.toMatch(/hunter|horse|staple/);
+    },
+  );
+
+  it.each(['password=%s', '{"password":"%s"}', 'Authorization: Bearer %s'])(
+    'keeps an undeclared secret in %s out of the id',
+    (format) => {
+      expect(kindOf(`ERROR refused: ${format.replace('%s', 'hunter')}`)).not.toContain('hunter');
     },
   );
 

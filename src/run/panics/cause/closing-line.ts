@@ -24,7 +24,7 @@ const EMPTY_WORD = new RegExp(
 );
 /** The program's name, as in "Kestrel exited" and "failed to start Kestrel". */
 const PROGRAM =
-  /[\w-]+ (?=(server |is |has |will )?(exit|stop|shut|terminat|died|did not|failed to start))|(?<=\b(start|starting|stopping|shutting down) )[\w-]+/gi;
+  /(?<![\w-])[\w-]+ (?=(server |is |has |will )?(exit|stop|shut|terminat|died|did not|failed to start))|(?<=\b(start|starting|stopping|shutting down) )[\w-]+/gi;
 /** A failed operation without a reason. It captures the object. */
 const BARE_FAILURE =
   /\b(?:could ?n[o']t|can(?:no|')t|unable to|failed to) \w+ (?:the )?([a-z]+)\.?$/i;

@@ -29,7 +29,8 @@ const SYSTEM_ERROR =
   /: ((is|not) a directory|file exists|file too large|directory not empty|no space left|disk quota exceeded|read-only file system|too many open files|device or resource busy|resource temporarily unavailable|broken pipe|connection (reset|timed out)|EOF)\b/i;
 /** Each caller adds its part, as in "run: open store: the lock is held". */
 const WRAPPED_ERROR = /[a-z]: .*[a-z]: \w/i;
-const TOLERATED = /\b(retrying|will retry|ignoring|ignored|skipping|continuing|falling back)\b/i;
+const TOLERATED =
+  /(?<!\b(not|not be|after|no longer|stopped) )\b(retrying|will retry|ignoring|ignored|skipping|continuing|falling back)\b/i;
 const PROGRESS =
   /\b(ready (to|for) (accept|serve|connections)|is ready|listening on|(server|node) started|reconnected|retrying)\b/i;
 const SHUTDOWN = /\b(shut(ting)? ?down|stopp(ing|ed)|clos(ing|ed)|exiting|terminating)\b/i;
@@ -44,7 +45,7 @@ export interface LogLine {
 
 interface Entry extends Message {
   readonly time: number;
-  readonly role: 'fatal' | 'error' | 'closing' | 'shutdown' | 'progress' | 'other';
+  readonly role: 'fatal' | 'error' | 'warning' | 'closing' | 'shutdown' | 'progress' | 'other';
 }
 
 /** The result is as the node logged it. It is a closing line only if the log has nothing better. */
@@ -59,7 +60,7 @@ export function findCause(log: readonly LogLine[]): string | null {
     role: roleOf(message, lines, message === messages.at(-1)),
   }));
   const ending = endingOf(entries);
-  const cause = firstFatal(ending) ?? lastError(ending) ?? ending.findLast(isClosingSeriesStart);
+  const cause = firstFatal(ending) ?? lastError(ending) ?? lastResort(ending);
   if (cause === undefined) return null;
   return cause.text === lines[cause.index] ? rootException(lines, cause.index) : cause.text;
 }
@@ -79,10 +80,12 @@ function roleOf(message: Message, lines: readonly string[], isLast: boolean): En
     return TOLERATED.test(text) ? 'other' : 'error';
   }
   if (SHUTDOWN.test(text)) return 'shutdown';
-  return PROGRESS.test(text) ? 'progress' : 'other';
+  if (PROGRESS.test(text)) return 'progress';
+  const isProblem = severity === 'warning' && readsAsError(text, false) && !TOLERATED.test(text);
+  return isProblem ? 'warning' : 'other';
 }
 
-/** For a line without a level. */
+/** By its words, whatever its level. */
 function readsAsError(text: string, isLast: boolean): boolean {
   if (mentionsError(text) || [CAUSED_BY, PROBLEM, SYSTEM_ERROR].some((each) => each.test(text)))
     return true;
@@ -120,13 +123,21 @@ function lastError(ending: readonly Entry[]): Entry | undefined {
   let closedAt = ending.at(-1)?.time ?? 0;
   for (const [at, entry] of [...ending.entries()].reverse()) {
     const previous = ending[at - 1];
-    if (entry.role === 'other') continue;
+    if (entry.role === 'other' || entry.role === 'warning') continue;
     if (previous?.role === 'error' && restates(entry.text, previous.text)) continue;
     if (entry.role === 'fatal' || entry.role === 'error')
       return closedAt - entry.time <= REACTION_NS ? entry : undefined;
     closedAt = entry.time;
   }
   return undefined;
+}
+
+/** The closing line, unless a warning about a problem directly precedes it. */
+function lastResort(ending: readonly Entry[]): Entry | undefined {
+  const at = ending.findLastIndex(isClosingSeriesStart);
+  const [previous, closing] = [ending[at - 1], ending[at]];
+  if (previous?.role !== 'warning' || closing === undefined) return closing;
+  return closing.time - previous.time <= REACTION_NS ? previous : closing;
 }
 
 /** Of several closing lines in a row, the first is the most specific. */

@@ -26,21 +26,27 @@ const DATE_WORD =
   /^(Mon|Tue|Wed|Thu|Fri|Sat|Sun|Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec|UTC|GMT)$/;
 const GLOG_HEADER = /^([IWEF])\d{4,8} [\d:. ]+ \S+:\d+\]? /;
 /** The fields between a level and its message: threads, source positions and a logger's class. */
-const LATER_FIELDS = /^( *(\[main\]|\[(?!")(?=[^\s\]]*[\d.:@])\S* *\]|---|[\w.$]+ -(?= )|-(?= )))+/;
+const LATER_FIELDS =
+  /^( *(\[main\]|\[(?!")(?=[^\s\]]*[\d.:@])\S* *\]|---|(\w+\.)*[A-Z]+[a-z][\w$]* -(?= )|-(?= )))+/;
 
 const JSON_LEVEL = /"(?:@?level|log\.level|levelname|lvl|severity|s|L)": ?"?(\w+)/;
+/** The names of the fields that have a message or an error, such as `msg` and `root_cause`. */
+const MESSAGE_KEY =
+  '@?msg|@?message|(?:[a-z]+[._])?(?:err|error|exception|reason|cause)|error[._](?:msg|message)|details?';
 const JSON_KEYS = [
-  ...['@?msg', '@?message', 'M', 'err', 'error', 'error\\.message', 'exception', 'reason', 'text'],
+  ...[MESSAGE_KEY, 'M', 'text'],
   ...servers.flatMap(({ logs }) => logs?.errorFields ?? []),
 ];
 /** Not `JSON.parse`, because a long line has been clipped. */
 const JSON_FIELD = new RegExp(`"(?:${JSON_KEYS.join('|')})": ?"((?:[^"\\\\]|\\\\.)+)`, 'g');
 const JSON_CAUSE = /\\nCaused by: ((?:[^"\\]|\\[^n])+)/g;
 const LOGFMT_LEVEL = /^(?:[\w.]+=(?:"[^"]*"|[^\s"]*) )*?(?:level|lvl)="?(\w+)/;
-const LOGFMT_FIELD =
-  /\b(?:msg|message|err|error|reason|path|file)=(?:"((?:[^"\\]|\\.)*)|([^\s\]]+))/g;
+const LOGFMT_FIELD = new RegExp(
+  `\\b(?:${MESSAGE_KEY}|path|file)=(?:"((?:[^"\\\\]|\\\\.)*)|([^\\s\\]]+))`,
+  'g',
+);
 /** An id omits quoted words as values, but these are part of the message. */
-const QUOTED_FIELD = /\b(msg|message|err|error|reason)="((?:[^"\\]|\\.)*)"/g;
+const QUOTED_FIELD = new RegExp(`\\b(${MESSAGE_KEY})(=|": ?)"((?:[^"\\\\]|\\\\.)*)"`, 'g');
 /** The format of TiKV and TiDB, after its header: `["message"] [key=value]`. */
 const BRACKETED_MESSAGE = /^ *\["((?:[^"\\]|\\.)*)/;
 
@@ -64,7 +70,7 @@ export function isDeclaredCause(line: string): boolean {
 export function messageOf(line: string): string {
   const declared = CAUSES.map((pattern) => pattern.exec(line)?.[1]).find(Boolean);
   const message = declared ?? (line.startsWith('{') ? jsonMessage(line) : textMessage(line));
-  return (message || line).replace(QUOTED_FIELD, '$1=$2').replaceAll('\\"', '"').trim();
+  return (message || line).replace(QUOTED_FIELD, '$1$2$3').replaceAll('\\"', '"').trim();
 }
 
 function jsonMessage(line: string): string {
@@ -82,7 +88,7 @@ function textMessage(line: string): string {
   if (LOGFMT_LEVEL.test(line)) return logfmtFields(line).join(': ');
   const text = [GLOG_HEADER, ...HEADERS].reduce((rest, header) => rest.replace(header, ''), line);
   const level = findLevel(text);
-  if (level === null) return text;
+  if (level === null || level.isInMessage) return text;
   const rest = text.slice(level.end).replace(LATER_FIELDS, '');
   const [bracketed = '', message] = BRACKETED_MESSAGE.exec(rest) ?? [];
   if (message === undefined) return `${level.text}${rest}`;
@@ -95,17 +101,26 @@ function logfmtFields(text: string): readonly string[] {
   );
 }
 
-function findLevel(line: string): { severity: Severity; text: string; end: number } | null {
+interface Level {
+  readonly severity: Severity;
+  readonly text: string;
+  readonly end: number;
+  /** Words precede it, but no time does, as in "wal: CRC ERROR". So they are not a header. */
+  readonly isInMessage: boolean;
+}
+
+function findLevel(line: string): Level | null {
   for (const match of line.slice(0, HEADER_LENGTH_MAX).matchAll(LEVEL)) {
     const severity = severityNamed(match.slice(1).find(Boolean));
     if (severity === null) continue;
-    const words = line
-      .slice(0, match.index)
+    const before = line.slice(0, match.index);
+    const words = before
       .replace(/\[.*\]/, ' ')
       .split(/\s+/)
       .filter((word) => /^\D*[a-z]\D*$/i.test(word) && !DATE_WORD.test(word));
     if (words.length > HEADER_WORDS_MAX) return null;
-    return { severity, text: match[0], end: match.index + match[0].length };
+    const isInMessage = words.length > 0 && !/\d:\d\d/.test(before);
+    return { severity, text: match[0], end: match.index + match[0].length, isInMessage };
   }
   return null;
 }

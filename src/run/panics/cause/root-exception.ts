@@ -1,17 +1,22 @@
-// Follows an error to the exception at the root of its chain, in the formats of Java, Node.js,
-// Python and Rust. A wrapper such as "Unable to run server" is the same for many causes.
+// Follows an error to the exception at the root of its chain, in the formats of Java, .NET,
+// Node.js, Python and Rust. A wrapper such as "Unable to run server" is the same for many causes.
 
 import { TRACEBACK } from '../../../runtime/lifecycle/error-line.ts';
 
 export const JAVA_EXCEPTION = /^[a-z]\w*(\.[\w$]+)+(Exception|Error)(:|$)/;
-export const CAUSED_BY = /^(Caused by|\s+\[cause\]): /;
+export const CAUSED_BY = /^((Caused by|\s+\[cause\]):| --->) /;
 const JAVA_THREAD = /^Exception in thread ".*?" /;
 const CALLER = /^\s+at (?!java\.|jdk\.|sun\.)(?:[\w$]+\.)*([\w$]+\.[\w$<>]+)\(/;
 const PYTHON_LINK = 'The above exception was the direct cause of the following exception:';
+const PYTHON_CONTEXT = 'During handling of the above exception, another exception occurred:';
 
 /** `index` is that of the error. The result is the error's line if no exception belongs to it. */
 export function rootException(lines: readonly string[], index: number): string {
   const first = firstOfPythonChain(lines, index);
+  const start = tracebackStart(lines, first);
+  // Either exception may be the specific one: the handler may wrap the first, or fail by itself.
+  if (start > 1 && lines[start - 1] === PYTHON_CONTEXT)
+    return `${lines[first]}: ${rootException(lines, start - 2)}`;
   const trace = traceOf(lines, first);
   // Rust's root is often only "No such file or directory", so the outer error stays.
   if (trace[1] === 'Caused by:') return `${trace[0]}: ${trace.at(-1)?.replace(/^\s*(\d+: )?/, '')}`;
