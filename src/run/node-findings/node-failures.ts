@@ -90,15 +90,17 @@ export class NodeFailures {
     const needed = node === undefined ? nodes : [node];
     const dead = this.#deadAmong(needed, time, time + recoverWithinMs * 1e6);
     const { groups = plainMap(nodes).groups } = this.#facts;
-    const living = nodes.filter((id) => dead.every((failure) => failure.node !== id));
-    const isTooFew = needsAllNodes || !hasMajorities(groups, living);
-    return dead.length === needed.length || (isTooFew && !isApplication) ? dead : [];
+    return explaining(dead, (failures) => {
+      const living = nodes.filter((id) => failures.every((failure) => failure.node !== id));
+      const isTooFew = needsAllNodes || !hasMajorities(groups, living);
+      return failures.length === needed.length || (isTooFew && !isApplication);
+    });
   }
 
   /** A core has no spare node, so one dead member explains that it made no progress. */
   ofCore({ core, broken, from, until }: LivenessAttempt): readonly NodeFailure[] {
     const hasOthers = this.#facts.nodes.some((node) => !core.includes(node) && !(node in broken));
-    return hasOthers ? [] : this.#deadAmong(core, from, until);
+    return explaining(this.#deadAmong(core, from, until), () => !hasOthers);
   }
 
   /** One crash stands for several exits in a row, whose errors may differ. */
@@ -160,6 +162,18 @@ export class NodeFailures {
   #endsOf(node: NodeId | undefined): readonly NodeEnd[] {
     return this.#facts.watch.ends.get(node ?? '') ?? [];
   }
+}
+
+/**
+ * The failures that explain an outage. Those with a former id suffice if they explain it alone,
+ * because existing entries do not list the outage's signature for the others.
+ */
+function explaining(
+  dead: readonly NodeFailure[],
+  explain: (failures: readonly NodeFailure[]) => boolean,
+): readonly NodeFailure[] {
+  const named = dead.filter(({ formerId }) => formerId !== null);
+  return [named, dead].find((failures) => failures.length > 0 && explain(failures)) ?? [];
 }
 
 type IdField = 'id' | 'formerId';

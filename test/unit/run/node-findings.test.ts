@@ -11,6 +11,7 @@ import { unsyncedFilesText } from '../../../src/run/node-findings/unsynced-files
 import { messageOf } from '../../../src/run/panics/cause/log-line.ts';
 import { PanicWatch } from '../../../src/run/panics/watch.ts';
 import type { Crash, FaultRecord } from '../../../src/run/types.ts';
+import { signaturesOf } from '../../../src/verdict/outcome.ts';
 
 const NODES = ['east', 'west', 'north'];
 const ERROR = 'error: empty id';
@@ -108,6 +109,22 @@ describe('a node that cannot start', () => {
       recovery: invalid('not-recovered', node),
     });
     expect(ids).toEqual([ID, 'recovery/not-recovered']);
+  });
+
+  it('needs no further entry for an outage that a former id explained', () => {
+    const { findings } = diagnose(
+      [
+        ['east', ERROR],
+        ['west', 'wal: corrupt'],
+      ],
+      {
+        restart: invalid('exit-on-own-data', 'east', 'west'),
+        recovery: invalid('not-recovered', null),
+      },
+      { needsAllNodes: true },
+    );
+    const west = findings.filter(({ id }) => id === 'cannot-start/wal: corrupt');
+    expect(west.flatMap(signaturesOf)).toEqual(['restart/exit-on-own-data']);
   });
 
   it('explains a lack of progress only in its own core', () => {
