@@ -9,6 +9,8 @@ const SOURCE_LINE =
 const PORT = /(?<=\w\.[a-z]{1,5}):[1-9]\d*/g;
 /** Its last part may differ between nodes, unlike the name of a file. */
 const NAMED_DIRECTORY = /(?<=(?:directory|dir|folder|drive)[:=]? ?["'`]?)\/[\w./@+~%=-]+/gi;
+/** Unlike other quoted words, it is not a value: `file "global/pg_control"`, `open() "/run/pid"`. */
+const NAMED_FILE = /(?<=(?:\bfile|(?<!dir)\(\)) )"([^"\s]+)"/g;
 /** A secret that Ordeal does not know. */
 const SECRET_VALUE =
   /(?<=(?:password|passwd|pwd|secret|token|api_?key)(?:=|": ?(?="))|authorization: \w{1,9} )("[^"]*"|\S+)/gi;
@@ -30,6 +32,7 @@ export function errorKind(message: string, names: readonly string[]): string {
     .replace(BINARY, '…')
     .replace(SECRET_VALUE, '…')
     .replace(NAMED_DIRECTORY, '…')
+    .replace(NAMED_FILE, '$1')
     .replace(SOURCE_LINE, ':0')
     .replace(PORT, '');
   return withoutVariables(stable, names).replace(/(?<=\.[a-z]{1,5}):0/g, '');
