@@ -13,7 +13,7 @@ const NAMED_DIRECTORY = /(?<=(?:directory|dir|folder|drive)[:=]? ?["'`]?)\/[\w./
 const NAMED_FILE = /(?<=(?:\bfile|(?<!dir)\(\)) )"([^"\s]+)"/g;
 /** A secret that Ordeal does not know. */
 const SECRET_VALUE =
-  /(?<=(?:password|passwd|pwd|secret|token|api_?key)(?:=|": ?(?="))|authorization: \w{1,9} )("[^"]*"|\S+)/gi;
+  /(?<=(?:password|passwd|pwd|secret|token|api_?key)(?:=|": ?(?="))|(?:password|passwd|secret|api_?key): |authorization: \w{1,9} )("[^"]*"|\S+)/gi;
 /** From the first to the last byte that is not text. */
 const BINARY = /(?<!\S)\S*[^\P{Cc}\t](.*[^\P{Cc}\t])?\S*/su;
 const CREDENTIALS = /(?<=:\/\/)[^\s/@]+@/g;

@@ -198,7 +198,7 @@ describe('bad input', () => {
     },
   );
 
-  it.each(['password=%s', '{"password":"%s"}', 'Authorization: Bearer %s'])(
+  it.each(['password=%s', 'password: %s', '{"password":"%s"}', 'Authorization: Bearer %s'])(
     'keeps an undeclared secret in %s out of the id',
     (format) => {
       expect(kindOf(`ERROR refused: ${format.replace('%s', 'hunter')}`)).not.toContain('hunter');
