@@ -165,7 +165,7 @@ export function settingNotes(system: Chosen['system'], spec: RunSpec): readonly 
 }
 
 /** A user's cluster needs a client on each node. A custom workload may rely on its number of clients. */
-function clientsNeeded({ system, workload, request, nodes, options }: Chosen): number {
+export function clientsNeeded({ system, workload, request, nodes, options }: Chosen): number {
   const isExact =
     !isBuiltIn(workload) && (request.concurrency ?? system.load?.concurrency) !== undefined;
   if (isExact || request.likeMaelstrom || workload.needsNoClient) return 1;

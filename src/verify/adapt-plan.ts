@@ -1,12 +1,19 @@
 // Rewrites the node names of a plan for a group that has gained or lost members. It reads the two forms
 // in which any fault names several nodes: a list `nodes`, and a list of links.
 
-import type { FaultPlan, Link } from '../runtime/faults.ts';
+import { scenarioOf } from '../../nemeses/index.ts';
+import type { FaultPlan, Link, PlannedFault } from '../runtime/faults.ts';
 
 type Nodes = readonly Link['from'][];
 
 /** Their values are never nodes, even if a node has such a name as `s1` or `leader`. */
 const LABELS: readonly string[] = ['id', 'kind', 'name', 'select', 'shape', 'role', 'on', 'heal'];
+
+/** The targets and shapes that may stand for one node, however large the group is. */
+const ONE_NODE: readonly unknown[] = [
+  ...['one', 'leader', 'follower', 'there', 'role', 'named'],
+  ...['one-node', 'one-way'],
+];
 
 export interface Members {
   readonly before: Nodes;
@@ -56,6 +63,26 @@ export function adaptPlan(plan: FaultPlan, { before, after }: Members): AdaptedP
     plan: before.length === 0 ? plan : (adapt(plan) as FaultPlan),
     singled: [...singled].sort(),
   };
+}
+
+/** How a fault selects its nodes, such as `leader` or `halves`. */
+export function selectorOf({ targets, params }: PlannedFault): string | undefined {
+  const { shape } = (params ?? {}) as { readonly shape?: unknown };
+  return targets?.select ?? (typeof shape === 'string' ? shape : undefined);
+}
+
+/**
+ * How many single nodes the plan may select without naming them. Two are a majority of three nodes, but
+ * not of five. The roles of a scenario grow with the group, except for `follower`.
+ */
+export function selectedSingly(plan: FaultPlan): number {
+  const counts = plan.map((fault) => {
+    const steps = scenarioOf(fault)?.steps;
+    if (steps === undefined) return Number(ONE_NODE.includes(selectorOf(fault)));
+    const roles = new Set(steps.flatMap((step) => ('inject' in step ? step.on : [])));
+    return roles.has('follower') && roles.has('leader') ? 2 : 0;
+  });
+  return counts.reduce((sum, each) => sum + each, 0);
 }
 
 /** Those of `nodes` that the plan names anywhere. */

@@ -1,20 +1,20 @@
 // Compares the cluster of a finding with the current one, and decides whether its plan still fits.
 
-import { sentenceList } from '../base/text.ts';
+import { count, sentenceList } from '../base/text.ts';
 import type { RunSpec } from '../run/types.ts';
 import type { FaultPlan } from '../runtime/faults.ts';
 import { problemsOfPlan } from '../spec/plan-file.ts';
 import { dataGroupsFirst, type Group, votersOf } from '../system/cluster-map.ts';
 import { nodeNames } from '../system/node-names.ts';
 import type { System } from '../system/system.ts';
-import { adaptPlan, type Members, namesIn } from './adapt-plan.ts';
+import { adaptPlan, type Members, namesIn, selectedSingly } from './adapt-plan.ts';
 import type { ClusterChange, Reproduction } from './types.ts';
 
 type Nodes = Members['before'];
 type Groups = NonNullable<Reproduction['groups']>;
 
 const REMEDY =
-  'reproduce the finding on the current cluster with the unfixed code, and verify that run in place of this one; or, in a regression test, update spec.nodes, spec.names and spec.plan, and remove groups';
+  'reproduce the finding on the current cluster with the unfixed code, and verify that run in place of this one; or, in a regression test, update spec.nodes, spec.names, spec.concurrency and spec.plan, and remove groups';
 
 export interface FittedPlan {
   readonly plan: FaultPlan | null;
@@ -22,11 +22,12 @@ export interface FittedPlan {
   readonly change?: ClusterChange;
 }
 
-/** `nodes` are those of the current config. */
+/** `nodes` are those of the current config. `unserved` is how many of them would get no client. */
 export function fitPlan(
   { spec, groups }: Pick<Reproduction, 'spec' | 'groups'>,
   nodes: Nodes,
   system: System,
+  unserved = 0,
 ): FittedPlan {
   const before = nodeNames(spec);
   const declared = system.groups && dataGroupsFirst(system.groups(nodes));
@@ -48,10 +49,13 @@ export function fitPlan(
   // A point can name a removed service in its path. Its trials show whether it still occurs.
   const lost = named.length > 0 && problemsOfPlan(plan, current).length > 0 ? named : [];
   const regrouping = groups && declared && regroupingOf(groups, declared, namesIn(plan, before));
+  const resizing = isResized
+    ? (ambiguityOf(singled, members, spec, system) ?? misplacedLoadOf(spec, unserved))
+    : undefined;
   const why =
     lost.length > 0
       ? `the plan names ${sentenceList(lost)}, which the config no longer has`
-      : (regrouping ?? (isResized ? ambiguityOf(singled, members, spec, system) : undefined));
+      : (regrouping ?? resizing);
   if (why === undefined && !isResized) return { plan: spec.plan };
   const text =
     added.length + removed.length > 0
@@ -81,17 +85,24 @@ function replicasIn(nodes: Nodes, before: Nodes): readonly Pick<Group, 'nodes'>[
 function ambiguityOf(
   singled: Nodes,
   { before }: Members,
-  { zones }: RunSpec,
+  { zones, plan }: RunSpec,
   { recovery }: System,
 ): string | undefined {
   if (zones !== undefined) return 'the zones of the run are those of the former nodes';
   const [first, ...others] = singled;
-  if (first === undefined) return undefined;
   if (others.length > 0)
     return `the plan's faults on ${sentenceList(singled)} may no longer affect the same quorums`;
+  if (singled.length + selectedSingly(plan ?? []) > 1)
+    return "the plan's faults on several single nodes may no longer affect the same quorums";
+  if (first === undefined) return undefined;
   if (!before.includes(first)) return `the plan names ${first}, which was not a member`;
   if (before.length === 1) return `a fault on ${first} was also a fault on all members`;
   return recovery?.topology === 'sharded' ? `${first} may now hold other shards` : undefined;
+}
+
+function misplacedLoadOf({ script }: RunSpec, unserved: number): string | undefined {
+  if (script !== null) return 'the scripted operations may now go to other nodes';
+  return unserved > 0 ? `${count(unserved, 'node')} would have no client` : undefined;
 }
 
 /** A fault that names a role targets the main group. One that names a node relies on its place. */

@@ -73,6 +73,14 @@ it('follows added nodes, and cannot tell if the plan no longer fits', {
   const saved = JSON.parse(readFileSync(join(folder, regression), 'utf8'));
   expect(saved.spec).toMatchObject({ names: ['kv1', 'kv2', 'kv3'], plan: PLAN });
 
+  // The five clients of the run would not reach the last node.
+  deploy('kv2,kv3,kv4,kv5,kv6,kv1');
+  expect(await ordeal('verify latest --confidence 50')).toMatchObject({
+    answer: 'still-there',
+    regression,
+  });
+
+  deploy('kv1,kv2,kv3,kv4,kv5');
   const bridge = [{ ...PLAN[0], params: { ...params, cut: cutBetween(['kv1'], ['kv2']) } }];
   write(regression, { ...saved, spec: { ...saved.spec, plan: bridge } });
   const unclear = await ordeal(`verify ${regression} --confidence 50`);

@@ -62,9 +62,9 @@ function save(
     note(`no regression test was saved: ${obstacle}`);
     return null;
   }
-  const { nodes, names, plan } = storedSpec;
+  const { nodes, names, plan, concurrency } = storedSpec;
   // The test keeps the cluster of the finding, so that each gate compares its own with that one.
-  const cluster = reproduction.change && { nodes, plan, ...(names && { names }) };
+  const cluster = reproduction.change && { nodes, plan, concurrency, ...(names && { names }) };
   const spec = { ...reproduction.spec, ...cluster, options };
   const saved = saveRegression({ ...reproduction, measurements, spec }, registry, fixes);
   for (const name of saved.omitted)

@@ -18,12 +18,16 @@ const isolate = (names, serving) =>
     endsWhen: { condition: 'serving', nodes: nodes(serving) },
   });
 const SCENARIO = fault('scenario', { params: { steps: [{ inject: 'kill', on: 'leader' }] } });
+const killBy = (select) => fault('kill', { targets: { select } });
+const shape = (name) => fault('partition', { params: { shape: name } });
+const scenarioOn = (...roles) =>
+  fault('scenario', { params: { steps: roles.map((on) => ({ inject: 'kill', on })) } });
 const group = (name, names, more) => ({ name, nodes: nodes(names), ...more });
 
-function fitted(plan, before, after, { stored, declared, recovery, zones } = {}) {
-  const spec = runSpec({ plan, nodes: before.length, names: nodes(before), zones });
+function fitted(plan, before, after, { stored, declared, recovery, unserved, ...more } = {}) {
+  const spec = runSpec({ plan, nodes: before.length, names: nodes(before), ...more });
   const system = { recovery, groups: declared && (() => declared) };
-  return fitPlan({ spec, groups: stored }, nodes(after), system);
+  return fitPlan({ spec, groups: stored }, nodes(after), system, unserved);
 }
 
 it.each([
@@ -35,6 +39,10 @@ it.each([
   ['all nodes', 'abc', 'xyz', [kill('abc')], [kill('xyz')]],
   ['one and the others', 'abc', 'abcd', [kill('a'), kill('bc')], [kill('a'), kill('bcd')]],
   ['roles', 'abc', 'vwxyz', [SCENARIO], [SCENARIO]],
+  ...[
+    [killBy('leader'), killBy('minority'), shape('halves')],
+    [scenarioOn('leader', 'minority')],
+  ].map((plan) => ['one node and shares of the group', 'abc', 'abcde', plan, plan]),
 ])('adapts %s from %s to %s', (_, before, after, plan, expected) => {
   expect(fitted(plan, before, after)).toEqual({
     plan: expected,
@@ -47,6 +55,12 @@ it.each([
   ['faults on a and b', 'abc', 'abcde', [cut('a', 'bc'), kill('b')]],
   ['faults on a and b', 'abcde', 'abcdefg', [kill('ab')]],
   ['faults on a and b', 'abcde', 'abc', [kill('ab')]],
+  ['several single nodes', 'abc', 'abcde', [killBy('one'), killBy('one')]],
+  ['several single nodes', 'abc', 'abcde', [shape('leader'), killBy('follower')]],
+  ['several single nodes', 'abc', 'abcde', [cut('a', 'bc'), killBy('leader')]],
+  ['several single nodes', 'abc', 'abcde', [scenarioOn('leader', 'follower')]],
+  ['2 nodes would have no client', 'abc', 'abcde', [kill('a')], { unserved: 2 }],
+  ['scripted operations', 'abc', 'abcde', [kill('a')], { script: [] }],
   ['also a fault on all members', 'a', 'abc', [kill('a')]],
   ['names d, which was not a member', 'abc', 'abcd', [kill('d')]],
   ['other shards', 'abc', 'abcd', [kill('a')], { recovery: { topology: 'sharded' } }],
