@@ -3,6 +3,7 @@
 import { scenarioOf } from '../../nemeses/index.ts';
 import type { RunResults } from '../run/types.ts';
 import type { FaultPlan, PlannedFault } from '../runtime/faults.ts';
+import { selectorOf } from './adapt-plan.ts';
 
 /** These can be missing from a `valid` run. Any other fault without effect is a gap of its run. */
 export function premisesOf(plan: FaultPlan, results: RunResults): readonly string[] {
@@ -12,12 +13,15 @@ export function premisesOf(plan: FaultPlan, results: RunResults): readonly strin
   return [...new Set([...ofFaults, ...(results.failovers ? ['failover'] : [])])];
 }
 
-function ofFault({ id, kind, moment }: PlannedFault, { faults }: RunResults): readonly string[] {
+function ofFault(planned: PlannedFault, { faults }: RunResults): readonly string[] {
+  const { id, kind, moment } = planned;
   const record = faults.find((fault) => fault.id === id && fault.evidence.effective);
   if (record === undefined) return [];
   const name = moment === undefined ? `${kind} fault` : `${kind} fault at ${moment}`;
+  const selector = selectorOf(planned);
+  const onTarget = `${name} on its planned target${selector ? ` (${selector})` : ''}`;
   // A note means that the fault had a substitute target, such as any node in place of the leader.
-  return record.resolved.note === undefined ? [name, `${name} on its planned target`] : [name];
+  return record.resolved.note === undefined ? [name, onTarget] : [name];
 }
 
 function ofScenario(fault: PlannedFault, { scenarios = [] }: RunResults): readonly string[] {

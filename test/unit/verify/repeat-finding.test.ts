@@ -191,6 +191,25 @@ it('does not let fast failures inflate the rate', async () => {
   expect(measurement).toMatchObject({ hits: 4, of: 8 });
 });
 
+it('does not let a fault on any node stand for one that missed the leader', () => {
+  const kills = ['one', 'leader'].map((select) => ({
+    id: select,
+    kind: 'kill',
+    targets: { select },
+  }));
+  const premisesWith = (note) =>
+    premisesOf(kills, {
+      faults: kills.map(({ id }) => ({
+        ...{ id, evidence: { effective: true } },
+        resolved: id === 'leader' ? { note } : {},
+      })),
+    });
+  expect(premisesWith()).toEqual([
+    ...premisesWith('no leader was known'),
+    'kill fault on its planned target (leader)',
+  ]);
+});
+
 it('requires the scenario that a crash has ended', () => {
   const results = { faults: [], scenarios: [{ id: 's1', outcome: 'unfinished' }] };
   expect(premisesOf(plan, results)).toEqual(['steps of scenario s1']);
