@@ -361,7 +361,7 @@ record-lost: |-
 
 regression-ambiguous: |-
   A trial of a [regression test](verify.md#regression-tests) had an accepted violation that may be the test's finding in
-  another form, the finding never recurred on the unfixed code, or the plan
+  another form, a recovery failed again on an overloaded host, the finding never recurred on the unfixed code, or the plan
   [no longer fits the cluster](verify.md#if-the-cluster-has-changed). The test does not count as passed. The limit's text
   gives the remedy.
 

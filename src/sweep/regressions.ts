@@ -69,6 +69,7 @@ async function runOne(state: SweepState, regression: Regression): Promise<void> 
   state.gaps.setOfFault(`regression ${name}`, gaps.slice(0, closable));
   state.gaps.add(...gaps.slice(closable), ...unconfirmed);
   const runs = trials.flatMap((trial) => (trial.directory ? basename(trial.directory) : []));
+  state.overloads.observeRegression(name, trials);
   for (const limit of outcome.limits) state.warnings.add(limit);
   const result = outcome.limits.length > 0 ? 'inconclusive' : RESULTS[answer];
   state.regressions.set(name, { name, digest, result, runs });

@@ -6,7 +6,7 @@ import { checkerOf } from '../run/same-bug.ts';
 import type { RunResults } from '../run/types.ts';
 import { countTrial, OUTAGES } from '../search/trials/count-trial.ts';
 import type { Trial } from '../search/trials/run-trials.ts';
-import { wasOverloaded } from '../verdict/assess/causes.ts';
+import { overloadedRecoveryOf, wasOverloaded } from '../verdict/assess/causes.ts';
 import { mergeRepeated, PASSED } from '../verdict/outcome.ts';
 import { wasInterrupted } from '../verdict/run-facts.ts';
 import { premisesOf } from './premises.ts';
@@ -27,9 +27,11 @@ export function assessTrial(trial: Trial, reproduction: Reproduction): AssessedT
   const { violations, otherFindings, limits } = whole;
   const outcome = { ...PASSED, violations, otherFindings, limits, gaps };
   const counted = countTrial(results, reproduction.finding);
-  if (counted.result === 'failed') return { ...counted, directory, outcome, isCancelled };
+  const recovery = overloadedRecoveryOf(results);
+  const facts = { directory, outcome, ...(recovery && { failedRecovery: recovery.text }) };
+  if (counted.result === 'failed') return { ...counted, ...facts, isCancelled };
   const reason = counted.reason ?? missingIn(results, reproduction);
-  return { result: reason === null ? 'passed' : 'inconclusive', reason, directory, outcome };
+  return { result: reason === null ? 'passed' : 'inconclusive', reason, ...facts };
 }
 
 function missingIn(results: RunResults, { finding, premises, spec }: Reproduction): string | null {

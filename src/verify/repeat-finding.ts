@@ -42,8 +42,9 @@ export async function repeatFinding(
   const signal = AbortSignal.any([options.signal, late.signal]);
   const trials: AssessedTrial[] = [];
   const errors: OrdealError[] = [];
+  let isRepetition = false;
   const onTrial = (trial: Trial): void => {
-    const assessed = assessTrial(trial, reproduction);
+    const assessed = { ...assessTrial(trial, reproduction), ...(isRepetition && { isRepetition }) };
     if (trial.error !== undefined) errors.push(trial.error);
     trials.push(assessed);
     options.onTrial?.(assessed, trials);
@@ -61,8 +62,12 @@ export async function repeatFinding(
   };
   try {
     // No spare trial is started: failing runs take longer, so the first to finish are a biased sample.
-    while (!signal.aborted && !isDone())
-      await runTrials(next, { ...options, signal, times: left(), onTrial, isEnough });
+    while (!signal.aborted && !isDone()) {
+      // The other trials may have been the load that kept a cluster from recovering.
+      isRepetition = trials.some(({ failedRecovery }) => failedRecovery !== undefined);
+      const jobs = isRepetition ? 1 : options.jobs;
+      await runTrials(next, { ...options, jobs, signal, times: left(), onTrial, isEnough });
+    }
   } finally {
     timer?.cancel();
   }

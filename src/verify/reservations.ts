@@ -26,6 +26,8 @@ export function reservationOf(
   if (answer !== 'gone') return null;
   const prior = priorReservationOf(reproduction);
   if (prior !== null) return prior;
+  const hang = trials.find(({ isRepetition, failedRecovery }) => isRepetition && failedRecovery);
+  if (hang) return `a recovery failed again while no other trial ran: ${hang.failedRecovery}`;
   const { finding } = reproduction;
   const violations = trials.flatMap(({ outcome }) => outcome.violations);
   const other =

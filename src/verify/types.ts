@@ -44,6 +44,10 @@ export interface Regression extends Reproduction {
 export interface AssessedTrial extends CountedTrial {
   /** A cancelled run has a result only if it failed, so it would inflate a rate. */
   readonly isCancelled?: boolean;
+  /** The text of a failed recovery that the run attributed to an overloaded host. */
+  readonly failedRecovery?: string;
+  /** It ran alone, because an earlier trial had a `failedRecovery`. */
+  readonly isRepetition?: boolean;
   /** Null if the run could not be completed. */
   readonly directory: string | null;
   /** Its findings, and the gaps that no other trial can close. */

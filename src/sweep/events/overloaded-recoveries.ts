@@ -2,6 +2,7 @@
 // clusters may have been the load, but the system may also have a bug, so the scenario is repeated
 // while no other cluster runs.
 
+import { basename } from 'node:path';
 import type { PointFault } from '../../faults/vocabulary/point.ts';
 import { keyOf } from '../../run/points/selection.ts';
 import { isRecoveryUndecided, overloadedRecoveryOf } from '../../verdict/assess/causes.ts';
@@ -9,11 +10,16 @@ import { gapOfRun } from '../../verdict/assess/gaps.ts';
 import { EVENT_POLICY } from '../../verdict/assess/policy.ts';
 import { keepGaps } from '../../verdict/assess/replacement.ts';
 import { wasInterrupted } from '../../verdict/run-facts.ts';
+import type { AssessedTrial } from '../../verify/types.ts';
 import type { Decisions } from '../decisions.ts';
 import type { Gaps } from '../gaps.ts';
 import type { Ledger } from '../ledger.ts';
 import type { PlannedSweep } from '../plan-sweep.ts';
 import type { FinishedRun } from '../sweep-runs.ts';
+
+const RECOVERED = 'it recovered';
+const FAILED_AGAIN = 'it failed again';
+const INCONCLUSIVE = 'it was inconclusive';
 
 interface SweepParts {
   readonly sweep: PlannedSweep;
@@ -26,8 +32,8 @@ interface FailedRecovery {
   readonly task: PointFault;
   /** The first failure. */
   readonly text: string;
-  /** The result of its latest exclusive run. */
-  result: string;
+  /** One clause for each exclusive run, and for each further failure beside other clusters. */
+  readonly sequel: string[];
   /** `due`: no exclusive run has decided it. `closed`: it gets no further run of its own. */
   status: 'due' | 'repeated' | 'closed';
 }
@@ -36,6 +42,7 @@ export class OverloadedRecoveries {
   readonly #state: SweepParts;
   /** By fault. */
   readonly #failures = new Map<string, FailedRecovery>();
+  readonly #ofRegressions: string[] = [];
 
   constructor(state: SweepParts) {
     this.#state = state;
@@ -43,8 +50,8 @@ export class OverloadedRecoveries {
 
   /** One sentence for each fault, including those before a resume. */
   get texts(): readonly string[] {
-    const own = [...this.#failures.values()].map(({ text, result }) => `${text}; ${result}`);
-    return [...(this.#state.sweep.stored?.failedRecoveries ?? []), ...own];
+    const own = [...this.#failures.values()].map(({ text, sequel }) => sentenceOf(text, sequel));
+    return [...(this.#state.sweep.stored?.failedRecoveries ?? []), ...this.#ofRegressions, ...own];
   }
 
   /** Whether the next run of this task must have its cluster and the host to itself. */
@@ -61,11 +68,32 @@ export class OverloadedRecoveries {
     if (known === undefined && doubt !== undefined) {
       const condition = this.#state.ledger.labels.faults(task);
       const text = `if ${condition}: ${doubt.text} (${run.name})`;
-      this.#failures.set(keyOf(task), { task, text, result: 'not repeated alone', status: 'due' });
+      this.#failures.set(keyOf(task), { task, text, sequel: [], status: 'due' });
     }
-    if (known === undefined || !isExclusive || wasInterrupted(run.results)) return;
-    known.result = `repeated alone in ${run.name}, ${resultOf(run)}`;
+    if (known === undefined) return;
+    if (!isExclusive && doubt !== undefined) {
+      known.sequel.push(`it also failed in ${run.name}`);
+      // A later turn targets another node.
+      if (known.status === 'repeated') known.status = 'due';
+    }
+    if (!isExclusive || wasInterrupted(run.results)) return;
+    known.sequel.push(`repeated alone in ${run.name}, ${resultOf(run)}`);
     if (doubt === undefined && known.status === 'due') known.status = 'repeated';
+  }
+
+  /** The trials of a regression test have already had their repetitions. See `repeatFinding`. */
+  observeRegression(name: string, trials: readonly AssessedTrial[]): void {
+    const first = trials.find(({ failedRecovery }) => failedRecovery !== undefined);
+    if (first === undefined) return;
+    const nameOf = ({ directory }: AssessedTrial): string => basename(directory ?? 'a trial');
+    const repeats = trials.filter(({ isRepetition }) => isRepetition);
+    const shown = repeats.find(({ failedRecovery }) => failedRecovery) ?? repeats[0];
+    const result = shown?.result === 'passed' ? RECOVERED : INCONCLUSIVE;
+    const sequel = shown
+      ? [`repeated alone in ${nameOf(shown)}, ${shown.failedRecovery ? FAILED_AGAIN : result}`]
+      : [];
+    const text = `in the regression test ${name}: ${first.failedRecovery} (${nameOf(first)})`;
+    this.#ofRegressions.push(sentenceOf(text, sequel));
   }
 
   /** Repeats those that no other run will, because their faults already have a result. */
@@ -85,13 +113,17 @@ export class OverloadedRecoveries {
   }
 }
 
+function sentenceOf(failure: string, sequel: readonly string[]): string {
+  return [failure, ...(sequel.length === 0 ? ['not repeated alone'] : sequel)].join('; ');
+}
+
 function resultOf({ results }: FinishedRun): string {
   const { verdict, faults, scenarios = [] } = results;
   if (
     isRecoveryUndecided(results) ||
     faults.some(({ recovery }) => recovery?.outcome === 'not-recovered')
   )
-    return 'it failed again';
+    return FAILED_AGAIN;
   const isPerformed = scenarios.every(({ outcome }) => outcome === 'performed');
-  return isPerformed && verdict !== 'unknown' ? 'it recovered' : 'it was inconclusive';
+  return isPerformed && verdict !== 'unknown' ? RECOVERED : INCONCLUSIVE;
 }

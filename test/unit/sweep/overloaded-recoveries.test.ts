@@ -3,6 +3,7 @@
 import { expect, it } from 'vitest';
 import { plainText } from '../../../src/report/line.ts';
 import { sweepScreen } from '../../../src/report/sweep/screen/screen.ts';
+import { OverloadedRecoveries } from '../../../src/sweep/events/overloaded-recoveries.ts';
 import { diagnosed, sweepEvents } from './scripted-events.ts';
 
 const STALE = diagnosed('linearizable/bad', 'stale-read');
@@ -28,6 +29,46 @@ it.each([
     verdict,
     failedRecoveries: [expect.stringMatching(`n2 is down .*repeated alone in run-\\d+, ${text}$`)],
   });
+});
+
+it('keeps a second failure in the summary if a later repetition recovers', async () => {
+  const { failedRecoveries } = await sweepWith([OVERLOADED, OVERLOADED], null);
+  expect(failedRecoveries).toEqual([expect.stringMatching(/it failed again; .*it recovered$/)]);
+});
+
+it('repeats a later failure of the same scenario too', () => {
+  const overloads = new OverloadedRecoveries({ sweep: {}, ledger: { labels: { faults: String } } });
+  const task = { point: { id: 'bridge' }, effect: 'run' };
+  const observe = (name, result, isExclusive) => {
+    const passed = {
+      verdict: 'valid',
+      doubts: [],
+      faults: [],
+      scenarios: [{ outcome: 'performed' }],
+    };
+    overloads.observe({ name, results: { ...passed, ...result } }, [task], isExclusive);
+    return overloads.needsHost(task);
+  };
+  expect([
+    observe('run-1', OVERLOADED, false),
+    observe('run-2', {}, true),
+    observe('run-3', OVERLOADED, false),
+  ]).toEqual([true, false, true]);
+  expect(overloads.texts).toEqual([
+    expect.stringMatching(/it recovered; it also failed in run-3$/),
+  ]);
+});
+
+it('reports one in a trial of a regression test', () => {
+  const overloads = new OverloadedRecoveries({ sweep: {} });
+  overloads.observeRegression('plain', [{ result: 'passed', directory: 'x/run-1' }]);
+  overloads.observeRegression('old', [
+    { result: 'inconclusive', directory: 'x/run-2', failedRecovery: 'n2 is down' },
+    { result: 'passed', directory: 'x/run-3', isRepetition: true },
+  ]);
+  expect(overloads.texts).toEqual([
+    'in the regression test old: n2 is down (run-2); repeated alone in run-3, it recovered',
+  ]);
 });
 
 it('runs no other cluster beside the repetition', async () => {

@@ -140,6 +140,29 @@ it('does not pass a regression test whose plan no longer fits, but lets it fail'
   expect(await limitsAfter(FAIL)).toEqual([]);
 });
 
+it('repeats a recovery that failed under overload alone, and doubts a second failure', async () => {
+  const doubts = [{ code: 'no-recovery', text: 'n2 is down', causes: ['overloaded'] }];
+  const hang = { verdict: 'unknown', doubts };
+  const after = async (runs) => {
+    const { reproduction, ...verification } = await verify(runs, { jobs: 4 });
+    return reservationOf(reproduction, verification);
+  };
+  expect(await after([hang, hang, PASS])).toBeNull();
+  expect(await after([hang, PASS, PASS, hang, PASS])).toContain('failed again');
+
+  const beside = [];
+  let active = 0;
+  const perform = async (spec, { observer }) => {
+    const index = beside.push(active++);
+    observer.phase('main');
+    for (let turn = 0; turn < 5; turn++) await new Promise(setImmediate);
+    active--;
+    return { spec, directory: 'run', results: { ...PASS, ...(index <= 3 && hang) } };
+  };
+  await verify([], { perform, jobs: 4 });
+  expect(beside).toEqual([0, 1, 2, 0, 0, 0]);
+});
+
 it('does not let fast passes outrun a slow failure', async () => {
   const slow = new Promise((resolve) => setImmediate(resolve, FAIL));
   const result = await verify([slow, PASS], { jobs: 8 });
