@@ -2,7 +2,7 @@
 // the chance that it passes them is averaged over a beta posterior with a uniform prior.
 
 import type { Proportion } from '../base/proportion.ts';
-import type { Reproduction } from './types.ts';
+import type { Measurement, Reproduction } from './types.ts';
 
 /** Trials are not quite independent: the load of the machine changes the rate of a race. */
 export const TRIALS_MIN = 3;
@@ -41,6 +41,11 @@ export function lacksRate(reproduction: Reproduction): boolean {
   const { profile, script } = reproduction.spec;
   const { hits, of } = rateOf(reproduction);
   return hits === 0 && (of > 0 || profile !== null || script !== null);
+}
+
+/** A user may discard such a measurement, because `shrink` may have run after the fix. */
+export function isFailedShrink({ source, hits }: Measurement): boolean {
+  return source === 'shrink' && hits === 0;
 }
 
 /** The rate from which the number of trials and the confidence follow. */

@@ -7,10 +7,12 @@ import { mayMask } from '../search/trials/count-trial.ts';
 import { NOTHING_KNOWN, type Policy } from '../verdict/gate.ts';
 import { gateFindings, matches } from '../verdict/known.ts';
 import { type Finding, idOf } from '../verdict/outcome.ts';
-import { lacksRate, rateOf } from './confidence.ts';
+import { isFailedShrink, lacksRate, rateOf } from './confidence.ts';
 import type { Reproduction, Verification } from './types.ts';
 
 const MEASURE = 'run ordeal verify on the unfixed code until the finding recurs';
+const DISCARD =
+  "if ordeal shrink ran after the fix, remove its entry from the run's recurrence.json, or from the measurements of the regression test";
 
 /** The one that is known before the first trial, if any. */
 export function priorReservationOf(reproduction: Reproduction): string | null {
@@ -37,9 +39,11 @@ export function reservationOf(
 
 function lackText(reproduction: Reproduction): string {
   const { of } = rateOf(reproduction);
-  return of === 0
-    ? `a failure from a search or a shrunk simulation can be very rare, and this one has not recurred on another seed; ${MEASURE}`
-    : `the unfixed code also passed this plan: the finding recurred in 0 of ${count(of, 'earlier trial')}; ${MEASURE}, or verify a run whose failure is reproducible`;
+  if (of === 0)
+    return `a failure from a search or a shrunk simulation can be very rare, and this one has not recurred on another seed; ${MEASURE}`;
+  const text = `the finding recurred in 0 of ${count(of, 'earlier trial')}, so the unfixed code may also pass this plan; ${MEASURE}, or verify a run whose failure is reproducible`;
+  // Ordeal cannot tell a fix from any other edit, so only the user can discard these attempts.
+  return reproduction.measurements.some(isFailedShrink) ? `${text}; ${DISCARD}` : text;
 }
 
 /** Further trials cannot show that such a violation was something else. */

@@ -11,7 +11,7 @@ import { writeWholeFile } from '../run/stored-run.ts';
 import type { RunSpec } from '../run/types.ts';
 import { secretVariables } from '../system/variables.ts';
 import { idOf } from '../verdict/outcome.ts';
-import { TRIALS_MIN } from './confidence.ts';
+import { isFailedShrink, TRIALS_MIN } from './confidence.ts';
 import { regressionsDirectory } from './find-regressions.ts';
 import { REGRESSION_FORMAT, readRegression } from './regression-file.ts';
 import type { Regression, Reproduction } from './types.ts';
@@ -50,10 +50,14 @@ export function saveRegression(
     ...(groups && { groups }),
     spec,
   };
+  // Another run with the same plan has another seed, and discards nothing.
+  const kept = test.measurements.filter(
+    (each) => test.spec.seed !== spec.seed || !isFailedShrink(each),
+  );
   mkdirSync(dirname(path), { recursive: true });
   writeRegression(path, {
     ...test,
-    ...(measurements.length >= test.measurements.length && { measurements }),
+    ...(measurements.length >= kept.length && { measurements }),
     spec: withoutOptions(test.spec, fixes),
   });
   return { path, omitted };

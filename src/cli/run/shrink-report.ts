@@ -210,6 +210,8 @@ export function rareLines(report: RealReport): readonly Line[] {
     ...summaryLines(report),
     ['  Raise the failure rate with a longer --time-limit, a higher --rate or more faults.'],
     ['  Or search with --runtime sim --seeds 1000, where runs are deterministic.'],
+    ["  If you have already fixed the bug, remove the last entry of the run's recurrence.json."],
+    ['  Otherwise ordeal verify counts these runs as passes of the unfixed code.'],
   ];
 }
 

@@ -52,6 +52,14 @@ it("keeps the user's number of trials", () => {
   expect(readRegression(save().path).trials).toBe(9);
 });
 
+it('drops a failed shrink that the user has removed from its run', () => {
+  const { registry, reproduction, save } = saved();
+  const measurements = [{ source: 'shrink', hits: 0, of: 12 }];
+  saveRegression({ ...reproduction, measurements }, registry);
+  expect(readRegression(save({ seed: 77 }).path).measurements).toEqual(measurements);
+  expect(readRegression(save().path).measurements).toEqual([]);
+});
+
 it('is not part of the software', () => {
   const { folder } = saved();
   const files = new SoftwareFiles(folder, []);

@@ -119,7 +119,7 @@ it.each([
 });
 
 it.each([
-  [[{ source: 'shrink', hits: 0, of: 10 }], 'recurred in 0 of 10 earlier trials'],
+  [[{ source: 'shrink', hits: 0, of: 10 }], 'if ordeal shrink ran after the fix, remove'],
   [[{ source: 'sweep', hits: 0, of: 2 }], 'recurred in 0 of 2 earlier trials'],
 ])('calls no finding gone after the failed attempts %j', async (measurements, text) => {
   const verification = await verify([PASS]);
