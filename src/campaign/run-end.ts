@@ -113,7 +113,11 @@ export function endOfSweep(results: SweepResults): RunEnd & { readonly kind: 'ju
     gaps: [gap],
     limits,
   } = outcome;
-  const warnings = limits.map(clipped);
+  const recoveries = (results.failedRecoveries ?? []).map((text) => ({
+    code: 'no-recovery',
+    text,
+  }));
+  const warnings = [...recoveries, ...limits].map(clipped);
   return {
     kind: 'judged',
     verdict,

@@ -84,6 +84,7 @@ function completenessCase(sweep: ReportedSweep): JunitCase {
     output: [
       coverageText(results) + restrictionText(results),
       ...findingSummaries(sweep),
+      ...(results.failedRecoveries ?? []).map((text) => `failed recovery: ${text}`),
       ...coverageLimits(results).map(({ text }) => `limit: ${text}`),
     ],
   };

@@ -1,7 +1,9 @@
 // A recovery that failed on an overloaded host is repeated without other clusters, and is reported.
 
 import { expect, it } from 'vitest';
+import { endOfSweep } from '../../../src/campaign/run-end.ts';
 import { plainText } from '../../../src/report/line.ts';
+import { junitSweep } from '../../../src/report/sweep/junit.ts';
 import { sweepScreen } from '../../../src/report/sweep/screen/screen.ts';
 import { OverloadedRecoveries } from '../../../src/sweep/events/overloaded-recoveries.ts';
 import { diagnosed, sweepEvents } from './scripted-events.ts';
@@ -29,6 +31,16 @@ it.each([
     verdict,
     failedRecoveries: [expect.stringMatching(`n2 is down .*repeated alone in run-\\d+, ${text}$`)],
   });
+});
+
+it('passes it on to a campaign and to JUnit', async () => {
+  const results = await sweepWith([OVERLOADED], null);
+  const [text] = results.failedRecoveries;
+  expect(endOfSweep(results).warnings).toContainEqual({ code: 'no-recovery', text });
+  const gate = { status: 'valid', findings: [], gaps: [], unmatched: [] };
+  expect(junitSweep({ results, gate }, '2026-01-01T00:00:00Z')).toContain(
+    `failed recovery: ${text}`,
+  );
 });
 
 it('keeps a second failure in the summary if a later repetition recovers', async () => {
