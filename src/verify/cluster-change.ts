@@ -6,8 +6,9 @@ import type { FaultPlan } from '../runtime/faults.ts';
 import { problemsOfPlan } from '../spec/plan-file.ts';
 import { dataGroupsFirst, type Group, votersOf } from '../system/cluster-map.ts';
 import { nodeNames } from '../system/node-names.ts';
+import { VOTERS_MIN } from '../system/quorum.ts';
 import type { System } from '../system/system.ts';
-import { adaptPlan, type Members, namesIn, selectedSingly } from './adapt-plan.ts';
+import { adaptPlan, type Members, namesIn, selectedSingly, selectorOf } from './adapt-plan.ts';
 import type { ClusterChange, Reproduction } from './types.ts';
 
 type Nodes = Members['before'];
@@ -15,6 +16,9 @@ type Groups = NonNullable<Reproduction['groups']>;
 
 const REMEDY =
   'reproduce the finding on the current cluster with the unfixed code, and verify that run in place of this one; or, in a regression test, update spec.nodes, spec.names, spec.concurrency and spec.plan, and remove groups';
+
+/** The selectors of faults that list their nodes. */
+const BY_NAME: readonly string[] = ['nodes', 'links', 'isolate'];
 
 export interface FittedPlan {
   readonly plan: FaultPlan | null;
@@ -84,7 +88,7 @@ function replicasIn(nodes: Nodes, before: Nodes): readonly Pick<Group, 'nodes'>[
 /** Only "one node" and "all others" mean the same in a group of another size. */
 function ambiguityOf(
   singled: Nodes,
-  { before }: Members,
+  { before, after }: Members,
   { zones, plan }: RunSpec,
   { recovery }: System,
 ): string | undefined {
@@ -94,10 +98,18 @@ function ambiguityOf(
     return `the plan's faults on ${sentenceList(singled)} may no longer affect the same quorums`;
   if (singled.length + selectedSingly(plan ?? []) > 1)
     return "the plan's faults on several single nodes may no longer affect the same quorums";
-  if (first === undefined) return undefined;
-  if (!before.includes(first)) return `the plan names ${first}, which was not a member`;
-  if (before.length === 1) return `a fault on ${first} was also a fault on all members`;
-  return recovery?.topology === 'sharded' ? `${first} may now hold other shards` : undefined;
+  if (first !== undefined) {
+    if (!before.includes(first)) return `the plan names ${first}, which was not a member`;
+    if (before.length === 1) return `a fault on ${first} was also a fault on all members`;
+    if (recovery?.topology === 'sharded') return `${first} may now hold other shards`;
+  }
+  const selects = (plan ?? []).some(
+    (fault) => ![...BY_NAME, 'all'].includes(selectorOf(fault) ?? 'role'),
+  );
+  const [was, is] = [before, after].map(({ length }) => Math.min(length, VOTERS_MIN));
+  return (first !== undefined || selects) && was !== is && is !== 0
+    ? `a group of fewer than ${VOTERS_MIN} nodes has no minority, so the plan's faults affect other quorums`
+    : undefined;
 }
 
 function misplacedLoadOf({ script }: RunSpec, unserved: number): string | undefined {
