@@ -56,12 +56,13 @@ export class Moments {
   }
 }
 
-/** What is said of a fault besides what it did: where it struck, and `note`. */
+/** Adds the node of the fault's trigger to the `note` of its nemesis. */
 export function noteAt(
   { moment }: PlannedFault,
   there: NodeId | null,
   note: string | undefined,
-): Pick<ResolvedFault, 'note'> {
+): Pick<ResolvedFault, 'note' | 'isSubstitute'> {
   const notes = [...(there === null ? [] : [`at ${moment} of ${there}`]), ...(note ? [note] : [])];
-  return notes.length === 0 ? {} : { note: notes.join('; ') };
+  if (notes.length === 0) return {};
+  return { note: notes.join('; '), ...(moment !== undefined && note && { isSubstitute: true }) };
 }

@@ -143,6 +143,8 @@ export interface ResolvedFault {
   readonly kind: string;
   /** In a few words, what could not be done as planned and what was done instead. */
   readonly note?: string;
+  /** Only for a fault with a `moment`, which always has a note: it could not be done as planned. */
+  readonly isSubstitute?: true;
   readonly [field: string]: unknown;
 }
 

@@ -93,6 +93,8 @@ function ambiguityOf(
   { recovery }: System,
 ): string | undefined {
   if (zones !== undefined) return 'the zones of the run are those of the former nodes';
+  if (plan?.some((fault) => selectorOf(fault) === 'majority-ring'))
+    return 'a majority ring cuts other links in a group of another size';
   const [first, ...others] = singled;
   if (others.length > 0)
     return `the plan's faults on ${sentenceList(singled)} may no longer affect the same quorums`;

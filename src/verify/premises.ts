@@ -20,8 +20,9 @@ function ofFault(planned: PlannedFault, { faults }: RunResults): readonly string
   const name = moment === undefined ? `${kind} fault` : `${kind} fault at ${moment}`;
   const selector = selectorOf(planned);
   const onTarget = `${name} on its planned target${selector ? ` (${selector})` : ''}`;
-  // A note means that the fault had a substitute target, such as any node in place of the leader.
-  return record.resolved.note === undefined ? [name, onTarget] : [name];
+  // A substitute target is, for example, any node in place of the leader.
+  const { note, isSubstitute = moment === undefined && note !== undefined } = record.resolved;
+  return isSubstitute ? [name] : [name, onTarget];
 }
 
 function ofScenario(fault: PlannedFault, { scenarios = [] }: RunResults): readonly string[] {

@@ -60,6 +60,7 @@ it.each([
   ['several single nodes', 'abc', 'abcde', [shape('leader'), killBy('follower')]],
   ['several single nodes', 'abc', 'abcde', [cut('a', 'bc'), killBy('leader')]],
   ['several single nodes', 'abc', 'abcde', [scenarioOn('leader', 'follower')]],
+  ['majority ring', 'abc', 'abcde', [shape('majority-ring')]],
   ['2 nodes would have no client', 'abc', 'abcde', [kill('a')], { unserved: 2 }],
   ['scripted operations', 'abc', 'abcde', [kill('a')], { script: [] }],
   ['has no minority', 'abc', 'ab', [cut('a', 'bc')]],

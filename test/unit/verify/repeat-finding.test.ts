@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { HarnessError } from '../../../src/base/errors.ts';
 import { endOfOutcome, outcomeOfEnd } from '../../../src/campaign/run-end.ts';
+import { noteAt } from '../../../src/faults/moments.ts';
 import { gate } from '../../../src/verdict/gate.ts';
 import { limitsClause } from '../../../src/verdict/limits.ts';
 import { premisesOf } from '../../../src/verify/premises.ts';
@@ -104,7 +105,10 @@ it.each([
   ['panic/bad may mask', violated(null, 'panic')],
   ['the check linearizable did not run', { checkers: {} }],
   ['kill fault at election did not', { faults: [] }],
-  ['on its planned target did not', { faults: [{ ...PASS.faults[0], resolved: { note: 'any' } }] }],
+  [
+    'on its planned target did not',
+    { faults: [{ ...PASS.faults[0], resolved: { note: 'any', isSubstitute: true } }] },
+  ],
   ['leader of scenario s1 did not', { scenarios: [{ ...scenario, hasLeader: false }] }],
   ['failover did not', { failovers: 0 }],
   ['trigger of scenario s1 did not', { scenarios: [{ ...scenario, there: undefined }] }],
@@ -231,6 +235,16 @@ it('does not let a fault on any node stand for one that missed the leader', () =
     ...premisesWith('no leader was known'),
     'kill fault on its planned target (leader)',
   ]);
+});
+
+it('notices that a fault with a trigger missed the leader', () => {
+  const kill = { id: 'f1', kind: 'kill', moment: 'election', targets: { select: 'leader' } };
+  const premisesWith = (note) =>
+    premisesOf([kill], {
+      faults: [{ id: 'f1', evidence: { effective: true }, resolved: noteAt(kill, 'n1', note) }],
+    });
+  expect(premisesWith('no leader was known')).toEqual(['kill fault at election']);
+  expect(premisesWith()).toContain('kill fault at election on its planned target (leader)');
 });
 
 it('requires the scenario that a crash has ended', () => {
