@@ -47,12 +47,10 @@ export async function diagnoseResults(
     if (classification) classified.set(name, classification);
   }
   const all = [...classified.values()].flatMap(({ occurrences }) => occurrences);
-  const needed = groupById(all, []).map(([id]) => id);
-  const former = formerIdsOf(all);
   return Object.fromEntries(
     Object.entries(results).map(([name, result]) => {
       const own = classified.get(name);
-      return [name, own ? { ...result, ...summarize(own, needed, former, faultsOf) } : result];
+      return [name, own ? { ...result, ...summarize(own, all, faultsOf) } : result];
     }),
   );
 }
@@ -63,7 +61,7 @@ export async function diagnose(
   limits: CheckBudget,
 ): Promise<Diagnosed | null> {
   const classification = await classify(classifier, limits);
-  return classification && summarize(classification, [], formerIdsOf(classification.occurrences));
+  return classification && summarize(classification, []);
 }
 
 async function classify(
@@ -79,17 +77,19 @@ async function classify(
   }
 }
 
+/** `all` are the occurrences of all checkers of the history. */
 function summarize(
   { occurrences, rest }: Classification,
-  needed: readonly string[],
-  former: ReadonlyMap<Occurrence, string>,
+  all: readonly Occurrence[],
   faultsOf?: FaultsOf,
 ): Diagnosed {
   const isOnly = occurrences.length === 1 && rest.length === 0;
+  const needed = groupById(all, []).map(([id]) => id);
+  const former = formerIdsOf(occurrences, all);
   return {
     diagnoses: groupById(occurrences, needed).map(([id, group]) => {
       const formerIds = [...new Set(group.map((each) => former.get(each) ?? id))];
-      const isNew = !formerIds.includes(id) && group.some(({ formerly }) => formerly);
+      const isNew = !formerIds.includes(id);
       return { ...diagnosisOf(id, group, isOnly, faultsOf), ...(isNew && { formerIds }) };
     }),
     unclassified: [...groupBy(rest, ({ kind }) => kind)].map(([kind, [first]]) => ({
@@ -128,10 +128,12 @@ function groupById(
     Object.keys(HYPOTHESES).findIndex((name) => hypothesesOf(id).includes(name as Hypothesis));
   const sorted = occurrences.toSorted((a, b) => hypothesesIn(a).length - hypothesesIn(b).length);
   for (const each of sorted) {
+    const fits = (names: readonly Hypothesis[]): boolean =>
+      names.every((name) => hypothesesIn(each).includes(name)) &&
+      names.some((name) => likeliestOf(each).includes(name));
     const id =
-      [...groups.keys(), ...needed].find((other) =>
-        hypothesesOf(other).every((name) => likeliestOf(each).includes(name)),
-      ) ?? idOfHypotheses(hypothesesIn(each));
+      [...groups.keys(), ...needed].find((other) => fits(hypothesesOf(other))) ??
+      idOfHypotheses(hypothesesIn(each));
     const group = groups.get(id);
     if (group === undefined) groups.set(id, [each]);
     else group.push(each);
@@ -144,8 +146,12 @@ function likeliestOf({ hypotheses, formerly = hypotheses }: Occurrence): readonl
 }
 
 /** The id under which earlier releases reported each occurrence. */
-function formerIdsOf(occurrences: readonly Occurrence[]): ReadonlyMap<Occurrence, string> {
-  const groups = groupById(occurrences, [], likeliestOf);
+function formerIdsOf(
+  occurrences: readonly Occurrence[],
+  all: readonly Occurrence[],
+): ReadonlyMap<Occurrence, string> {
+  const needed = groupById(all, [], likeliestOf).map(([id]) => id);
+  const groups = groupById(occurrences, needed, likeliestOf);
   return new Map(groups.flatMap(([id, group]) => group.map((each) => [each, id] as const)));
 }
 

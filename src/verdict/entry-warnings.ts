@@ -42,12 +42,13 @@ function ambiguous(finding: GatedFinding, entries: readonly KnownFailure[]): rea
   return [{ code: 'ambiguous-anomaly', subject, text }];
 }
 
-/** An entry for `lost-write` itself shows that its author knows. */
+/** An entry that accepts `lost-write` after any fault shows that its author knows. */
 function possibleLoss(accepted: readonly GatedFinding[]): readonly Limit[] {
   const fitsLoss = (each: GatedFinding): boolean =>
     [...hypothesesOf(idOf(each)), ...(each.alsoFits ?? [])].includes(LOSS);
-  if (!accepted.some(fitsLoss) || accepted.some(({ known }) => known?.signature === LOSS))
-    return [];
+  const byLoss = accepted.filter(({ known }) => known?.signature === LOSS);
+  if (byLoss.some(({ known }) => known?.faults === undefined)) return [];
+  if (!accepted.some((each) => fitsLoss(each) && !byLoss.includes(each))) return [];
   const text = 'accepted anomalies may be lost writes; only a proven loss has the id lost-write';
   return [{ code: POSSIBLE_LOSS, text }];
 }

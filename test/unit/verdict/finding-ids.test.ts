@@ -85,6 +85,21 @@ describe('known entries for diagnosed findings', () => {
     expect(gated(outcomeOfEnd(end), entries)).toBe(expected);
   });
 
+  it('warns of a possible loss beside an entry for losses after other faults', async () => {
+    const runs = await Promise.all(
+      [[`${LOST} power`], [`${STALE} pause`, `${TIE} pause`]].map((each) => runWith(invalid(each))),
+    );
+    const merged = merge(runs.map(outcomeOfRun));
+    expect(gated(merged, [`${LOST} power`, STALE])).toBe('known possible-loss');
+    expect(gated(merged, [LOST, STALE])).toBe('known');
+  });
+
+  it('accepts a tie that joined the finding of an unproven loss', async () => {
+    const run = await runWith(invalid([LIKELY, 'lost-write-or-write-applied-twice']));
+    expect(idsOfRun(run)).toHaveLength(2);
+    expect(gated(outcomeOfRun(run), [LOST])).toMatch(/^known/);
+  });
+
   it('accepts a former id only if every run had it', async () => {
     const [likely, tie] = await Promise.all(
       [LIKELY, TIE].map(async (each) => outcomeOfRun(await runWith(invalid([each])))),
