@@ -13,6 +13,12 @@ import { type Errand, finalErrands } from './final-reads.ts';
 /** A node that refuses reads by design must not fill the history with failures. */
 const FAILURES_MAX = 3;
 
+/**
+ * The pause between the reads of a missing key grows by this much, so they span 19 s. A cache or an
+ * index that is refreshed within that time does not look like a loss.
+ */
+const PAUSE_STEP_NS = 100e6;
+
 export class WrittenOnce {
   /** The acknowledged value of each key that no read has found yet, oldest first. */
   readonly #unseen = new Map<string, Json>();
@@ -54,7 +60,7 @@ export class WrittenOnce {
     const [key] = this.#unseen.keys();
     if (key === undefined || misses === LOSS_READS_MIN) return null;
     const errand = this.#read(key, () => this.#readOldest(this.#unseen.has(key) ? misses + 1 : 0));
-    return { ...errand, waits: misses > 0 };
+    return { ...errand, waits: misses > 0, pauseNs: (misses + 1) * PAUSE_STEP_NS };
   }
 
   #read(key: string, next: () => Errand | null): Errand {

@@ -1,5 +1,7 @@
 // An entry for stale reads must not accept lost writes, and stale reads must not be named as losses.
 
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { projectWith } from '../support/project-files.ts';
 import { startOrdeal } from './support/ordeal.ts';
@@ -49,6 +51,16 @@ async function ordeal(folder, line) {
 }
 
 const DROPS = 'if (writes % 10 === 0) lists.set(key, list);';
+/** Reads return a snapshot that is renewed every 9 s. */
+const SNAPSHOTS = `
+  const data = new Map();
+  let snapshot = new Map();
+  setInterval(() => (snapshot = new Map(data)), 9000);
+  require('node:http').createServer(({ url, method }, response) => {
+    const [, key, value] = url.split('/');
+    if (method !== 'GET') data.set(key, +value);
+    response.end(JSON.stringify({ value: snapshot.get(key) ?? null }));
+  }).listen(3000);`;
 const ACCEPTED = {
   exitCode: 0,
   verdict: expect.stringMatching(/^accepted .*; accepted anomalies may be lost writes/),
@@ -62,6 +74,12 @@ it.each([
   ['stale reads and dropped writes', 4, DROPS, LOST],
 ])('keys that are written once, with %s', LONG, async (_, stale, onWrite, expected) => {
   expect(await ordeal(store(stale, onWrite), `${RUN} --write-once`)).toMatchObject(expected);
+});
+
+it('reads that lag by seconds are no loss', LONG, async () => {
+  const folder = store(1);
+  writeFileSync(join(folder, 'server.js'), SNAPSHOTS);
+  expect(await ordeal(folder, `${RUN} --write-once`)).toMatchObject(ACCEPTED);
 });
 
 it('the verdict line of a run without them admits a possible loss', LONG, async () => {

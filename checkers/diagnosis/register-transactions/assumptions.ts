@@ -6,7 +6,7 @@ import { refusedWrite } from '../lists/extra-writes.ts';
 import { lostWrites } from '../lists/lost-writes.ts';
 import type { Observations } from '../lists/observations.ts';
 import { orderOf } from '../lists/trials.ts';
-import { lossesOf } from './lost-writes.ts';
+import { lastReadsMinOf, lossesOf } from './lost-writes.ts';
 import { missesOf } from './misses.ts';
 import { staleReads } from './stale-reads.ts';
 import type { Registers } from './versions.ts';
@@ -15,8 +15,9 @@ export function assumptionsOf(seen: Observations, all: Registers, demands: Deman
   const { table } = seen;
   const order = orderOf(demands);
   const misses = all.registers.map((register) => missesOf(seen, register));
+  const lastReadsMin = lastReadsMinOf(all, misses.flat());
   const losses = all.registers.flatMap((register, key) =>
-    lossesOf(seen, all, register, misses[key]!, order === 'realtime'),
+    lossesOf(seen, all, register, misses[key]!, order === 'realtime', lastReadsMin),
   );
   const lost = new Set(losses.map(({ append }) => append.txn));
   const isSerializable = demands.forbidden.has('G2-item');

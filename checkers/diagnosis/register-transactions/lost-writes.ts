@@ -5,8 +5,23 @@ import { isMarkedFinal } from '../../elle/transactions.ts';
 import { groupBy } from '../../group-by.ts';
 import type { Loss } from '../lists/lost-writes.ts';
 import type { Observations } from '../lists/observations.ts';
+import { LOSS_READS_MIN } from '../registers/loss-proof.ts';
 import { buildsOn, type Miss, readsAfter } from './misses.ts';
 import type { Read, Register, Registers, Version } from './versions.ts';
+
+/** How many last reads prove a loss. `misses` are those of all registers. */
+export function lastReadsMinOf({ registers }: Registers, misses: readonly Miss[]): number {
+  const hasStaleReads = misses.some(
+    ({ missed, reads, isCertain }) =>
+      isCertain && reads.some(({ completed }) => missed.seenUntil > completed),
+  );
+  if (!hasStaleReads) return 1;
+  // Reads that always lag by a write never return the only write of a key.
+  const showsLastWrites = registers.some(
+    ({ versions }) => versions.length === 1 && versions[0]?.firstRead !== undefined,
+  );
+  return showsLastWrites ? LOSS_READS_MIN : Infinity;
+}
 
 /** `misses` are those of `register`. Without `isRealTime`, the model may allow any order of writes. */
 export function lossesOf(
@@ -15,6 +30,7 @@ export function lossesOf(
   register: Register,
   misses: readonly Miss[],
   isRealTime: boolean,
+  lastReadsMin: number,
 ): Loss[] {
   const certain = misses.filter(({ isCertain }) => isCertain);
   return [...groupBy(certain, ({ missed }) => missed)].flatMap(([version, group]) => {
@@ -23,10 +39,10 @@ export function lossesOf(
       .sort((a, b) => a.invoked - b.invoked);
     const [first] = reads;
     if (first === undefined || survivesInPart(all, version, reads)) return [];
-    const isProven =
-      reads.some((read) => replaces(seen, read, version, isRealTime)) ||
-      (isRealTime && isMissingAtEnd(seen, register, reads));
-    return isProven ? { append: version, read: first } : [];
+    const loss = { append: version, read: first };
+    if (reads.some((read) => replaces(seen, read, version, isRealTime))) return loss;
+    if (!isRealTime || !isMissingAtEnd(seen, register, reads)) return [];
+    return { ...loss, mayBeStale: reads.length < lastReadsMin };
   });
 }
 

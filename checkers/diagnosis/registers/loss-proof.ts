@@ -5,7 +5,7 @@ import { OUTCOME_OK } from '../../../src/history/columns.ts';
 import { groupBy } from '../../group-by.ts';
 import type { Evidence } from './evidence.ts';
 import type { KeyHistory } from './key-history.ts';
-import { lastsToEnd, type Repair, staleReadsOf } from './repair.ts';
+import { fitOf, lastsToEnd, type Repair, staleReadsOf } from './repair.ts';
 import { isFailed, isOk, type Step } from './steps.ts';
 
 /**
@@ -29,11 +29,15 @@ export function keysWithLoss(
   if (hasStaleReads && !showsLastWrites(first)) return new Set();
   const isProven = (last: readonly Repair[]): boolean => {
     const stale = new Set(last.flatMap(staleReadsOf));
-    return last.some(({ failure, before, after }) => {
+    return last.some((repair) => {
+      const { failure, before, after } = repair;
       const reads = [...before, ...after].filter(({ isRead, end }) => isRead && end >= failure.end);
       const isOld = (step: Step): boolean => stale.has(step) || step.sees === failure.sees;
       const readers = new Set(reads.map((step) => evidence.serverOf(step)));
       if (!stale.has(failure) || !reads.every(isOld)) return false;
+      const lost = fitOf(repair, 'lost-write')?.subjects ?? [];
+      if (reads.some(({ sees }) => sees !== failure.sees && lost.some(({ sets }) => sets === sees)))
+        return false;
       if ([...lastServed].some(([node, time]) => time >= failure.end && !readers.has(node)))
         return false;
       const isComplete = [...before, ...after].every(

@@ -4,6 +4,9 @@ import type { LiveRun } from '../live-run.ts';
 import { FINAL_TIMEOUT_MS } from './final-phase.ts';
 import type { PreparedRun } from './prepare.ts';
 
+/** The repeated reads of one missing key take almost the limit of final reads. */
+const TIMEOUT_MS = 3 * FINAL_TIMEOUT_MS;
+
 /** These reads only add evidence. The final reads have shown that the system serves, so they may fail. */
 export async function confirmWrites(
   { spec, work }: PreparedRun,
@@ -13,6 +16,6 @@ export async function confirmWrites(
   const nodes = clients.renewal.clientNodes.map((node) => clients.threadsOn(node));
   for (const generator of work.confirmWrites(nodes.filter(({ length }) => length > 0))) {
     if (signals.work.aborted) return;
-    await clients.interpret(generator, FINAL_TIMEOUT_MS);
+    await clients.interpret(generator, TIMEOUT_MS);
   }
 }

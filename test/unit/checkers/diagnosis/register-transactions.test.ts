@@ -131,7 +131,17 @@ it.each([
   ['a missed write that is built on', 'n1 x+1; n1 x=1 x+2; n2 x=; n2 x=2', 'stale-read'],
   ['a stale reader that writes another key', 'n1 x+1; n2 x= y+1; n2 x=1 y=1', 'stale-read'],
   ['a change between concurrent writes', 'n1 x+1 | n2 x+2; n1 x=2; n1 x=1; n2 x=1', EITHER],
-  ['a stale read, then a loss', 'n1 x+1; n2 x=; n2 x=1; n1 x=; n2 x=', 'lost-write stale-read'],
+  ['stale reads up to the end', 'n1 x+1; n2 x=; n2 x=1; n1 x=; n2 x=', `${EITHER} stale-read`],
+  [
+    'a stale read, then a loss',
+    `n1 x+1; n2 x=; n2 x=1${'; n1 x=; n2 x='.repeat(10)}`,
+    'lost-write stale-read',
+  ],
+  [
+    'reads that always lag by a write',
+    `n1 x+1; n1 x=; n1 x+2${'; n1 x=1'.repeat(20)}`,
+    `${EITHER} stale-read`,
+  ],
   [
     'a stale read of a refused write',
     'n1 x+1 fail; n1 x=1; n1 x+2; n2 x=1; n2 x=2',

@@ -65,6 +65,7 @@ it.each([
   ['w 1; w 2; r 1', [EITHER]],
   ['w 1 n1; w 2 n1; r 1 n1; r 1 n1; w 3 n1; r 2 n1; w 4 n1; r 3 n1; r 4 n1', [STALE]],
   ['w 1; w 2; r 1; r 1', [EITHER]],
+  ['w 1; w 2; r 1; r 1; r 1; r 1; r 1', [EITHER]],
   [`w 1; w 2; ${'r 1; '.repeat(19)}r 1`, [LOST]],
   ['w 1 n1; r null n1; r null n2; r null n3', [LOST]],
   ['w 1 n3; r null n1; r null n2', [EITHER]],
@@ -102,6 +103,12 @@ it.each([
   ['w 1; cas [7,2] info; r 2', [REST]],
 ])('a register: %s', async (script, ids) => {
   expect(await idsOf(historyOf(script))).toEqual(ids);
+});
+
+it('proves no loss of a write that a later read returns', async () => {
+  const writes = 'w 1 info n1; r 1 n2; w 3 info n2; w 4 info n2; r 3 n1';
+  const reads = 'r 1 n3; r 1 n2; r 1 n1; r 1 n2; r null n1; r 3 n1';
+  expect(await idsOf(historyOf(`${writes}; ${reads}`))).not.toContain(LOST);
 });
 
 it.each([
