@@ -5,14 +5,8 @@ import { groupBy } from './group-by.ts';
 import type { Grant } from './lock-grants.ts';
 
 export function tokenAnomalies(grants: readonly Grant[]): Anomaly[] {
-  const byKey = groupBy(
-    grants.filter(({ token }) => token !== null),
-    ({ key }) => key,
-  );
-  return [...byKey.values()].flatMap((ofKey) => {
-    const [byRequest] = fallenTokens(
-      ofKey.map((grant) => ({ grant, from: grant.asked.from, until: grant.told?.until ?? 0 })),
-    );
+  return withTokensByKey(grants).flatMap((ofKey) => {
+    const [byRequest] = fallenByRequest(ofKey);
     const byHold = fallenTokens(
       ofKey
         .filter(({ release }) => release?.completion?.type === 'ok')
@@ -25,6 +19,29 @@ export function tokenAnomalies(grants: readonly Grant[]): Anomaly[] {
       ...byHold.filter(({ ops }) => ops.join() !== byRequest?.ops.join()),
     ];
   });
+}
+
+/** The locks whose tokens are wrong in any order of holders, so that they cannot show that order. */
+export function keysWithWrongTokens(grants: readonly Grant[]): ReadonlySet<string | undefined> {
+  const anomalies = withTokensByKey(grants).flatMap((ofKey) => [
+    ...reusedTokens(ofKey),
+    ...fallenByRequest(ofKey),
+  ]);
+  return new Set(anomalies.map(({ key }) => key));
+}
+
+function withTokensByKey(grants: readonly Grant[]): readonly (readonly Grant[])[] {
+  const byKey = groupBy(
+    grants.filter(({ token }) => token !== null),
+    ({ key }) => key,
+  );
+  return [...byKey.values()];
+}
+
+function fallenByRequest(grants: readonly Grant[]): Anomaly[] {
+  return fallenTokens(
+    grants.map((grant) => ({ grant, from: grant.asked.from, until: grant.told?.until ?? 0 })),
+  );
 }
 
 function reusedTokens(grants: readonly Grant[]): Anomaly[] {

@@ -11,7 +11,8 @@
 import type { Json } from '../src/base/json.ts';
 import type { History, Op } from '../src/history/types.ts';
 import type { Anomaly, CheckBudget, Checker, CheckResult } from './checker.ts';
-import { diagnosable } from './diagnosis/recheck.ts';
+import { diagnosable, type Propose } from './diagnosis/recheck.ts';
+import { keysWithWrongTokens } from './fencing-tokens.ts';
 import { linearizable } from './linearizable/checker.ts';
 import { ownedLock } from './linearizable/models/locks.ts';
 import {
@@ -22,6 +23,11 @@ import {
   readLockHistory,
   type Span,
 } from './lock-grants.ts';
+
+const propose: Propose = async (history, budget) => {
+  const { proposeForLocks } = await import('./diagnosis/locks/propose.ts');
+  return proposeForLocks(history, 'mutex', budget);
+};
 
 /**
  * Checks mutual exclusion. Counterpart: the mutexes in Jepsen's Hazelcast tests.
@@ -35,16 +41,30 @@ export const mutexChecker: Checker = {
   needsCompleteRun: false,
   promise:
     'a lock has at most one holder, only the holder releases it, and queries return the current holder',
-  check: diagnosable(checkMutex, async (history, budget) => {
-    const { proposeForLocks } = await import('./diagnosis/locks/propose.ts');
-    return proposeForLocks(history, 'mutex', budget);
-  }),
+  check: diagnosable((history, budget) => checkMutex(history, budget, () => new Set()), propose),
 };
 
-async function checkMutex(history: History, budget: CheckBudget): Promise<CheckResult> {
+/** For a workload that also has the checker `fencing`, which reports the wrong tokens instead. */
+export const mutexBesideFencing: Checker = {
+  ...mutexChecker,
+  check: diagnosable(
+    (history, budget) => checkMutex(history, budget, keysWithWrongTokens),
+    propose,
+  ),
+};
+
+/** The tokens of the locks that `ignoredIn` returns are not checked. */
+async function checkMutex(
+  history: History,
+  budget: CheckBudget,
+  ignoredIn: typeof keysWithWrongTokens,
+): Promise<CheckResult> {
   const locks = readLockHistory(history);
   if (typeof locks === 'string') return { verdict: 'unknown', reason: locks };
-  const operations = lockOperations(locks);
+  const ignored = ignoredIn(locks.grants);
+  const operations = lockOperations(locks).map((each) =>
+    each.f === 'acquire' && ignored.has(each.key) ? { ...each, output: null } : each,
+  );
   const { ops, origins } = asHistory(operations);
   const model = linearizable({ model: ownedLock(), allowEmpty: true });
   const result = await model.check(ops, budget);

@@ -5,7 +5,7 @@
 
 import { fencingChecker } from '../checkers/fencing.ts';
 import { lockAnswersChecker } from '../checkers/lock-answers.ts';
-import { mutexChecker } from '../checkers/mutex.ts';
+import { mutexBesideFencing } from '../checkers/mutex.ts';
 import { statsChecker } from '../checkers/stats.ts';
 import type { Random } from '../src/base/random.ts';
 import type { OperationsOf } from './client-types.ts';
@@ -55,7 +55,13 @@ export const fencedRegister: Workload = {
         onKey: (key) => touched.add(key),
       }),
       final: () => finalReads([...touched]),
-      checkers: [fencingChecker, mutexChecker, anyLeasesChecker, lockAnswersChecker, statsChecker],
+      checkers: [
+        fencingChecker,
+        mutexBesideFencing,
+        anyLeasesChecker,
+        lockAnswersChecker,
+        statsChecker,
+      ],
       required: ['acquire', 'write', 'read'],
     };
   },

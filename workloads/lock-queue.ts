@@ -7,7 +7,7 @@
 
 import { fairnessChecker } from '../checkers/fairness.ts';
 import { lockAnswersChecker } from '../checkers/lock-answers.ts';
-import { mutexChecker } from '../checkers/mutex.ts';
+import { mutexBesideFencing } from '../checkers/mutex.ts';
 import { statsChecker } from '../checkers/stats.ts';
 import type { Random } from '../src/base/random.ts';
 import type { OperationsOf } from './client-types.ts';
@@ -52,7 +52,7 @@ export const lockQueue: Workload = {
     final: null,
     checkers: [
       fairnessChecker({ overtakenMax: systemOptions['ordering'] === 'contention' ? null : 0 }),
-      mutexChecker,
+      mutexBesideFencing,
       tokenOrderChecker,
       lockAnswersChecker,
       statsChecker,

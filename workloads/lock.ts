@@ -7,7 +7,7 @@
 // Now and then somebody who holds nothing releases a lock: only the owner may.
 
 import { lockAnswersChecker } from '../checkers/lock-answers.ts';
-import { mutexChecker } from '../checkers/mutex.ts';
+import { mutexBesideFencing } from '../checkers/mutex.ts';
 import { statsChecker } from '../checkers/stats.ts';
 import type { Random } from '../src/base/random.ts';
 import type { OperationsOf } from './client-types.ts';
@@ -66,7 +66,7 @@ export const lock: Workload = {
       }),
       final: () => finalOperations([...touched].map((key) => ({ f: 'holder', key }))),
       checkers: [
-        mutexChecker,
+        mutexBesideFencing,
         tokenOrderChecker,
         anyLeasesChecker,
         lockAnswersChecker,

@@ -1,7 +1,7 @@
 // The findings of a run: one for each diagnosis, and one for each kind of anomaly without a diagnosis.
 
 import type { Anomaly, CheckResult } from '../../checkers/checker.ts';
-import { type Finding, idOf } from '../verdict/outcome.ts';
+import { type Finding, idOf, signaturesOf } from '../verdict/outcome.ts';
 import { withAdvice } from './advice.ts';
 import { faultsOfAnomalies } from './finding-faults.ts';
 import { violationsOf } from './signature.ts';
@@ -9,13 +9,26 @@ import type { RunResults } from './types.ts';
 
 type Checked = Pick<RunResults, 'checkers'> & Partial<Pick<RunResults, 'faults' | 'advice'>>;
 
+/** Earlier releases also reported these ids under the signature of another checker. */
+const FORMER_SIGNATURES: Readonly<Record<string, string>> = {
+  'token-regressed': 'mutex/mutual-exclusion',
+};
+
 /** In the order of the checkers. Several checkers can have a finding with the same id. */
 export function findingsOfRun({ checkers, faults = [], advice = [] }: Checked): readonly Finding[] {
   return Object.entries(checkers)
     .flatMap(([name, result]) =>
       result.verdict === 'invalid' ? findingsOfResult(name, result, faults) : [],
     )
-    .map((finding) => withAdvice(finding, advice));
+    .map((finding) => withAdvice(withFormerSignature(finding), advice));
+}
+
+/** An entry for the former signature still matches, but accepts the finding only beside the others. */
+function withFormerSignature(finding: Finding): Finding {
+  const former = FORMER_SIGNATURES[idOf(finding)];
+  const signatures = signaturesOf(finding);
+  if (former === undefined || signatures.includes(former)) return finding;
+  return { ...finding, formerIds: [former, ...signatures] };
 }
 
 /** The advice for all findings of a run, each sentence once. */

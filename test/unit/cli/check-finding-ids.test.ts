@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import type { Json } from '../../../src/base/json.ts';
 import { findingsOfRun } from '../../../src/run/findings.ts';
 import type { RunResults } from '../../../src/run/types.ts';
-import { gateFindings } from '../../../src/verdict/known.ts';
+import { gateFindings, matches } from '../../../src/verdict/known.ts';
 import { idOf, mergeFindings } from '../../../src/verdict/outcome.ts';
 import { runCommand } from '../../support/command-line.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -97,5 +97,22 @@ it('reports a decreasing token once, under the guarantee about tokens', async ()
   expect(text).toContain('violated guarantee (fencing): fencing tokens increase');
   expect(text).not.toMatch(/at most one holder|mutual-exclusion/);
   expect(results.checkers['fencing']).toMatchObject({ anomalies: [{ kind: 'token-not-grown' }] });
+  expect(results.checkers['mutex']?.verdict).toBe('valid');
   expect(isAcceptedBy('token-regressed', results)).toBe(true);
+  // A strict entry that matches nothing would fail the gate.
+  const former = { signature: 'mutex/mutual-exclusion', expires: '2099-12-31', strict: true };
+  expect(findingsOfRun(results).map((finding) => matches(former, finding))).toEqual([true]);
+  expect(isAcceptedBy(former.signature, results)).toBe(false);
+});
+
+it('reports overlapping holders beside a decreasing token', async () => {
+  const rows: Row[] = [
+    [0, 'acquire', { owner: 'o0', wait: false }, { owner: 'o0', token: 5 }],
+    [1, 'acquire', { owner: 'o1', wait: false }, { owner: 'o1', token: 2 }],
+    [1, 'release', { owner: 'o1' }],
+    [0, 'release', { owner: 'o0' }],
+  ];
+  const { results } = await check('lock', eventsOf(rows, 'lock1'));
+  expect(results.checkers['mutex']).toMatchObject({ anomalies: [{ kind: 'mutual-exclusion' }] });
+  expect(isAcceptedBy('token-regressed', results)).toBe(false);
 });
