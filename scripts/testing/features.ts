@@ -28,8 +28,8 @@ export const FEATURES: readonly Feature[] = [
   {
     name: "a cluster's gate",
     sources: [
-      'src/{sweep,verdict,verify}',
-      'src/run/scenarios',
+      'src/{results,sweep,verdict,verify}',
+      'src/run/{capacity,scenarios}',
       'src/cli/{gate,sweep,verify}',
       'src/search/{shrink,trials}',
     ],
@@ -46,7 +46,12 @@ export const FEATURES: readonly Feature[] = [
   },
   {
     name: 'runs of clusters',
-    sources: ['src/{run,faults,generator,spec,system}', 'src/cli/run', 'nemeses', 'workloads'],
+    sources: [
+      'src/{run,results,faults,generator,spec,system}',
+      'src/cli/run',
+      'nemeses',
+      'workloads',
+    ],
     always: {
       'end-to-end/run': ALL,
       'sensitivity/broken': [
@@ -128,7 +133,7 @@ export const FEATURES: readonly Feature[] = [
   },
   {
     name: 'sweeps of calls and files',
-    sources: ['src/sweep/*.ts', 'src/run/points', 'src/runtime/calls'],
+    sources: ['src/sweep/*.ts', 'src/run/{capacity,points}', 'src/runtime/calls'],
     always: {
       'installed/shop': ['fails a sweep'],
       'cli/simulated-sweep': ALL,
@@ -367,7 +372,7 @@ export const FEATURES: readonly Feature[] = [
   },
   {
     name: 'compatibility with the releases',
-    sources: ['schemas', 'src/{config,library,run,sweep}'],
+    sources: ['schemas', 'src/{config,library,results,run,sweep}'],
     always: {
       'cli/released': ALL,
       'cli/formats': ALL,

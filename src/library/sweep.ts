@@ -3,7 +3,6 @@
 import { UsageError } from '../base/errors.ts';
 import type { JsonObject } from '../base/json.ts';
 import { pointKinds } from '../faults/vocabulary/point.ts';
-import { openResumed } from '../launch/resumed-sweep.ts';
 import { nodeKindOf } from '../registry/node-kind.ts';
 import { sweepLevels } from '../run/points/types.ts';
 import { chooseRuntime } from '../runtime/choose-runtime.ts';
@@ -11,6 +10,7 @@ import { problemIn, withDottedPath } from '../schema/problem.ts';
 import { checkedSettings } from '../spec/settings.ts';
 import { coverageLimits } from '../sweep/coverage-limits.ts';
 import { findingsOfSweep } from '../sweep/outcome.ts';
+import { openResumed } from '../sweep/resumed-sweep.ts';
 import { runSweep } from '../sweep/sweep.ts';
 import { resolveRequest, warn } from './run.ts';
 import type { SweepReport, SweepRequest } from './sweep-request.ts';

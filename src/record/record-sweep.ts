@@ -17,10 +17,10 @@ import {
 import { createRunDirectory, writeWholeFile } from '../run/stored-run.ts';
 import { type Chosen, chooseParts } from '../spec/choose-parts.ts';
 import type { TestRequest } from '../spec/request.ts';
+import { FAILED_REPLAYS, RECORDED_CONFIG } from '../sweep/recorded-files.ts';
 import type { SkippedWrite, UntestedWrite } from '../sweep/types.ts';
 import { secretVariables } from '../system/variables.ts';
 import { draftRoutes } from './actions/index.ts';
-import { FAILED_REPLAYS, RECORDED_CONFIG } from './file-names.ts';
 import { type ProvenRoutes, proveRoutes, untestedWrite } from './prove-routes.ts';
 import { recordCommand, unrecordedWrites } from './record-command.ts';
 import { type BaseSystem, configText } from './recorded-config.ts';

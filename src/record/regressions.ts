@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { isMap } from 'yaml';
 import { repeatCommand } from '../report/repeat-command.ts';
 import { RunFile, readStoredTest, writeWholeFile } from '../run/stored-run.ts';
+import { RECORDED_CONFIG, REGRESSION_CONFIG } from '../sweep/recorded-files.ts';
 import type { SweepOutcome } from '../sweep/types.ts';
 import { LocatedFile } from '../yaml/located-file.ts';
-import { RECORDED_CONFIG, REGRESSION_CONFIG } from './file-names.ts';
 
 /** The plan is valid only with the settings of its run, such as the time limit. */
 function regressionCommand(run: string): string {

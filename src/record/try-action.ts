@@ -11,9 +11,9 @@ import type { ActionDefinition } from '../config/rules/definition.ts';
 import { type ReadAction, readActions } from '../config/rules/read-actions.ts';
 import { ConfigVariables } from '../config/variables.ts';
 import type { Address } from '../runtime/types.ts';
+import { RECORDED_CONFIG } from '../sweep/recorded-files.ts';
 import { LocatedFile } from '../yaml/located-file.ts';
 import { LocatedValue } from '../yaml/located-value.ts';
-import { RECORDED_CONFIG } from './file-names.ts';
 import type { BaseSystem } from './recorded-config.ts';
 
 export interface Attempt {

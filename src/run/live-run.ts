@@ -4,7 +4,6 @@
 import type { Anomaly } from '../../checkers/checker.ts';
 import { InputError } from '../base/errors.ts';
 import { hook } from '../base/hook.ts';
-import { noteMoments } from '../coverage/reached.ts';
 import { Encounters } from '../faults/encounters.ts';
 import { Reactions } from '../faults/reactions.ts';
 import { Roster } from '../faults/roster.ts';
@@ -33,6 +32,7 @@ import { Supervisor } from './live/supervisor.ts';
 import { Monitor } from './monitor.ts';
 import type { NodeBaseline } from './nodes/node-baseline.ts';
 import { coreOf } from './parts.ts';
+import { noteMoments } from './reached.ts';
 import type { RecoveryWatch } from './recovery/watch.ts';
 import type { ReplicaCheck } from './replicas/replica-check.ts';
 import type { PreparedRun } from './stages/prepare.ts';

@@ -9,7 +9,6 @@ import { readText } from '../base/input/read-file.ts';
 import { canonicalJson, type Json } from '../base/json.ts';
 import { shortHash } from '../base/short-hash.ts';
 import { count } from '../base/text.ts';
-import { RECORDED_CONFIG } from '../record/file-names.ts';
 import { runDefaults } from '../run/defaults.ts';
 import { createRunDirectory, RunFile, readStoredTest, writeWholeFile } from '../run/stored-run.ts';
 import type { RunSpec } from '../run/types.ts';
@@ -17,6 +16,7 @@ import { compareSoftware } from '../software/compare.ts';
 import type { Software } from '../software/types.ts';
 import type { Chosen } from '../spec/choose-parts.ts';
 import { isSweep } from './find-sweep.ts';
+import { RECORDED_CONFIG } from './recorded-files.ts';
 import type { SweepRequest } from './request.ts';
 import type { SweepOutcome, SweepResults } from './types.ts';
 

@@ -10,6 +10,7 @@ import type {
   TracedCall,
 } from '../faults/vocabulary/point.ts';
 import type { TriggerFault } from '../faults/vocabulary/scenario.ts';
+import type { Confirmation } from '../results/confirmation.ts';
 import type { CallSite } from '../run/origin.ts';
 import type { SweepLevel } from '../run/points/types.ts';
 import type { DoubtCause, RunWarning } from '../run/types.ts';
@@ -81,12 +82,6 @@ export interface SweptPoint {
   readonly levels?: Readonly<Partial<Record<PointEffect, SweepLevel>>>;
 }
 
-/** On how many fresh clusters the faults of a violation were tried alone, and how many failed. */
-export interface Recurrence {
-  readonly failed: number;
-  readonly clusters: number;
-}
-
 /** The fields that known entries match. They cover all runs of the sweep that had this id. */
 interface Occurrences {
   /** The diagnosis, such as `stale-read`. Without one, the signature is the id. */
@@ -106,7 +101,7 @@ interface Occurrences {
 }
 
 /** One distinct violation. */
-export interface SweepViolation extends Occurrences {
+export interface SweepViolation extends Occurrences, Confirmation {
   /** `charged-once/duplicate-effect`. */
   readonly signature: string;
   /** "`charged-once` fails if the reply to `COMMIT` is lost (app → db, in the action `order`)". */
@@ -121,10 +116,6 @@ export interface SweepViolation extends Occurrences {
   readonly isConfirmed: boolean;
   /** Only for an unconfirmed violation of a cluster: the one of `faults` in which it appeared. */
   readonly appearedIn?: PointFault;
-  /** Only for scenarios and events. */
-  readonly recurrence?: Recurrence;
-  /** Whether the sweep had the time to try the simpler triggers. Only for scenarios and events. */
-  readonly isSimplest?: boolean;
   /** Set if this fault alone caused it in every attempt, on followers and on the leader. */
   readonly anyFault?: { readonly kind: TriggerFault; readonly preventsRestart: boolean };
   /** The faults that were skipped, because they could only repeat it. */

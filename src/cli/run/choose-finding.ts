@@ -1,12 +1,9 @@
 // Chooses the finding that `shrink` and `verify` work on.
 
 import { storedGate } from '../../campaign/applied-known.ts';
-import {
-  type FindingQuery,
-  readStoredFinding,
-  type StoredFinding,
-} from '../../search/trials/stored-finding.ts';
+import type { StoredFinding } from '../../search/trials/stored-finding.ts';
 import { findSweep } from '../../sweep/find-sweep.ts';
+import { type FindingQuery, readStoredFinding } from '../../sweep/read-finding.ts';
 import { readSweep } from '../../sweep/stored-sweep.ts';
 import { idOf } from '../../verdict/outcome.ts';
 

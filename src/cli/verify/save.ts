@@ -3,8 +3,8 @@
 import { basename } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { expectedError } from '../../base/system-error.ts';
-import { RECORDED_CONFIG, REGRESSION_CONFIG } from '../../record/file-names.ts';
 import { recordRecurrence } from '../../search/trials/recurrence.ts';
+import { RECORDED_CONFIG, REGRESSION_CONFIG } from '../../sweep/recorded-files.ts';
 import { idOf } from '../../verdict/outcome.ts';
 import { saveRegression, withoutOptions, writeRegression } from '../../verify/save-regression.ts';
 import type { Measurement } from '../../verify/types.ts';

@@ -2,9 +2,9 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { RECORDED_CONFIG } from '../../record/file-names.ts';
 import { parseStoredJson } from '../../run/stored-json.ts';
 import { readStoredTest, writeWholeFile } from '../../run/stored-run.ts';
+import { RECORDED_CONFIG } from '../../sweep/recorded-files.ts';
 import type { SweepOutcome } from '../../sweep/types.ts';
 import { commandLine, needsPrefix } from '../repeat-command.ts';
 import { ifReadable } from './if-readable.ts';

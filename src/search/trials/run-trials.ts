@@ -3,10 +3,10 @@
 import { nemesisOf } from '../../../nemeses/index.ts';
 import type { OrdealError } from '../../base/errors.ts';
 import { expectedError } from '../../base/system-error.ts';
+import type { ClusterMeter } from '../../run/capacity/cluster-meter.ts';
+import { affordableJobs, measuredJobs } from '../../run/capacity/jobs.ts';
 import { invalidOutcomeOf } from '../../run/interruption.ts';
 import type { RunObserver, RunOutcome, RunSpec } from '../../run/types.ts';
-import type { ClusterMeter } from '../../sweep/cluster-meter.ts';
-import { affordableJobs, measuredJobs } from '../../sweep/jobs.ts';
 import { TrialRunner } from './trial-runner.ts';
 
 /** A start that takes longer is probably stuck, and no longer delays the next one. */

@@ -2,9 +2,13 @@
 // and `verify` all start their runs through it.
 
 import pLimit, { type LimitFunction } from 'p-limit';
+import {
+  type ClusterMeter,
+  type Measurement,
+  measureRun,
+} from '../../run/capacity/cluster-meter.ts';
+import { StartQueue } from '../../run/capacity/start-queue.ts';
 import type { RunObserver, RunResults } from '../../run/types.ts';
-import { type ClusterMeter, type Measurement, measureRun } from '../../sweep/cluster-meter.ts';
-import { StartQueue } from '../../sweep/start-queue.ts';
 import { wasOverloaded } from '../../verdict/assess/causes.ts';
 
 export interface RunnerOptions {

@@ -17,8 +17,15 @@ export interface Layer {
   readonly builtins: 'all' | readonly string[];
 }
 
-/** For every layer: helpers, the system's contract, readers of structured data, and verdicts. */
-const base = ['src/base/', 'src/system/', 'src/schema/', 'src/yaml/', 'src/verdict/'];
+/** For every layer: helpers, the system's contract, readers of structured data, results and verdicts. */
+const base = [
+  'src/base/',
+  'src/system/',
+  'src/schema/',
+  'src/yaml/',
+  'src/results/',
+  'src/verdict/',
+];
 /** What there is, by name. Systems and workloads may be the user's own, so they are handed on. */
 const registries = [
   'src/registry/registry.ts',
@@ -152,6 +159,14 @@ export const layers: readonly Layer[] = [
       'src/base/text.ts',
     ],
     types: ['checkers/', 'src/faults/vocabulary/', 'src/run/', 'src/sweep/', ...runtimeTypes],
+    packages: [],
+    builtins: [],
+  },
+  {
+    // Only types.
+    files: 'src/results/',
+    values: [],
+    types: [],
     packages: [],
     builtins: [],
   },
@@ -303,7 +318,6 @@ export const layers: readonly Layer[] = [
       'src/run/',
       'src/search/',
       'src/spec/',
-      'src/sweep/',
       'workloads/recovery.ts',
     ],
     types: ['src/node/types.ts', ...runtimeParts],
@@ -330,6 +344,7 @@ export const layers: readonly Layer[] = [
       'src/spec/',
       'src/stack/',
       'workloads/rules/',
+      'src/sweep/recorded-files.ts',
     ],
     types: ['src/run/points/types.ts', 'src/sweep/types.ts', ...runtimeTypes],
     packages: ['yaml'],
@@ -398,11 +413,17 @@ export const layers: readonly Layer[] = [
       'src/search/trials/',
       'src/spec/',
       'src/software/',
-      'src/record/file-names.ts',
       'src/system/variables.ts',
       'src/verify/',
+      'src/check/rejudge.ts',
     ],
-    types: ['checkers/checker.ts', 'src/node/types.ts', 'workloads/workload.ts', ...runtimeParts],
+    types: [
+      'checkers/checker.ts',
+      'src/node/types.ts',
+      'workloads/workload.ts',
+      ...runtimeParts,
+      'src/registry/registry.ts',
+    ],
     packages: ['p-limit'],
     builtins: ['node:events', 'node:fs', 'node:os', 'node:path'],
   },
@@ -660,7 +681,6 @@ export const layers: readonly Layer[] = [
       'checkers/stats.ts',
       'checkers/windows/windowed-check.ts',
       'nemeses/',
-      'src/coverage/reached.ts',
       'src/faults/',
       'src/generator/',
       'src/history/',
@@ -685,6 +705,14 @@ export const layers: readonly Layer[] = [
     ],
     packages: [],
     builtins: 'all',
+  },
+  {
+    // Decides how many clusters run and start at once.
+    files: 'src/run/capacity/',
+    values: base,
+    types: ['src/run/types.ts', ...runtimeTypes],
+    packages: ['p-limit'],
+    builtins: ['node:os'],
   },
   {
     // What many runs have reached, and what they never did.
@@ -742,10 +770,7 @@ export const layers: readonly Layer[] = [
       'checkers/panic.ts',
       'checkers/recovery.ts',
       'checkers/restart.ts',
-      'src/check/rejudge.ts',
       'src/run/',
-      'src/spec/plan-file.ts',
-      'src/sweep/',
     ],
     types: [],
     packages: ['p-limit'],
@@ -914,7 +939,7 @@ export const layers: readonly Layer[] = [
       'src/history/op-shape.ts',
       'src/history/text-lines.ts',
       'src/run/scenarios/log-template.ts',
-      'src/record/file-names.ts',
+      'src/sweep/recorded-files.ts',
       'src/run/stored-json.ts',
       'src/run/stored-run.ts',
       'src/sweep/write-gaps/',

@@ -2,7 +2,7 @@
 
 import { describe, expect, it, vi } from 'vitest';
 import { sleep } from '../../../src/base/clock.ts';
-import { StartQueue } from '../../../src/sweep/start-queue.ts';
+import { StartQueue } from '../../../src/run/capacity/start-queue.ts';
 import { createVirtualClock } from '../../support/virtual-clock.ts';
 import { sweep } from './scripted-sweep.ts';
 

@@ -2,8 +2,8 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { totalmem } from 'node:os';
 import { expect, it, onTestFinished } from 'vitest';
-import { createMeter } from '../../../src/sweep/cluster-meter.ts';
-import { affordableJobs, committingJobs } from '../../../src/sweep/jobs.ts';
+import { createMeter } from '../../../src/run/capacity/cluster-meter.ts';
+import { affordableJobs, committingJobs } from '../../../src/run/capacity/jobs.ts';
 
 it.each([
   [3, 2, 8],

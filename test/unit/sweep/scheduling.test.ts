@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { scenarios } from '../../../nemeses/scenario/catalog.ts';
 import { sleep } from '../../../src/base/clock.ts';
-import { StartQueue } from '../../../src/sweep/start-queue.ts';
+import { StartQueue } from '../../../src/run/capacity/start-queue.ts';
 import { createVirtualClock } from '../../support/virtual-clock.ts';
 import { doubt, LOST, NAMES, sighting, sweepEvents } from './scripted-events.ts';
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { registryForRun } from '../../../../src/cli/run/repeatable-run.ts';
 import { partsOf } from '../../../../src/run/parts.ts';
-import { readStoredFinding } from '../../../../src/search/trials/stored-finding.ts';
+import { readStoredFinding } from '../../../../src/sweep/read-finding.ts';
 import { reproductionOf } from '../../../../src/verify/reproduction.ts';
 import { slowTest } from '../../../support/tiers.ts';
 import { readJson, unpack } from '../../compatibility/released.ts';

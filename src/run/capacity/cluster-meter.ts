@@ -1,10 +1,10 @@
 // Measures the memory and processor time of a sweep's first cluster, which runs alone until then.
 
 import { totalmem } from 'node:os';
-import { hostMonotonicMs } from '../base/clock.ts';
-import { sumOf, type Usage, usageOfProcessTree } from '../base/process-usage.ts';
-import type { RunObserver } from '../run/types.ts';
-import type { Runtime } from '../runtime/types.ts';
+import { hostMonotonicMs } from '../../base/clock.ts';
+import { sumOf, type Usage, usageOfProcessTree } from '../../base/process-usage.ts';
+import type { Runtime } from '../../runtime/types.ts';
+import type { RunObserver } from '../types.ts';
 import { type ClusterSize, type Host, localHost } from './jobs.ts';
 
 /** An engine reports only its machine's total memory, of which its system needs about this much. */

@@ -3,9 +3,9 @@
 import { InputError, UsageError } from '../base/errors.ts';
 import { DEFAULT_RUNS_DIRECTORY } from '../run/runs-directory.ts';
 import type { RunSettings } from '../spec/request.ts';
-import { findResumable } from '../sweep/find-sweep.ts';
-import { readSweep, SWEEP_FILE } from '../sweep/stored-sweep.ts';
-import type { SweepOutcome, SweepSettings } from '../sweep/types.ts';
+import { findResumable } from './find-sweep.ts';
+import { readSweep, SWEEP_FILE } from './stored-sweep.ts';
+import type { SweepOutcome, SweepSettings } from './types.ts';
 
 type Settings = SweepSettings & Pick<RunSettings, 'runtime' | 'seed' | 'out'>;
 

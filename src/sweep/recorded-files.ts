@@ -1,4 +1,4 @@
-// The files that the sweep of a command adds. Other sweeps load only this module of src/record.
+// The files that the sweep of a recorded command adds.
 
 /** In the directory of the sweep. */
 export const RECORDED_CONFIG = 'recorded.yaml';

@@ -3,7 +3,7 @@
 
 import { availableParallelism, cpus } from 'node:os';
 import pLimit, { type LimitFunction } from 'p-limit';
-import { type Clock, createRealClock, sleep } from '../base/clock.ts';
+import { type Clock, createRealClock, sleep } from '../../base/clock.ts';
 
 /** Three brokers that started at once on two cores all missed their health checks. */
 const CORES_PER_START = 2;
