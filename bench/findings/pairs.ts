@@ -8,9 +8,9 @@
 import { cpSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
+import type { RunResults } from '../../src/results/run.ts';
 import { idsOfRun } from '../../src/run/findings.ts';
 import { outcomeOfRun } from '../../src/run/outcome.ts';
-import type { RunResults } from '../../src/run/types.ts';
 import { gate } from '../../src/verdict/gate.ts';
 import { FLAWS, QUORUM_FLAWS } from '../../test/sensitivity/store/switches.ts';
 

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { execaNode } from 'execa';
-import type { RunResults } from '../../src/run/types.ts';
+import type { RunResults } from '../../src/results/run.ts';
 import { type Figure, report } from '../support/measure.ts';
 
 const SYSTEMS = ['raft-kv --nodes 3', 'redis --nodes 1 --workload set'].flatMap((system) =>

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
-import type { RunResults } from '../../src/run/types.ts';
+import type { RunResults } from '../../src/results/run.ts';
 
 const CONFIG = fileURLToPath(new URL('ordeal.config.ts', import.meta.url));
 

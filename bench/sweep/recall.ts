@@ -13,7 +13,7 @@ import { parseArgs } from 'node:util';
 import { execa } from 'execa';
 import { nodeKindOf } from '../../src/registry/node-kind.ts';
 import { bundled } from '../../src/registry/registry.ts';
-import type { RunResults } from '../../src/run/types.ts';
+import type { RunResults } from '../../src/results/run.ts';
 import { chooseRuntime } from '../../src/runtime/choose-runtime.ts';
 import { chooseParts } from '../../src/spec/choose-parts.ts';
 import { runSweep } from '../../src/sweep/sweep.ts';

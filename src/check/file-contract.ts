@@ -3,7 +3,7 @@
 import type { HistoryContract, HistoryJudge } from '../../workloads/histories.ts';
 import type { PackedHistory } from '../history/packed/packed-history.ts';
 import { ReplyCheck } from '../history/replies.ts';
-import type { Doubt } from '../run/types.ts';
+import type { Doubt } from '../results/run.ts';
 import { doubtEvidence, doubtReplies } from '../run/untested.ts';
 
 export function doubtContract(

@@ -2,8 +2,8 @@
 
 import type { CheckResult } from '../../checkers/checker.ts';
 import type { Op } from '../history/types.ts';
+import type { Doubt, RunResults, RunWarning } from '../results/run.ts';
 import type { Measurements } from '../run/judge.ts';
-import type { Doubt, RunResults, RunWarning } from '../run/types.ts';
 import { countOperations, judgeRun } from '../run/verdict.ts';
 
 export const NO_MEASUREMENTS: Omit<Measurements, 'doubts'> = {

@@ -31,7 +31,7 @@ import type { HistorySummary } from '../history/import/summary.ts';
 import { badInput } from '../history/place.ts';
 import { ReplyCheck } from '../history/replies.ts';
 import { reportsFailure } from '../history/result-shapes.ts';
-import type { RunWarning } from '../run/types.ts';
+import type { RunWarning } from '../results/run.ts';
 import { type DiagnosedFile, diagnoseFile } from './diagnose-file.ts';
 import { initialHintOfColumns } from './initial-hint.ts';
 import {

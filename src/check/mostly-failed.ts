@@ -7,7 +7,7 @@ import type { HistorySummary } from '../history/import/summary.ts';
 import { clientEventCounts, type PackedHistory } from '../history/packed/packed-history.ts';
 import { quoted } from '../history/place.ts';
 import { isRefusal, REFUSED_BY_FALSE } from '../history/refusal.ts';
-import type { RunWarning } from '../run/types.ts';
+import type { RunWarning } from '../results/run.ts';
 
 /** As in a run, fewer failures than this can be bad luck. */
 const FAILURES_MIN = 10;

@@ -12,6 +12,7 @@ import { openHistory } from '../history/long-history.ts';
 import { ReplyCheck } from '../history/replies.ts';
 import type { Op } from '../history/types.ts';
 import type { Registry } from '../registry/registry.ts';
+import type { Doubt, RunResults } from '../results/run.ts';
 import { createWork } from '../run/create-work.ts';
 import { concludeHistory, type JudgedRun, recordedIn } from '../run/judge.ts';
 import { workloadOf } from '../run/parts.ts';
@@ -26,7 +27,7 @@ import {
   readStoredRun,
   writeRunFile,
 } from '../run/stored-run.ts';
-import type { Doubt, RunResults, RunSpec } from '../run/types.ts';
+import type { RunSpec } from '../run/types.ts';
 import { doubtReplies } from '../run/untested.ts';
 import { wasInterrupted } from '../verdict/run-facts.ts';
 import { NO_MEASUREMENTS } from './history-results.ts';

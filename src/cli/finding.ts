@@ -1,8 +1,8 @@
 // What a run says of what was known of its system.
 
 import { versionMismatch, versionOf } from '../launch/finding-version.ts';
+import type { RunResults } from '../results/run.ts';
 import { violationsOf } from '../run/signature.ts';
-import type { RunResults } from '../run/types.ts';
 import type { Finding } from '../system/system.ts';
 
 export interface Confirmation {

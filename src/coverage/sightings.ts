@@ -1,8 +1,9 @@
 // What one run has shown, as a set of names with numbers: small enough to be kept of every run that
 // is not stored itself, and the same for whatever is counted.
 
+import type { FaultRecord } from '../faults/fault-record.ts';
+import type { RunResults } from '../results/run.ts';
 import { violationsOf } from '../run/signature.ts';
-import type { FaultRecord, RunResults } from '../run/types.ts';
 import type { Phase, Size } from '../runtime/faults.ts';
 
 /** Where a fault may strike. */

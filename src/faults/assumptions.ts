@@ -3,8 +3,8 @@
 
 import { kindNamed } from '../../nemeses/index.ts';
 import type { JsonObject } from '../base/json.ts';
-import type { FaultRecord, RunResults } from '../run/types.ts';
 import type { System } from '../system/system.ts';
+import type { FaultRecord } from './fault-record.ts';
 
 type Assuming = Pick<System, 'assumes'>;
 
@@ -23,7 +23,7 @@ export function brokenAssumptions(
   faults: readonly Pick<FaultRecord, 'kind'>[],
   system: Assuming,
   options: JsonObject,
-): Pick<RunResults, 'outsidePromise'> {
+): { readonly outsidePromise?: readonly string[] } {
   const struck = new Set(faults.flatMap(({ kind }) => withIncluded(kind)));
   const broken = (system.assumes?.(options) ?? []).filter(({ nemeses }) =>
     nemeses.some((name) => struck.has(name)),

@@ -5,7 +5,6 @@ import { sleep, within } from '../base/clock.ts';
 import { messageOf } from '../base/errors.ts';
 import { hook } from '../base/hook.ts';
 import type { NodeId } from '../node/types.ts';
-import type { Doubt, FaultRecord } from '../run/types.ts';
 import { disturbsClocks } from '../runtime/clocks/wrong-clocks.ts';
 import type { FaultPlan, PlannedFault } from '../runtime/faults.ts';
 import type { NodeExit } from '../runtime/types.ts';
@@ -19,7 +18,9 @@ import type { ControllerParts, FaultControllerOptions } from './control/parts.ts
 import { Procedures } from './control/procedures.ts';
 import { reviveLater } from './control/revive.ts';
 import { Disturbance } from './disturbance.ts';
+import type { FaultDoubt } from './fault-log.ts';
 import { FaultLog } from './fault-log.ts';
+import type { FaultRecord } from './fault-record.ts';
 import { Moments } from './moments.ts';
 import type { Opening } from './plan/opening.ts';
 import type { Action } from './timeline.ts';
@@ -82,7 +83,7 @@ export class FaultController {
     );
   }
 
-  get doubts(): readonly Doubt[] {
+  get doubts(): readonly FaultDoubt[] {
     return this.#parts.log.doubts;
   }
 
@@ -219,7 +220,7 @@ export class FaultController {
   }
 
   /** The reasons why this fault was not injected or healed as requested. */
-  doubtsOf(id: string): readonly Doubt[] {
+  doubtsOf(id: string): readonly FaultDoubt[] {
     return this.#parts.log.doubtsOf(id);
   }
 

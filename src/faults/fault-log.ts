@@ -3,12 +3,23 @@
 
 import type { Json } from '../base/json.ts';
 import type { Recorder } from '../history/recorder.ts';
-import type { Doubt, FaultRecord, RunObserver } from '../run/types.ts';
 import type { PlannedFault, ResolvedFault } from '../runtime/faults.ts';
+import type { FaultRecord } from './fault-record.ts';
+
+export interface FaultObserver {
+  faultInjected?(fault: PlannedFault, resolved: ResolvedFault): void;
+  faultHealed?(record: FaultRecord): void;
+}
+
+/** A reason for `unknown` that the fault controller reports. */
+export interface FaultDoubt {
+  readonly code: 'fault-not-carried-out' | 'no-recovery';
+  readonly text: string;
+}
 
 export interface FaultLogOptions {
   readonly recorder: Recorder;
-  readonly observer: RunObserver;
+  readonly observer: FaultObserver;
   /** Appends one line to `faults.jsonl`. */
   readonly store: (line: Json) => void;
 }
@@ -16,8 +27,8 @@ export interface FaultLogOptions {
 export class FaultLog {
   readonly #options: FaultLogOptions;
   readonly records: FaultRecord[] = [];
-  readonly doubts: Doubt[] = [];
-  readonly #doubtsByFault = new Map<string, readonly Doubt[]>();
+  readonly doubts: FaultDoubt[] = [];
+  readonly #doubtsByFault = new Map<string, readonly FaultDoubt[]>();
 
   constructor(options: FaultLogOptions) {
     this.#options = options;
@@ -50,13 +61,16 @@ export class FaultLog {
     observer.faultHealed?.(record);
   }
 
-  doubtsOf(id: string): readonly Doubt[] {
+  doubtsOf(id: string): readonly FaultDoubt[] {
     return this.#doubtsByFault.get(id) ?? [];
   }
 
   /** `text` follows the name of the fault: `could not be healed: …`. */
   doubt({ id, kind }: PlannedFault, text: string): void {
-    const doubt: Doubt = { code: 'fault-not-carried-out', text: `fault ${id} (${kind}) ${text}` };
+    const doubt: FaultDoubt = {
+      code: 'fault-not-carried-out',
+      text: `fault ${id} (${kind}) ${text}`,
+    };
     this.doubts.push(doubt);
     this.#doubtsByFault.set(id, [...this.doubtsOf(id), doubt]);
   }

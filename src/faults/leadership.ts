@@ -4,9 +4,9 @@
 // term by which to rank the claims. Only a new claim therefore counts as an election.
 
 import type { NodeId } from '../node/types.ts';
-import type { Statuses } from '../run/monitor.ts';
 import { claimsToLead, HAS_TERM, hasTerm, isCandidateRole } from '../system/roles.ts';
 import type { NodeStatus } from '../system/system.ts';
+import type { Statuses } from './survey.ts';
 
 export class Leadership {
   /** The term of each node whose last answer was that it leads; empty if it reports no term. */

@@ -1,8 +1,8 @@
 // Whether faults came when they were planned, and whether they met anything.
 
 import { kindNamed, scenarioOf } from '../../nemeses/index.ts';
-import type { FaultRecord } from '../run/types.ts';
 import type { FaultPlan, PlannedFault } from '../runtime/faults.ts';
+import type { FaultRecord } from './fault-record.ts';
 
 /** A fault may be late by this much, or by a tenth of its length where that is more. */
 const LATE_NS_MIN = 250e6;

@@ -3,9 +3,9 @@
 
 import type { Op } from '../history/types.ts';
 import type { NodeId } from '../node/types.ts';
-import type { Statuses } from '../run/monitor.ts';
 import type { Condition } from '../runtime/faults.ts';
 import { Leadership, showsElections } from './leadership.ts';
+import type { Statuses } from './survey.ts';
 
 /** The observation that satisfied a condition. */
 export interface Reaction {

@@ -1,7 +1,7 @@
 // Compares the version that a run tested with the versions that its finding is about.
 
 import type { JsonObject } from '../base/json.ts';
-import type { RunResults } from '../run/types.ts';
+import type { RunResults } from '../results/run.ts';
 
 /** A sentence if the version is known and is not among the finding's; otherwise null. */
 export function versionMismatch(

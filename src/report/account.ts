@@ -7,8 +7,9 @@ import { promiseOf } from '../../checkers/index.ts';
 import { baseName } from '../../checkers/result-names.ts';
 import { formatMoment } from '../base/duration.ts';
 import { count, sentenceList } from '../base/text.ts';
+import type { FaultRecord } from '../faults/fault-record.ts';
 import type { History } from '../history/types.ts';
-import type { FaultRecord, RunResults } from '../run/types.ts';
+import type { RunResults } from '../results/run.ts';
 import { INSIDE } from '../system/invariant.ts';
 import {
   type CycleDetails,

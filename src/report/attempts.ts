@@ -1,8 +1,8 @@
 // Attempts per action, in words.
 
 import { count } from '../base/text.ts';
+import type { AttemptCounts, LinkAttempts, RunResults } from '../results/run.ts';
 import { perAction } from '../run/attempt-results.ts';
-import type { AttemptCounts, LinkAttempts, RunResults } from '../run/types.ts';
 
 interface AttemptNote {
   readonly text: string;

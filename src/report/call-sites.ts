@@ -2,8 +2,8 @@
 
 import { formatMoment } from '../base/duration.ts';
 import { clip } from '../base/text.ts';
+import type { FaultRecord } from '../faults/fault-record.ts';
 import type { CallSite, Origin } from '../run/origin.ts';
-import type { FaultRecord } from '../run/types.ts';
 import { faultText } from './faults.ts';
 
 const VALUE_LENGTH_MAX = 500;

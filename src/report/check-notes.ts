@@ -1,7 +1,7 @@
 // What each check saw, and its warnings, for the terminal and the HTML report.
 
 import { objectIn } from '../base/json.ts';
-import type { RunResults } from '../run/types.ts';
+import type { RunResults } from '../results/run.ts';
 import { warningsOfCheck } from '../verdict/check-warnings.ts';
 
 export interface CheckNote {

@@ -1,7 +1,7 @@
 // Of a run that broke a promise: whether its client did what can look just like that. Nothing is
 // guessed: only what was seen of the client is said.
 
-import type { Doubt, RunResults } from '../run/types.ts';
+import type { Doubt, RunResults } from '../results/run.ts';
 
 const CLIENT_DOUBTS: readonly string[] = [
   'client-answered-late',

@@ -1,6 +1,6 @@
 // The map of a run's cluster, for the terminal and the HTML report.
 
-import type { RunResults } from '../run/types.ts';
+import type { RunResults } from '../results/run.ts';
 import { type ClusterMap, isPlain } from '../system/cluster-map.ts';
 
 /** Null if the run has no map, no group, or only equal members. */

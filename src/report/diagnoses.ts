@@ -4,8 +4,8 @@ import type { Anomaly, CheckResult, Diagnosis } from '../../checkers/checker.ts'
 import { groupBy } from '../../checkers/group-by.ts';
 import { baseName } from '../../checkers/result-names.ts';
 import { count, sentenceList } from '../base/text.ts';
+import type { RunResults } from '../results/run.ts';
 import { type Violation, violationsOf } from '../run/signature.ts';
-import type { RunResults } from '../run/types.ts';
 import type { Finding } from './anomaly-details.ts';
 
 type Checked = Pick<RunResults, 'checkers'>;

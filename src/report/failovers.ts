@@ -2,7 +2,7 @@
 
 import { formatElapsed } from '../base/duration.ts';
 import { count } from '../base/text.ts';
-import type { RunResults } from '../run/types.ts';
+import type { RunResults } from '../results/run.ts';
 import { describeTopology } from '../system/topology.ts';
 import type { RunNote } from './recovery.ts';
 

@@ -2,7 +2,8 @@
 // the damage may have happened long after the anomaly's other operations.
 
 import type { Anomaly } from '../../checkers/checker.ts';
-import type { FaultRecord, RunResults } from '../run/types.ts';
+import type { FaultRecord } from '../faults/fault-record.ts';
+import type { RunResults } from '../results/run.ts';
 import { accusedNode } from './anomaly-details.ts';
 import { type FaultsThen, isActive, nodesHit } from './faults.ts';
 import { nodeOf, type Operation, spanOf } from './operations.ts';

@@ -2,7 +2,7 @@
 
 import { formatElapsed } from '../base/duration.ts';
 import type { Json } from '../base/json.ts';
-import type { RunResults } from '../run/types.ts';
+import type { RunResults } from '../results/run.ts';
 
 /** `p50 1.2ms, p99 14ms`; null where nothing succeeded, or where no statistics were made. */
 export function latencyLine(results: RunResults): string | null {

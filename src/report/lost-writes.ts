@@ -4,8 +4,8 @@
 import { filesOfFault } from '../../nemeses/index.ts';
 import { formatMoment } from '../base/duration.ts';
 import { count } from '../base/text.ts';
+import type { FaultRecord } from '../faults/fault-record.ts';
 import type { Op } from '../history/types.ts';
-import type { FaultRecord } from '../run/types.ts';
 import type { Operation } from './operations.ts';
 
 const NODES_SHOWN_MAX = 3;

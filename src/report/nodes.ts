@@ -1,7 +1,7 @@
 // Each node's operations and final state, for the terminal and the HTML report.
 
 import { clip, count } from '../base/text.ts';
-import type { NodeFinalReads, RunResults } from '../run/types.ts';
+import type { NodeFinalReads, RunResults } from '../results/run.ts';
 import { claimsToLead } from '../system/roles.ts';
 import { findingsOf } from './account.ts';
 import { accusedNode } from './anomaly-details.ts';

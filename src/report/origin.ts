@@ -4,8 +4,8 @@ import { formatMoment } from '../base/duration.ts';
 import { unreachable } from '../base/errors.ts';
 import type { Proportion } from '../base/proportion.ts';
 import { sentenceList } from '../base/text.ts';
+import type { FaultRecord } from '../faults/fault-record.ts';
 import type { Cause, Origin } from '../run/origin.ts';
-import type { FaultRecord } from '../run/types.ts';
 import { faultText } from './faults.ts';
 
 /** To be said once wherever futures are counted. */

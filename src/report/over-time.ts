@@ -2,7 +2,7 @@
 
 import type { OverTime } from '../../checkers/checker.ts';
 import type { Json, JsonObject } from '../base/json.ts';
-import type { RunResults } from '../run/types.ts';
+import type { RunResults } from '../results/run.ts';
 import type { Span } from './operations.ts';
 
 /** All that stand as `over-time` in the statistics of a check, in the order of the checkers. */

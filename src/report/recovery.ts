@@ -2,7 +2,8 @@
 
 import { formatElapsed, formatMoment } from '../base/duration.ts';
 import { count, sentenceList } from '../base/text.ts';
-import type { Crash, FaultRecord, FaultRecovery, RunResults } from '../run/types.ts';
+import type { FaultRecord, FaultRecovery } from '../faults/fault-record.ts';
+import type { Crash, RunResults } from '../results/run.ts';
 
 export interface RunNote {
   readonly text: string;

@@ -2,7 +2,7 @@
 // repeated long after its request, so the faults up to the observation count too.
 
 import type { Anomaly } from '../../checkers/checker.ts';
-import type { FaultRecord } from '../run/types.ts';
+import type { FaultRecord } from '../faults/fault-record.ts';
 import { ruleDetails } from './anomaly-details.ts';
 import { isActive } from './faults.ts';
 import type { Operation } from './operations.ts';

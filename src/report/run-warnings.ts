@@ -1,6 +1,6 @@
 // Selects the stored warnings that a run's report lists, and those that its verdict line names.
 
-import type { RunResults, RunWarning } from '../run/types.ts';
+import type { RunResults, RunWarning } from '../results/run.ts';
 import { ANNOUNCED } from '../verdict/limits.ts';
 
 /** Reports show these with their checks and services. */

@@ -3,9 +3,11 @@
 import { scenarioOf } from '../../nemeses/index.ts';
 import { formatDuration, formatElapsed } from '../base/duration.ts';
 import { count } from '../base/text.ts';
+import type { FaultRecord } from '../faults/fault-record.ts';
 import type { RaceParams, RaceRecord } from '../faults/vocabulary/race.ts';
 import type { ScenarioRecord } from '../faults/vocabulary/scenario.ts';
-import type { FaultRecord, RunResults, RunSpec } from '../run/types.ts';
+import type { RunResults } from '../results/run.ts';
+import type { RunSpec } from '../run/types.ts';
 import type { FaultPlan, PlannedFault } from '../runtime/faults.ts';
 
 export interface ScenarioNote {

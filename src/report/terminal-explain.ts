@@ -4,9 +4,9 @@
 import type { OverTime } from '../../checkers/checker.ts';
 import { formatMoment } from '../base/duration.ts';
 import { count } from '../base/text.ts';
+import type { FaultRecord } from '../faults/fault-record.ts';
 import type { History } from '../history/types.ts';
 import type { Origin } from '../run/origin.ts';
-import type { FaultRecord } from '../run/types.ts';
 import { explainedFindings, findingsOf, leadingFindings } from './account.ts';
 import {
   commitDetails,

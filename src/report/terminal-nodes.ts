@@ -1,7 +1,7 @@
 // The table of a cluster's nodes in the terminal.
 
 import { count, formatNumber } from '../base/text.ts';
-import type { RunResults } from '../run/types.ts';
+import type { RunResults } from '../results/run.ts';
 import { type Line, span } from './line.ts';
 import { countsByNode, finalState, OUTCOMES } from './nodes.ts';
 

@@ -3,8 +3,9 @@
 
 import { formatMoment } from '../base/duration.ts';
 import { count } from '../base/text.ts';
+import type { FaultRecord } from '../faults/fault-record.ts';
 import type { History } from '../history/types.ts';
-import type { FaultRecord, RunResults } from '../run/types.ts';
+import type { RunResults } from '../results/run.ts';
 import { findingsOf } from './account.ts';
 import { insideDetails } from './anomaly-details.ts';
 import { faultText } from './faults.ts';

@@ -9,8 +9,8 @@
 import { groupBy } from '../../checkers/group-by.ts';
 import { type Operation, operationsOf } from '../../checkers/operations.ts';
 import type { Json, JsonObject } from '../base/json.ts';
+import type { FaultRecord } from '../faults/fault-record.ts';
 import type { History, Op } from '../history/types.ts';
-import type { FaultRecord } from '../run/types.ts';
 import type { MessageEvent } from '../runtime/observation/message-trace.ts';
 import { faultText } from './faults.ts';
 

@@ -5,7 +5,7 @@ import type { Anomaly } from '../../checkers/checker.ts';
 import type { Json, JsonObject } from '../base/json.ts';
 import { count } from '../base/text.ts';
 import type { History } from '../history/types.ts';
-import type { RunResults } from '../run/types.ts';
+import type { RunResults } from '../results/run.ts';
 import { type Line, span } from './line.ts';
 import { nodeSuffixes } from './operations.ts';
 

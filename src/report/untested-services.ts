@@ -1,6 +1,6 @@
 // The services that a run left untested, which every verdict of a system of servers names.
 
-import type { RunResults } from '../run/types.ts';
+import type { RunResults } from '../results/run.ts';
 
 /** Up to two phrases, such as `services that received no fault: db, mailer`. */
 export function untestedServices({ services }: Pick<RunResults, 'services'>): readonly string[] {

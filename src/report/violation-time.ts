@@ -1,7 +1,7 @@
 // When the leading finding of a run happened.
 
 import type { History } from '../history/types.ts';
-import type { RunResults } from '../run/types.ts';
+import type { RunResults } from '../results/run.ts';
 import { leadingFindings, relevantSpan } from './account.ts';
 import { insideDetails } from './anomaly-details.ts';
 import { operationsAt, type Span } from './operations.ts';

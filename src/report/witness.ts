@@ -2,7 +2,7 @@
 
 import { formatMoment } from '../base/duration.ts';
 import type { History } from '../history/types.ts';
-import type { RunResults } from '../run/types.ts';
+import type { RunResults } from '../results/run.ts';
 import { leadingFindings } from './account.ts';
 import { exitDetails, type Finding, insideDetails } from './anomaly-details.ts';
 import { faultText, gapNs, isActive } from './faults.ts';

@@ -1,7 +1,8 @@
 // Relates the HTTP requests between services to the clients' actions, with and without faults.
 
+import type { FaultRecord } from '../faults/fault-record.ts';
+import type { AttemptCounts, LinkAttempts } from '../results/run.ts';
 import type { HttpCalls } from '../runtime/abilities/exchanges.ts';
-import type { AttemptCounts, FaultRecord, LinkAttempts } from './types.ts';
 
 /** Totals since the start of the cluster. */
 export interface CallSample {

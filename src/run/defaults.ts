@@ -7,12 +7,13 @@ import { borne } from '../faults/assumptions.ts';
 import { type Lack, missingFor } from '../faults/capabilities.ts';
 import { obstacleTo } from '../faults/possible.ts';
 import type { Nemesis } from '../faults/vocabulary/nemesis.ts';
+import type { RunWarning } from '../results/run.ts';
 import type { Capabilities, RuntimeName } from '../runtime/types.ts';
 import { hasCustomNemeses } from '../system/application-nemeses.ts';
 import { nodeNames } from '../system/node-names.ts';
 import type { System } from '../system/system.ts';
 import { DEFAULT_RUNS_DIRECTORY } from './runs-directory.ts';
-import type { RunSpec, RunWarning } from './types.ts';
+import type { RunSpec } from './types.ts';
 
 /** What is used where nothing else is said: neither on the command line nor by a planted bug. */
 export const runDefaults = {

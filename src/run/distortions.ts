@@ -2,9 +2,9 @@
 // check. The violations of such a run are inconclusive.
 
 import type { UndecidedCause } from '../../checkers/checker.ts';
+import type { RunResults } from '../results/run.ts';
 import { hasUndecidedCheck, usedUnsimulatedFeature } from '../verdict/run-facts.ts';
 import { unconfirmed } from './interruption.ts';
-import type { RunResults } from './types.ts';
 
 type Checkers = RunResults['checkers'];
 type Findings = Pick<RunResults, 'doubts' | 'warnings'>;

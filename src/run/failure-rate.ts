@@ -3,6 +3,7 @@
 
 import { NOT_OFFERED, type Workload } from '../../workloads/workload.ts';
 import { clip, count, formatNumber } from '../base/text.ts';
+import type { FaultRecord } from '../faults/fault-record.ts';
 import {
   isExpectedError,
   isUnavailable,
@@ -17,7 +18,7 @@ import {
   someEvent,
 } from '../history/recorded-history.ts';
 import type { Op } from '../history/types.ts';
-import type { Doubt, FaultRecord, RunResults } from './types.ts';
+import type { Doubt, RunResults } from '../results/run.ts';
 
 /**
  * Errors this soon after a fault are not counted, because even a correct system needs time to

@@ -4,8 +4,8 @@ import type { Anomaly } from '../../checkers/checker.ts';
 import type { FaultsOf } from '../../checkers/diagnosis/diagnose.ts';
 import { RECOVERY } from '../../checkers/recovery.ts';
 import type { JsonObject } from '../base/json.ts';
+import type { FaultRecord } from '../faults/fault-record.ts';
 import type { RecordedHistory } from '../history/recorded-history.ts';
-import type { FaultRecord } from './types.ts';
 
 /**
  * The faults that were active between two times, in nanoseconds, and those that ended last before:

@@ -1,11 +1,11 @@
 // The findings of a run: one for each diagnosis, and one for each kind of anomaly without a diagnosis.
 
 import type { Anomaly, CheckResult } from '../../checkers/checker.ts';
+import type { RunResults } from '../results/run.ts';
 import { type Finding, idOf, signaturesOf } from '../verdict/outcome.ts';
 import { withAdvice } from './advice.ts';
 import { faultsOfAnomalies } from './finding-faults.ts';
 import { violationsOf } from './signature.ts';
-import type { RunResults } from './types.ts';
 
 type Checked = Pick<RunResults, 'checkers'> & Partial<Pick<RunResults, 'faults' | 'advice'>>;
 

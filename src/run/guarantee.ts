@@ -6,8 +6,9 @@ import { findWorkload } from '../../workloads/index.ts';
 import { consistencyOf, type WorkloadSettings } from '../../workloads/workload.ts';
 import { formatDuration } from '../base/duration.ts';
 import { count } from '../base/text.ts';
+import type { RunWarning } from '../results/run.ts';
 import type { CheckedGuarantee, Guarantee, Promises, System } from '../system/system.ts';
-import type { RunSpec, RunWarning } from './types.ts';
+import type { RunSpec } from './types.ts';
 
 type Field = keyof Guarantee;
 type Values = Required<Guarantee>;

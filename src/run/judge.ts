@@ -16,6 +16,7 @@ import { statsChecker } from '../../checkers/stats.ts';
 import type { Workload, WorkloadRun } from '../../workloads/workload.ts';
 import { assert } from '../base/errors.ts';
 import { positionAt, type RecordedHistory } from '../history/recorded-history.ts';
+import type { Doubt, RunResults } from '../results/run.ts';
 import type { FaultPlan } from '../runtime/faults.ts';
 import { INSIDE } from '../system/invariant.ts';
 import { withCheckWarnings } from '../verdict/check-warnings.ts';
@@ -39,7 +40,7 @@ import { type Violation, violationsOf } from './signature.ts';
 import { checkRecorded } from './soak/check-recorded.ts';
 import { windowEventsOf } from './soak/memory-need.ts';
 import { doubtStorage } from './storage-doubts.ts';
-import type { Doubt, RunResults, RunSpec } from './types.ts';
+import type { RunSpec } from './types.ts';
 import { doubtCheckers, doubtLoad } from './untested.ts';
 import {
   countOperations,

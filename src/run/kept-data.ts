@@ -6,9 +6,9 @@ import { mkdir, open, rm } from 'node:fs/promises';
 import { dirname, join, relative } from 'node:path';
 import { messageOf } from '../base/errors.ts';
 import { count, sanitize } from '../base/text.ts';
+import type { RunWarning } from '../results/run.ts';
 import type { SaveData } from '../runtime/observation/data-files.ts';
 import type { RunDependencies } from './dependencies.ts';
-import type { RunWarning } from './types.ts';
 
 /** A secret may span two chunks. An encoding takes at most this many bytes for each character. */
 const ENCODED_BYTES_MAX = 12;

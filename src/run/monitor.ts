@@ -5,6 +5,7 @@ import { OVER, sleep } from '../base/clock.ts';
 import type { Json, JsonObject } from '../base/json.ts';
 import type { Secrets } from '../base/secrets/secrets.ts';
 import { Roster } from '../faults/roster.ts';
+import type { Statuses, Survey } from '../faults/survey.ts';
 import type { NodeId } from '../node/types.ts';
 import type { Phase } from '../runtime/faults.ts';
 import type { Cluster, Connection } from '../runtime/types.ts';
@@ -22,8 +23,6 @@ import { connectTo, endpointOf } from './reach-node.ts';
 const STATUS_TIMEOUT_MS = 400;
 /** The name that it connects under: no client's, so that no fault disturbs it. */
 export const MONITOR = 'monitor';
-
-export type Statuses = ReadonlyMap<NodeId, NodeStatus | null>;
 
 export class Monitor {
   readonly #cluster: Cluster;
@@ -266,14 +265,6 @@ function compareTerms(a: Json, b: Json): number {
   if (!Number.isNaN(difference)) return difference;
   const textOf = (term: Json): string => JSON.stringify(term).replace(/^\W+/, '');
   return textOf(a).localeCompare(textOf(b), 'en', { numeric: true });
-}
-
-/** What the statuses say that targets stand for, and how the cluster is. */
-export interface Survey {
-  readonly phase: Phase;
-  readonly leader: NodeId | null;
-  readonly roles: Readonly<Record<NodeId, string>>;
-  readonly named: Readonly<Record<string, NamedTarget>>;
 }
 
 /**

@@ -1,10 +1,11 @@
 // The results of one run, as an outcome for the gate.
 
+import type { FaultRecord } from '../faults/fault-record.ts';
+import type { RunResults, RunWarning } from '../results/run.ts';
 import { type Finding, type Gap, idOf, noBetterThan, type Outcome } from '../verdict/outcome.ts';
 import { undecidedKeysOf, wasCutShort, wasInterrupted } from '../verdict/run-facts.ts';
 import { findingsOfRun } from './findings.ts';
 import type { Violation } from './signature.ts';
-import type { FaultRecord, RunResults, RunWarning } from './types.ts';
 
 const STOPPED: Gap = {
   code: 'run-unfinished',

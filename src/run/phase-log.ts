@@ -1,7 +1,8 @@
 // Tracks the phases of a run: when each began, and how long it took.
 
 import { type Clock, hostMonotonicMs } from '../base/clock.ts';
-import type { RunObserver, RunPhase } from './types.ts';
+import type { RunPhase } from '../results/run.ts';
+import type { RunObserver } from './types.ts';
 
 export class PhaseLog {
   /** Real time spent in each finished phase. */

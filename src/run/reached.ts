@@ -1,10 +1,10 @@
 // What a run came near, for whoever counts over many runs what was never reached.
 
+import type { Reached } from '../results/run.ts';
 import type { PlannedFault } from '../runtime/faults.ts';
 import type { Cluster } from '../runtime/types.ts';
 import type { Moment } from '../system/system.ts';
 import type { RunDependencies } from './dependencies.ts';
-import type { Reached } from './types.ts';
 
 /**
  * Whether each moment has come, whether or not a fault lay in wait for it. One that the runtime

@@ -4,11 +4,11 @@
 
 import type { CheckResult } from '../../checkers/checker.ts';
 import { kindNamed } from '../../nemeses/index.ts';
+import type { FaultRecord } from '../faults/fault-record.ts';
 import { httpStatusOf } from '../history/expected-error.ts';
 import { isInMemory, type RecordedHistory } from '../history/recorded-history.ts';
 import type { Op } from '../history/types.ts';
 import { unconfirmed } from './interruption.ts';
-import type { FaultRecord } from './types.ts';
 
 type Results = Readonly<Record<string, CheckResult>>;
 

@@ -10,9 +10,9 @@ import { type LineFile, type LineFileOptions, openLineFile } from '../base/line-
 import { redactRecord } from '../base/secrets/redact-json.ts';
 import type { Secrets } from '../base/secrets/secrets.ts';
 import { causesOf } from '../base/system-error.ts';
+import type { Doubt } from '../results/run.ts';
 import type { RecordMessage } from '../runtime/observation/message-trace.ts';
 import { RunFile } from './stored-run.ts';
-import type { Doubt } from './types.ts';
 
 export class RunFiles {
   readonly #directory: string | null;

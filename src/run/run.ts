@@ -4,6 +4,7 @@
 import { EngineLostError } from '../base/errors.ts';
 import { activeSecrets } from '../base/secrets/active.ts';
 import { redactError, redactRecord } from '../base/secrets/redact-json.ts';
+import type { RunWarning } from '../results/run.ts';
 import { requireVariables } from '../system/variables.ts';
 import type { RunDependencies } from './dependencies.ts';
 import { KeptData } from './kept-data.ts';
@@ -17,7 +18,7 @@ import { recordFailedStart } from './stages/failed-start.ts';
 import { performRun } from './stages/perform.ts';
 import { type PreparedRun, prepareRun } from './stages/prepare.ts';
 import { abandonAfterExit } from './stages/stuck-start.ts';
-import type { RunOutcome, RunSpec, RunWarning } from './types.ts';
+import type { RunOutcome, RunSpec } from './types.ts';
 import { updateResults, withWarnings } from './warnings.ts';
 
 /** Runs one test. Throws an `OrdealError` where no verdict can be given at all. */

@@ -2,10 +2,11 @@
 // network faults missed all used links did not test the network.
 
 import { nemesisOf } from '../../nemeses/index.ts';
+import type { FaultRecord } from '../faults/fault-record.ts';
 import { nodesIn } from '../faults/vocabulary/asks.ts';
 import type { NodeId } from '../node/types.ts';
+import type { Doubt, ServiceLink, ServiceResults } from '../results/run.ts';
 import type { Link, UsedLink } from '../runtime/faults.ts';
-import type { Doubt, FaultRecord, ServiceLink, ServiceResults } from './types.ts';
 
 export interface ObservedServices {
   /** The nodes, followed by the helpers. */

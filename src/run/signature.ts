@@ -1,7 +1,7 @@
 // What makes two failures the same failure: which checker objected, and to what kind of anomaly.
 
+import type { RunResults } from '../results/run.ts';
 import { INSIDE } from '../system/invariant.ts';
-import type { RunResults } from './types.ts';
 
 /** Everything of one signature that went wrong in a run. */
 export interface Violation {

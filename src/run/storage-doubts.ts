@@ -3,7 +3,8 @@
 import { filesOfFault } from '../../nemeses/index.ts';
 import { whyUnreached } from '../../nemeses/parts/file-evidence.ts';
 import { count } from '../base/text.ts';
-import type { Doubt, FaultRecord } from './types.ts';
+import type { FaultRecord } from '../faults/fault-record.ts';
+import type { Doubt } from '../results/run.ts';
 
 const PLACES = 'under a data() directory or a Compose volume';
 

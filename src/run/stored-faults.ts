@@ -4,10 +4,10 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { InputError, messageOf } from '../base/errors.ts';
 import { checkJsonSize } from '../base/input/read-json.ts';
+import type { FaultRecord } from '../faults/fault-record.ts';
 import { completeLines } from '../history/text-lines.ts';
 import { storedProblem } from './stored-json.ts';
 import { RunFile } from './stored-run.ts';
-import type { FaultRecord } from './types.ts';
 
 /**
  * Those that were healed before the harness was killed. Throws an `InputError` that names file and

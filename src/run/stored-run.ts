@@ -19,12 +19,13 @@ import type { JsonObject } from '../base/json.ts';
 import { writeJsonChunks } from '../base/json-chunks.ts';
 import { stateOfOwner } from '../base/owner.ts';
 import { expectedError } from '../base/system-error.ts';
+import type { RunResults } from '../results/run.ts';
 import type { FaultPlan } from '../runtime/faults.ts';
 import type { Capabilities } from '../runtime/types.ts';
 import type { SystemSource } from '../system/system.ts';
 import type { Origin } from './origin.ts';
 import { parseStoredJson, readStoredJson } from './stored-json.ts';
-import type { RunResults, RunSpec } from './types.ts';
+import type { RunSpec } from './types.ts';
 
 /** Raised when the meaning of a stored file changes; a reader refuses what is newer than itself. */
 export const RUN_FORMAT = 1;

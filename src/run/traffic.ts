@@ -1,8 +1,8 @@
 // The numbers by which Maelstrom programs are graded: messages per operation and availability.
 // Counterparts: maelstrom.net.checker and maelstrom.checker/availability-checker.
 
+import type { RunResults, Traffic } from '../results/run.ts';
 import type { MessageCount, MessageCounts } from '../runtime/abilities/messages.ts';
-import type { RunResults, Traffic } from './types.ts';
 
 export function trafficResults(
   counts: MessageCounts,

@@ -1,8 +1,9 @@
 // What stalls of the tunnel mean for a verdict. During a stall, no request reaches the system.
 
 import { count } from '../base/text.ts';
+import type { FaultRecord } from '../faults/fault-record.ts';
+import type { Doubt } from '../results/run.ts';
 import type { Stall } from '../runtime/abilities/remote.ts';
-import type { Doubt, FaultRecord } from './types.ts';
 
 /** Shorter delays are common on a busy machine. */
 const STALL_NS_MIN = 1e9;

@@ -1,7 +1,8 @@
 // Finds the faults that proved impossible for a server only when they were tried.
 
 import { kindNamed } from '../../nemeses/index.ts';
-import type { FaultRecord, RunWarning } from './types.ts';
+import type { FaultRecord } from '../faults/fault-record.ts';
+import type { RunWarning } from '../results/run.ts';
 
 /** If the same kind of fault took effect on that node at another time, it was an ordinary miss. */
 export function unavailableFaults(faults: readonly FaultRecord[]): readonly FaultRecord[] {

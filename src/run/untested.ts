@@ -8,7 +8,8 @@ import type { OperationShape, WorkloadRun } from '../../workloads/workload.ts';
 import { eventsWith, firstEvent, lastEvent, someEvent } from '../history/recorded-history.ts';
 import { isRead, isSteps, type ReplyCheck, type ResultContract } from '../history/replies.ts';
 import type { Op } from '../history/types.ts';
-import type { Doubt, RunResults, RunSpec } from './types.ts';
+import type { Doubt, RunResults } from '../results/run.ts';
+import type { RunSpec } from './types.ts';
 import { doubtRequired } from './verdict.ts';
 
 export interface LoadContext {

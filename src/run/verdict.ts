@@ -7,6 +7,7 @@ import { filesOfFault, kindNamed, OWN, pointOf, scenarioOf } from '../../nemeses
 import { onlyObserves } from '../../nemeses/scenario/race.ts';
 import { isStall } from '../../nemeses/scenario/step-faults.ts';
 import { count } from '../base/text.ts';
+import type { FaultRecord } from '../faults/fault-record.ts';
 import { metNothing, notCarriedOut } from '../faults/punctuality.ts';
 import {
   countEvents,
@@ -16,8 +17,9 @@ import {
   someEvent,
 } from '../history/recorded-history.ts';
 import type { Op } from '../history/types.ts';
+import type { Doubt, EarlyStop, RunResults } from '../results/run.ts';
 import type { FaultPlan } from '../runtime/faults.ts';
-import type { Doubt, EarlyStop, FaultRecord, RunResults, RunSpec } from './types.ts';
+import type { RunSpec } from './types.ts';
 import { unavailableFaults } from './unavailable-faults.ts';
 
 export interface Judged {

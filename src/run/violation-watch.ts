@@ -5,7 +5,7 @@
 import type { Checker, OnlineCheck, OnlineViolation } from '../../checkers/checker.ts';
 import { type Clock, sleep } from '../base/clock.ts';
 import type { Op } from '../history/types.ts';
-import type { EarlyStop } from './types.ts';
+import type { EarlyStop } from '../results/run.ts';
 
 /**
  * How often time alone is taken note of, in milliseconds: an operation that hangs holds up the

@@ -1,10 +1,11 @@
 // Adds warnings to a run's results, from which they reach every reporter.
 
 import { messageOf } from '../base/errors.ts';
+import type { RunResults, RunWarning } from '../results/run.ts';
 import { ANNOUNCED } from '../verdict/limits.ts';
 import type { RunDependencies } from './dependencies.ts';
 import { RunFile, writeRunFile } from './stored-run.ts';
-import type { RunObserver, RunOutcome, RunResults, RunWarning } from './types.ts';
+import type { RunObserver, RunOutcome } from './types.ts';
 
 export interface WarnedRun {
   readonly warnings: RunWarning[];

@@ -6,7 +6,7 @@ import { filesOfFault } from '../../nemeses/index.ts';
 import { InputError } from '../base/errors.ts';
 import type { Nemesis } from '../faults/vocabulary/nemesis.ts';
 import { deploymentFor, hasServers, type NodeRequest } from '../registry/node-kind.ts';
-import type { RunResults } from '../run/types.ts';
+import type { RunResults } from '../results/run.ts';
 import { type Mount, mountsOf } from '../runtime/deployment/volumes.ts';
 import type { ServerProcess } from '../runtime/implementation.ts';
 import { isWithin } from '../runtime/sim/files/calls.ts';

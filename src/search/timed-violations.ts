@@ -1,7 +1,7 @@
 // The anomalies of a run, reduced to the fields that identify them in a variant of that run.
 
 import type { Anomaly } from '../../checkers/checker.ts';
-import type { RunResults } from '../run/types.ts';
+import type { RunResults } from '../results/run.ts';
 
 export interface TimedViolation {
   readonly signature: string;

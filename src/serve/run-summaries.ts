@@ -6,8 +6,9 @@ import { messageOf, OrdealError } from '../base/errors.ts';
 import type { Json, JsonObject } from '../base/json.ts';
 import { findingsOf } from '../report/account.ts';
 import { diagnosisSummary } from '../report/diagnoses.ts';
+import type { RunResults } from '../results/run.ts';
 import { listRuns, RunFile, readStoredRun } from '../run/stored-run.ts';
-import type { RunResults, RunSpec } from '../run/types.ts';
+import type { RunSpec } from '../run/types.ts';
 
 export interface RunSummary {
   /** The two parts of its path below the runs folder. */

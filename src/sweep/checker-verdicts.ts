@@ -3,8 +3,8 @@
 
 import type { Verdict } from '../../checkers/checker.ts';
 import { RECOVERY } from '../../checkers/recovery.ts';
+import type { RunResults } from '../results/run.ts';
 import { keyOf } from '../run/points/selection.ts';
-import type { RunResults } from '../run/types.ts';
 import { isRecoveryUndecided } from '../verdict/assess/causes.ts';
 import { type IdleCheckers, idleCheckersOf } from '../verdict/idle-checkers.ts';
 import type { Ledger } from './ledger.ts';

@@ -11,10 +11,11 @@ import type { Capabilities } from '../runtime/types.ts';
 import type { Chosen } from '../spec/choose-parts.ts';
 import { nodeNames } from '../system/node-names.ts';
 import { isReplicated, servesFromReplicas } from '../system/replication.ts';
+import type { SweepWarning } from '../verdict/limits.ts';
 import { hasActions, type PlannedEvents, planEvents } from './events/plan-events.ts';
 import { namesOnlyScenarios } from './events/scenario-points.ts';
 import { includesCore } from './required-levels.ts';
-import type { SweepResults, SweepWarning } from './types.ts';
+import type { SweepResults } from './types.ts';
 
 const STEP_KINDS: readonly StepKind[] = ['calls', 'files'];
 /** Together, these mean all levels that apply. */

@@ -5,10 +5,10 @@ import { assess as assessFootprints } from '../../checkers/footprints/findings.t
 import { FOOTPRINTS } from '../../checkers/footprints/reading.ts';
 import { POINT } from '../../nemeses/index.ts';
 import type { Point, PointFault } from '../faults/vocabulary/point.ts';
+import type { Suspicion } from '../results/explored.ts';
 import { serviceFindings } from '../run/points/footprints/service-findings.ts';
 import { keyOf, timeoutParamOf } from '../run/points/selection.ts';
 import { startLimitMs } from '../run/points/start-watch.ts';
-import type { Suspicion } from '../run/points/types.ts';
 import type { RunSpec } from '../run/types.ts';
 import { STEP_POLICY } from '../verdict/assess/policy.ts';
 import { INCONCLUSIVE, type Investigation } from '../verdict/assess/types.ts';

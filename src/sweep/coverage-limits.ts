@@ -2,21 +2,10 @@
 
 import { count, formatNumber } from '../base/text.ts';
 import { splitEvent } from '../faults/vocabulary/scenario.ts';
+import type { CoverageLimit } from '../verdict/limits.ts';
 import { isWholeScenario } from './events/scenario-points.ts';
-import { type FootprintLimit, footprintLimits } from './footprint-limits.ts';
-import type { LevelResult, SweepResults, SweepWarning, SweptPoint } from './types.ts';
-
-export interface CoverageLimit {
-  readonly code:
-    | 'level-not-covered'
-    | 'opaque-link'
-    | 'point-not-reached'
-    | SweepWarning['code']
-    | 'software-changed'
-    | FootprintLimit['code'];
-  readonly text: string;
-  readonly subject?: string;
-}
+import { footprintLimits } from './footprint-limits.ts';
+import type { LevelResult, SweepResults, SweptPoint } from './types.ts';
 
 export function coverageLimits(results: SweepResults): readonly CoverageLimit[] {
   const levels = unfinishedLevels(results).map((each): CoverageLimit => {

@@ -1,13 +1,12 @@
 // Applies the decisions of `assess` to a sweep, and keeps the history of each fault for it.
 
-import type { Decision, FaultHistory, RetryCause } from '../verdict/assess/types.ts';
+import type { Decision, FaultHistory, RetryCause, SweepGap } from '../verdict/assess/types.ts';
 import type { Finding } from '../verdict/outcome.ts';
 import type { Acceptance } from './acceptance.ts';
 import type { CheckerVerdicts } from './checker-verdicts.ts';
 import type { Gaps } from './gaps.ts';
 import type { Ledger } from './ledger.ts';
 import type { FinishedRun } from './sweep-runs.ts';
-import type { SweepGap } from './types.ts';
 import type { Violations } from './violations.ts';
 
 /** The parts of a sweep's state that decisions read and change. */

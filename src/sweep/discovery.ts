@@ -5,12 +5,12 @@
 import { HookError, messageOf } from '../base/errors.ts';
 import { count, formatNumber } from '../base/text.ts';
 import type { StepKind } from '../faults/vocabulary/point.ts';
+import type { Explored } from '../results/explored.ts';
 import {
   afterTlsRefusal,
   NO_TLS_ATTEMPTS,
   type TlsAttempts,
 } from '../run/points/calls/tls-gate.ts';
-import type { Explored } from '../run/points/types.ts';
 import type { RunObserver } from '../run/types.ts';
 import { sweepGap } from '../verdict/assess/gaps.ts';
 import { STEP_POLICY } from '../verdict/assess/policy.ts';

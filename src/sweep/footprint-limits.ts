@@ -1,14 +1,8 @@
 // The limits that qualify the verdict of a sweep without checks.
 
 import { FOOTPRINTS } from '../../checkers/footprints/reading.ts';
+import type { FootprintLimit } from '../verdict/limits.ts';
 import type { FootprintResults } from './types.ts';
-
-export interface FootprintLimit {
-  readonly code: 'write-skipped' | 'duplicate-unchecked' | 'state-unobserved' | 'timeout-untested';
-  readonly text: string;
-  /** The statement, the tables, the action, the link or the service. */
-  readonly subject: string;
-}
 
 /** Footprints cannot distinguish a second charge from a harmless counter or log. */
 const DUPLICATES = {

@@ -1,7 +1,8 @@
 // Collects the gaps that a sweep's runs leave, and restores them for `--resume`.
 
 import { sweepGap } from '../verdict/assess/gaps.ts';
-import type { SweepGap, SweepResults } from './types.ts';
+import type { SweepGap } from '../verdict/assess/types.ts';
+import type { SweepResults } from './types.ts';
 
 export class Gaps {
   readonly #lasting = new Map<string, SweepGap>();

@@ -3,14 +3,10 @@
 
 import { sleep } from '../base/clock.ts';
 import type { PointFault } from '../faults/vocabulary/point.ts';
+import type { Explored, Suspicion } from '../results/explored.ts';
 import { classOf } from '../run/points/levels.ts';
 import { keyOf } from '../run/points/selection.ts';
-import {
-  type Explored,
-  type FaultGroup,
-  faultGroups,
-  type Suspicion,
-} from '../run/points/types.ts';
+import { type FaultGroup, faultGroups } from '../run/points/types.ts';
 import type { RunObserver, RunSpec } from '../run/types.ts';
 import { STEP_POLICY } from '../verdict/assess/policy.ts';
 import type { Decision, ExploringRun } from '../verdict/assess/types.ts';

@@ -1,7 +1,7 @@
 // Divides the actions of a footprint sweep among clusters. Its trials send one request at a time, so
 // a single cluster leaves the other processors idle.
 
-import type { SeenPoint } from '../run/points/types.ts';
+import type { SeenPoint } from '../results/explored.ts';
 
 /** Fewer actions are not worth another start, unless they are so slow that their trials take minutes. */
 const ACTIONS_MIN = { fast: 6, slow: 2 };

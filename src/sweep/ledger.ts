@@ -2,20 +2,15 @@
 
 import { accidentalEffects } from '../faults/vocabulary/call-faults.ts';
 import type { PointEffect, PointFault } from '../faults/vocabulary/point.ts';
+import type { Explored, SeenPoint } from '../results/explored.ts';
 import { classOf, groupOf, levelOf, levelOfPoint } from '../run/points/levels.ts';
 import { combined, isSelected, keyOf, keysOf } from '../run/points/selection.ts';
-import type {
-  Explored,
-  FaultGroup,
-  PointSelection,
-  Scope,
-  SeenPoint,
-  SweepLevel,
-} from '../run/points/types.ts';
+import type { FaultGroup, PointSelection, Scope, SweepLevel } from '../run/points/types.ts';
+import type { TrialStatus } from '../verdict/assess/types.ts';
 import { isWholeScenario } from './events/scenario-points.ts';
 import { PointLabels } from './point-labels.ts';
 import { includesCore, isScenarioLevel, requiredLevels } from './required-levels.ts';
-import type { SweptPoint, TrialCounts, TrialStatus } from './types.ts';
+import type { SweptPoint, TrialCounts } from './types.ts';
 
 /** One fault at one point. */
 export interface Trial {

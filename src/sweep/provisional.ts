@@ -2,8 +2,8 @@
 // ledger until that test has passed, so they cannot complete a level.
 
 import type { PointEffect } from '../faults/vocabulary/point.ts';
+import type { Explored } from '../results/explored.ts';
 import { keyOf } from '../run/points/selection.ts';
-import type { Explored } from '../run/points/types.ts';
 import type { Ledger } from './ledger.ts';
 import type { SweepResults } from './types.ts';
 

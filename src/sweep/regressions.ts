@@ -5,16 +5,16 @@ import { canonicalJson, type Json } from '../base/json.ts';
 import { createNewFolder } from '../base/new-folder.ts';
 import { shortHash } from '../base/short-hash.ts';
 import { count } from '../base/text.ts';
+import type { RunResults } from '../results/run.ts';
 import { pointLatest, readStoredRun } from '../run/stored-run.ts';
-import type { RunResults } from '../run/types.ts';
 import { sweepGap } from '../verdict/assess/gaps.ts';
+import type { SweepGap } from '../verdict/assess/types.ts';
 import { type FoundRegressions, findRegressions } from '../verify/find-regressions.ts';
 import { runRegression } from '../verify/run-regression.ts';
 import type { AssessedTrial, Regression } from '../verify/types.ts';
 import { RECORDED_CONFIG } from './recorded-files.ts';
 import type { SweepRequest } from './request.ts';
 import type { SweepState } from './state.ts';
-import type { SweepGap } from './types.ts';
 
 /** Throws an `InputError` if a file is broken or outdated. */
 export function regressionsOfSweep({ chosen, runtime, isCell }: SweepRequest): FoundRegressions {

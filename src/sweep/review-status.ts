@@ -2,7 +2,8 @@
 
 import type { PointEffect } from '../faults/vocabulary/point.ts';
 import { keyOf } from '../run/points/selection.ts';
-import type { SweepResults, SweptPoint, TrialStatus } from './types.ts';
+import type { TrialStatus } from '../verdict/assess/types.ts';
+import type { SweepResults, SweptPoint } from './types.ts';
 
 /** Also corrects the stored results of releases without that status. */
 export function withReviewStatus(results: SweepResults): SweepResults {

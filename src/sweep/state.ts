@@ -4,15 +4,18 @@ import { setMaxListeners } from 'node:events';
 import { type Clock, createRealClock, hostMonotonicMs } from '../base/clock.ts';
 import { count } from '../base/text.ts';
 import type { EventPoint, PointFault } from '../faults/vocabulary/point.ts';
+import type { Explored, Learned } from '../results/explored.ts';
 import { checkedGuarantee } from '../run/guarantee.ts';
 import { levelOfPoint } from '../run/points/levels.ts';
 import { keyOf } from '../run/points/selection.ts';
-import type { Exploration, Explored, Learned } from '../run/points/types.ts';
+import type { Exploration } from '../run/points/types.ts';
 import { writeRunFile } from '../run/stored-run.ts';
 import type { RunSpec } from '../run/types.ts';
 import { unreachedWarning } from '../run/warnings.ts';
 import { obstaclesOfControl } from '../verdict/assess/discovery.ts';
 import { lacksFailover, withRecurrence } from '../verdict/assess/failover.ts';
+import type { SweepGap } from '../verdict/assess/types.ts';
+import type { SweepWarning } from '../verdict/limits.ts';
 import { Acceptance } from './acceptance.ts';
 import { CheckerVerdicts } from './checker-verdicts.ts';
 import { Costs } from './costs.ts';
@@ -34,14 +37,7 @@ import { withReviewStatus } from './review-status.ts';
 import { OVERTIME_MS } from './run-limit.ts';
 import { SWEEP_FILE } from './stored-sweep.ts';
 import { type FinishedRun, SweepRuns } from './sweep-runs.ts';
-import type {
-  RegressionResult,
-  SweepGap,
-  SweepObserver,
-  SweepResults,
-  SweepViolation,
-  SweepWarning,
-} from './types.ts';
+import type { RegressionResult, SweepObserver, SweepResults, SweepViolation } from './types.ts';
 import { unsweptParts } from './unswept.ts';
 import { Violations } from './violations.ts';
 import { Warnings } from './warnings.ts';

@@ -1,7 +1,7 @@
 // Lists the faults of an exploring run that may have caused its violations.
 
-import type { Explored, Suspicion } from '../run/points/types.ts';
-import type { RunResults } from '../run/types.ts';
+import type { Explored, Suspicion } from '../results/explored.ts';
+import type { RunResults } from '../results/run.ts';
 import { INCONCLUSIVE } from '../verdict/assess/types.ts';
 
 /** The violations that the run saw right after their faults: those of rules, and crashes. */

@@ -6,7 +6,7 @@ import type { JsonObject } from '../base/json.ts';
 import { effectsByKind, pointKinds } from '../faults/vocabulary/point.ts';
 import { eventRoles, triggerFaults } from '../faults/vocabulary/scenario.ts';
 import { sweepLevels } from '../run/points/types.ts';
-import type { TrialStatus } from './types.ts';
+import type { TrialStatus } from '../verdict/assess/types.ts';
 
 function object(required: JsonObject, optional: JsonObject = {}): JsonObject {
   return {

@@ -13,12 +13,12 @@ import type { TriggerFault } from '../faults/vocabulary/scenario.ts';
 import type { Confirmation } from '../results/confirmation.ts';
 import type { CallSite } from '../run/origin.ts';
 import type { SweepLevel } from '../run/points/types.ts';
-import type { DoubtCause, RunWarning } from '../run/types.ts';
 import type { RuntimeName } from '../runtime/types.ts';
 import type { StoredSoftware } from '../software/types.ts';
 import type { ClusterMap } from '../system/cluster-map.ts';
 import type { CheckedGuarantee } from '../system/system.ts';
-import type { ReasonCode } from '../verdict/reasons.ts';
+import type { SweepGap, TrialStatus } from '../verdict/assess/types.ts';
+import type { SweepWarning } from '../verdict/limits.ts';
 
 export type { Damage, SkippedWrite, SweepLevel, UntestedWrite };
 
@@ -46,26 +46,6 @@ export interface SweepSettings {
   /** How many clusters may run at once. Default: 4 (events: 8) if memory allows. A simulation uses 1. */
   readonly jobs?: number | undefined;
 }
-
-/**
- * - `passed`: the fault was injected, and the checks held.
- * - `review`: the checks held, but it caused a finding for review, such as unconfirmed damage.
- * - `violated`: it caused a violation.
- * - `inconclusive`: it was injected, but its run was `unknown`.
- * - `not-reached`: the point did not occur again, even on a fresh cluster, or a scenario lacked its premise.
- * - `skipped`: `only` or `shard` excludes it, the fault that leads to its point has failed, its
- *   level is optional and was not completed, it has nothing to act on in this system, or it could
- *   only repeat a violation.
- * - `pending`: it is still to be tried.
- */
-export type TrialStatus =
-  | 'passed'
-  | 'review'
-  | 'violated'
-  | 'inconclusive'
-  | 'not-reached'
-  | 'skipped'
-  | 'pending';
 
 /** `review` is absent if no fault has that status. */
 export type TrialCounts = Readonly<Record<Exclude<TrialStatus, 'review'>, number>> & {
@@ -225,41 +205,6 @@ export interface LevelResult {
   readonly tried: number;
   /** The estimated time for its remaining faults. */
   readonly estimatedMs: number;
-}
-
-/** A reason why a sweep is not `valid`, even if all of its violations are accepted. */
-export interface SweepGap {
-  /** The code of a run's reason, or else one of the `sweep-` codes. */
-  readonly code: ReasonCode;
-  readonly text: string;
-  readonly causes?: readonly DoubtCause[];
-  /** The run that reported it, relative to the sweep's directory. */
-  readonly run?: string;
-  /** The ids of the violations that it occurred with. */
-  readonly signatures?: readonly string[];
-  /** Set if `reasons` leaves it out, because it accompanies another gap or a violation. */
-  readonly isExtra?: true;
-}
-
-/** A limit that does not change the verdict: a warning of a run, or something that the sweep left out. */
-export interface SweepWarning extends Omit<RunWarning, 'code'> {
-  readonly code:
-    | RunWarning['code']
-    | 'scenario-skipped'
-    | 'repeats-finding'
-    | 'events-unseen'
-    | 'races-omitted'
-    | 'race-not-reached'
-    | 'regression-skipped'
-    | 'regression-ambiguous'
-    | 'points-not-swept'
-    | 'start-abandoned'
-    | 'group-too-small'
-    | 'node-restarted'
-    | 'only-unmatched'
-    | 'failover-repeated';
-  /** Set if it concerns only this one of the sweep's `workloads`. */
-  readonly workload?: string;
 }
 
 export interface SweepResults {

@@ -1,7 +1,7 @@
 // The faults that a sweep's plan leaves out, although the user has not excluded them.
 
+import type { SweepWarning } from '../verdict/limits.ts';
 import type { PlannedSweep } from './plan-sweep.ts';
-import type { SweepWarning } from './types.ts';
 
 export function unsweptParts({
   kinds,

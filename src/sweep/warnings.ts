@@ -2,8 +2,9 @@
 
 import { permittedId } from '../system/advice.ts';
 import { scopeInSweep } from '../verdict/assess/warnings.ts';
+import type { SweepWarning } from '../verdict/limits.ts';
 import type { FinishedRun } from './sweep-runs.ts';
-import type { SweepResults, SweepRun, SweepWarning } from './types.ts';
+import type { SweepResults, SweepRun } from './types.ts';
 
 export class Warnings {
   /** Notes for a sweep without a violation, whose faults may have missed the effect of a setting. */

@@ -4,7 +4,8 @@ import { checkedGuarantee, uncheckedGuarantees } from '../run/guarantee.ts';
 import type { PointSelection } from '../run/points/types.ts';
 import type { Chosen } from '../spec/choose-parts.ts';
 import type { PlannedRun } from '../spec/make-spec.ts';
-import type { SweepRun, SweepWarning, SweptWorkload } from './types.ts';
+import type { SweepWarning } from '../verdict/limits.ts';
+import type { SweepRun, SweptWorkload } from './types.ts';
 
 export interface PlannedWorkload {
   readonly chosen: Chosen;

@@ -2,7 +2,7 @@
 
 import type { CheckResult } from '../../checkers/checker.ts';
 import { objectIn } from '../base/json.ts';
-import type { RunResults, RunWarning } from '../run/types.ts';
+import type { RunResults, RunWarning } from '../results/run.ts';
 
 export function warningsOfCheck(name: string, { statistics }: CheckResult): readonly RunWarning[] {
   const { warnings } = objectIn(statistics);

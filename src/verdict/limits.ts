@@ -1,8 +1,47 @@
 // The table of warning codes. A warning never decides a verdict, but the verdict line names the
 // warnings that mean that something was not tested.
 
-import type { RunWarning } from '../run/types.ts';
-import type { CoverageLimit } from '../sweep/coverage-limits.ts';
+import type { RunWarning } from '../results/run.ts';
+
+/** A limit that does not change the verdict: a warning of a run, or something that the sweep left out. */
+export interface SweepWarning extends Omit<RunWarning, 'code'> {
+  readonly code:
+    | RunWarning['code']
+    | 'scenario-skipped'
+    | 'repeats-finding'
+    | 'events-unseen'
+    | 'races-omitted'
+    | 'race-not-reached'
+    | 'regression-skipped'
+    | 'regression-ambiguous'
+    | 'points-not-swept'
+    | 'start-abandoned'
+    | 'group-too-small'
+    | 'node-restarted'
+    | 'only-unmatched'
+    | 'failover-repeated';
+  /** Set if it concerns only this one of the sweep's `workloads`. */
+  readonly workload?: string;
+}
+
+export interface FootprintLimit {
+  readonly code: 'write-skipped' | 'duplicate-unchecked' | 'state-unobserved' | 'timeout-untested';
+  readonly text: string;
+  /** The statement, the tables, the action, the link or the service. */
+  readonly subject: string;
+}
+
+export interface CoverageLimit {
+  readonly code:
+    | 'level-not-covered'
+    | 'opaque-link'
+    | 'point-not-reached'
+    | SweepWarning['code']
+    | 'software-changed'
+    | FootprintLimit['code'];
+  readonly text: string;
+  readonly subject?: string;
+}
 
 export type LimitCode = RunWarning['code'] | CoverageLimit['code'];
 

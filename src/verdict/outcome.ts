@@ -2,7 +2,7 @@
 
 import type { Verdict } from '../../checkers/checker.ts';
 import type { Damage } from '../../checkers/footprints/types.ts';
-import type { DoubtCause } from '../run/types.ts';
+import type { DoubtCause } from '../results/run.ts';
 import type { Limit } from './limits.ts';
 import { reasonOf } from './reasons.ts';
 

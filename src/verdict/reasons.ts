@@ -1,7 +1,7 @@
 // The meaning of each reason for `unknown`. Other modules report and display reasons, but only
 // `src/verdict` decides by their codes. docs/reference/reasons.md is generated from this table.
 
-import type { Doubt } from '../run/types.ts';
+import type { Doubt } from '../results/run.ts';
 
 /** The reasons that only an outcome has. No run stores them. */
 type OutcomeCode =

@@ -1,7 +1,7 @@
 // What the reasons of one run say about the course of that run.
 
 import { count } from '../base/text.ts';
-import type { Doubt, RunResults } from '../run/types.ts';
+import type { Doubt, RunResults } from '../results/run.ts';
 import { reasonOf } from './reasons.ts';
 
 type Doubted = Pick<RunResults, 'doubts'>;

@@ -1,6 +1,6 @@
 // What the reasons of its short runs mean to `ordeal validate`. It ignores all others.
 
-import type { Doubt, RunResults } from '../run/types.ts';
+import type { Doubt, RunResults } from '../results/run.ts';
 
 /** The subject under which each reason is listed, by the section of the output. */
 const subjects = {

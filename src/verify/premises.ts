@@ -1,7 +1,7 @@
 // Names what happened in a run, so that a trial can be compared with the run that failed.
 
 import { scenarioOf } from '../../nemeses/index.ts';
-import type { RunResults } from '../run/types.ts';
+import type { RunResults } from '../results/run.ts';
 import type { FaultPlan, PlannedFault } from '../runtime/faults.ts';
 import { selectorOf } from './adapt-plan.ts';
 

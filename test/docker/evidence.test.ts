@@ -4,8 +4,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
+import type { RunResults } from '../../src/results/run.ts';
 import { runTest } from '../../src/run/run.ts';
-import type { RunResults } from '../../src/run/types.ts';
 import { createDockerRuntime } from '../../src/runtime/docker/runtime.ts';
 import type { FaultPlan } from '../../src/runtime/faults.ts';
 import { partsOf } from '../support/bundled.ts';

@@ -4,7 +4,7 @@ import { chmodSync, cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect } from 'vitest';
-import type { RunResults } from '../../src/run/types.ts';
+import type { RunResults } from '../../src/results/run.ts';
 import type { SweepResults } from '../../src/sweep/types.ts';
 import { entry } from '../cli/support/ordeal.ts';
 import { root } from '../support/imports.ts';

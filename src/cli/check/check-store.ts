@@ -12,7 +12,7 @@ import {
 } from '../../check/judge-history-file.ts';
 import { withProcessNames } from '../../history/import/process-names.ts';
 import { type Line, span } from '../../report/line.ts';
-import type { RunResults } from '../../run/types.ts';
+import type { RunResults } from '../../results/run.ts';
 import { type ExitCode, exitCodeOfStatus, exitCodes, worstExitCode } from '../exit-codes.ts';
 import { type CheckPlan, converting, type TaskContext } from './tasks/task.ts';
 

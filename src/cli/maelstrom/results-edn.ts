@@ -5,7 +5,7 @@ import type { Verdict } from '../../../checkers/checker.ts';
 import { statsChecker } from '../../../checkers/stats.ts';
 import { objectIn } from '../../base/json.ts';
 import type { Op } from '../../history/types.ts';
-import type { RunResults, Traffic } from '../../run/types.ts';
+import type { RunResults, Traffic } from '../../results/run.ts';
 import { judgeRun } from '../../run/verdict.ts';
 import { type Edn, EdnFloat, type EdnMap, prettyEdn } from './pretty-edn.ts';
 

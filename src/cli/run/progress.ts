@@ -1,10 +1,12 @@
 // What is known of a run while it goes on: fed by the run, read by the live view.
 
 import { type Latencies, summarizeLatencies } from '../../../checkers/percentiles.ts';
+import type { FaultRecord } from '../../faults/fault-record.ts';
 import type { Op, Process } from '../../history/types.ts';
 import type { NodeId } from '../../node/types.ts';
 import { faultText } from '../../report/faults.ts';
-import type { FaultRecord, RunObserver, RunPhase } from '../../run/types.ts';
+import type { RunPhase } from '../../results/run.ts';
+import type { RunObserver } from '../../run/types.ts';
 import type { PlannedFault, ResolvedFault } from '../../runtime/faults.ts';
 import type { NodeExit } from '../../runtime/types.ts';
 import type { NodeStatus } from '../../system/system.ts';

@@ -2,7 +2,6 @@
 
 import type { Random } from '../../base/random.ts';
 import type { NodeId } from '../../node/types.ts';
-import type { Survey } from '../../run/monitor.ts';
 import type { FaultPlan, Link } from '../../runtime/faults.ts';
 import type { Capabilities, Cluster } from '../../runtime/types.ts';
 import type { Moment, NodeStatus } from '../../system/system.ts';
@@ -13,6 +12,7 @@ import type { FaultLog, FaultLogOptions } from '../fault-log.ts';
 import type { OwnFaults } from '../own-faults.ts';
 import type { Reactions } from '../reactions.ts';
 import type { Roster } from '../roster.ts';
+import type { Survey } from '../survey.ts';
 import type { Turns } from '../turns.ts';
 import type { UndisturbedClocks } from '../undisturbed-clocks.ts';
 import type { ClusterView } from '../vocabulary/cluster-view.ts';

@@ -1,10 +1,17 @@
 // The declared moments at which a generated plan aims, and those that a run left untested.
 
-import type { FaultRecord, RunSpec, RunWarning } from '../../run/types.ts';
 import type { FaultPlan } from '../../runtime/faults.ts';
 import type { Moment, System } from '../../system/system.ts';
+import type { FaultRecord } from '../fault-record.ts';
+import type { PlanSettings } from './settings.ts';
 
-export type MomentSpec = Partial<Pick<RunSpec, 'runtime' | 'finding'>>;
+export type MomentSpec = Partial<Pick<PlanSettings, 'runtime' | 'finding'>>;
+
+interface MomentWarning {
+  readonly code: 'moment-untested';
+  readonly text: string;
+  readonly subject: string;
+}
 
 /** The names of the moments that get turns. */
 export function momentsToAimAt(spec: MomentSpec, system: System): readonly string[] {
@@ -22,7 +29,7 @@ export function untestedMoments(
     readonly faults: readonly FaultRecord[];
     readonly occurred: Readonly<Record<string, boolean>>;
   },
-): readonly RunWarning[] {
+): readonly MomentWarning[] {
   const reasonFor = ({ name, event }: Moment): string => {
     if (run.occurred[name] === undefined)
       return `the ${spec.runtime} runtime cannot observe "${event}"`;

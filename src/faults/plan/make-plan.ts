@@ -3,7 +3,6 @@
 import { InputError } from '../../base/errors.ts';
 import { createRandom } from '../../base/random.ts';
 import type { NodeId } from '../../node/types.ts';
-import type { RunSpec } from '../../run/types.ts';
 import type { FaultPlan } from '../../runtime/faults.ts';
 import type { System } from '../../system/system.ts';
 import { type Nemesis, NO_TOLERANCE } from '../vocabulary/nemesis.ts';
@@ -18,6 +17,7 @@ import { addMomentTurns } from './moment-turns.ts';
 import { CALM_MS } from './opening.ts';
 import { rotateTargets } from './rotate-targets.ts';
 import { unbearableFaults } from './rules.ts';
+import type { PlanSettings } from './settings.ts';
 
 /** What a plan is made for. */
 export interface PlanParts {
@@ -28,7 +28,7 @@ export interface PlanParts {
   readonly intensity: FaultIntensity | null;
 }
 
-type PlanSpec = Pick<RunSpec, 'plan' | 'seed' | 'timeLimitMs' | 'coversFaults'> & MomentSpec;
+type PlanSpec = Pick<PlanSettings, 'plan' | 'seed' | 'timeLimitMs' | 'coversFaults'> & MomentSpec;
 
 /** Throws an `InputError` if the plan has a fault that the system need not tolerate. */
 export function makePlan(spec: PlanSpec, parts: PlanParts): FaultPlan {

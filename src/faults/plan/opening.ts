@@ -3,9 +3,10 @@
 // until a new leader serves. The generated faults follow it, delayed by as long as it took.
 
 import { nemesisOf, OWN } from '../../../nemeses/index.ts';
-import type { FaultRecord, RunSpec } from '../../run/types.ts';
 import type { FaultPlan, PlannedFault } from '../../runtime/faults.ts';
+import type { FaultRecord } from '../fault-record.ts';
 import type { Nemesis } from '../vocabulary/nemesis.ts';
+import type { PlanSettings } from './settings.ts';
 
 /** The other faults keep their ids, which name the random streams of their targets. */
 export const OPENING_ID = 'f0';
@@ -37,7 +38,7 @@ export interface Opening {
 
 /** The opening for a system that has a leader. Null if `plan` must be executed as it is. */
 export function openingFor(
-  spec: Pick<RunSpec, 'runtime' | 'plan' | 'finding' | 'timeLimitMs'>,
+  spec: Pick<PlanSettings, 'runtime' | 'plan' | 'finding' | 'timeLimitMs'>,
   plan: FaultPlan,
   nemeses: readonly Nemesis[],
   isBundled = true,

@@ -4,9 +4,9 @@
 
 import { stepFaultRecords } from '../../../nemeses/scenario/step-faults.ts';
 import type { NodeId } from '../../node/types.ts';
-import type { FaultRecord } from '../../run/types.ts';
 import type { FaultPlan, PlannedFault } from '../../runtime/faults.ts';
 import { minorityOf } from '../../system/quorum.ts';
+import type { FaultRecord } from '../fault-record.ts';
 import type { Nemesis } from '../vocabulary/nemesis.ts';
 import { type Opening, openingId, START_MS } from './opening.ts';
 

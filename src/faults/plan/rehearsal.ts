@@ -2,7 +2,6 @@
 // its duration: a fault that is shorter than the election timeout never deposes a leader.
 
 import { nemesisOf } from '../../../nemeses/index.ts';
-import type { RunSpec } from '../../run/types.ts';
 import type { FaultPlan, PlannedFault } from '../../runtime/faults.ts';
 import type { Nemesis } from '../vocabulary/nemesis.ts';
 import {
@@ -18,6 +17,7 @@ import {
   START_MS,
 } from './opening.ts';
 import { type QuorumSettings, quorumTurns } from './quorum-turns.ts';
+import type { PlanSettings } from './settings.ts';
 
 /** Unscaled, about a quarter of the generated faults outlast a failover of this length. */
 export const USUAL_FAILOVER_MS = 2_500;
@@ -53,7 +53,7 @@ export interface RehearsalSettings {
  * How long the old leader stays isolated after the new one has served. At a low rate, the usual
  * margin can pass before the old leader gets a single read.
  */
-export function marginMsOf({ rate, nodes }: Pick<RunSpec, 'rate' | 'nodes'>): number {
+export function marginMsOf({ rate, nodes }: Pick<PlanSettings, 'rate' | 'nodes'>): number {
   const neededMs = rate === null ? 0 : Math.ceil((1_000 * MARGIN_REQUESTS * nodes) / rate);
   return Math.min(MARGIN_MS_MAX, Math.max(MARGIN_MS, neededMs));
 }
@@ -64,7 +64,7 @@ export function rehearsalFor(
     timeLimitMs,
     baseTimeLimitMs,
     coversFaults,
-  }: Pick<RunSpec, 'timeLimitMs' | 'baseTimeLimitMs' | 'coversFaults'>,
+  }: Pick<PlanSettings, 'timeLimitMs' | 'baseTimeLimitMs' | 'coversFaults'>,
   plan: FaultPlan,
   nemeses: readonly Nemesis[],
   {

@@ -3,7 +3,7 @@
 import type { Anomaly } from '../../../checkers/checker.ts';
 import { formatMoment } from '../../base/duration.ts';
 import { clip, count } from '../../base/text.ts';
-import type { RunResults } from '../../run/types.ts';
+import type { RunResults } from '../../results/run.ts';
 import { findingsOf } from '../account.ts';
 import {
   type CommitDetails,

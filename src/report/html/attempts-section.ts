@@ -1,7 +1,7 @@
 // The attempts per action of the clients, and on each HTTP link between services.
 
 import { count, formatNumber } from '../../base/text.ts';
-import type { AttemptCounts } from '../../run/types.ts';
+import type { AttemptCounts } from '../../results/run.ts';
 import { peakText, ratioText } from '../attempts.ts';
 import { type Content, type Markup, markup, nothing } from './markup.ts';
 import type { ReportData } from './report-data.ts';

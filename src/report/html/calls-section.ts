@@ -3,9 +3,9 @@
 
 import type { Anomaly } from '../../../checkers/checker.ts';
 import { sentenceList } from '../../base/text.ts';
+import type { FaultRecord } from '../../faults/fault-record.ts';
 import type { TracedCall } from '../../faults/vocabulary/point.ts';
 import { callsAround, callsOfRequest } from '../../run/traced-calls.ts';
-import type { FaultRecord } from '../../run/types.ts';
 import { findingsOf } from '../account.ts';
 import { type RuleRequest, ruleDetails } from '../anomaly-details.ts';
 import { requestIdsOf } from '../request-logs.ts';

@@ -1,7 +1,7 @@
 // The diagnoses at the top of a report, for runs and for history files.
 
 import type { Diagnosis } from '../../../checkers/checker.ts';
-import type { RunResults } from '../../run/types.ts';
+import type { RunResults } from '../../results/run.ts';
 import { diagnosedFindings, occurrencesText, unclassifiedOf } from '../diagnoses.ts';
 import { type Content, type Markup, markup } from './markup.ts';
 

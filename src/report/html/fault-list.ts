@@ -1,7 +1,7 @@
 // The faults that matter to an anomaly, as lists.
 
 import { formatMoment } from '../../base/duration.ts';
-import type { FaultRecord } from '../../run/types.ts';
+import type { FaultRecord } from '../../faults/fault-record.ts';
 import { abridged, faultText } from '../faults.ts';
 import type { FaultGroup } from '../rule-faults.ts';
 import { type Markup, markup } from './markup.ts';

@@ -4,8 +4,8 @@
 import { formatMoment } from '../../base/duration.ts';
 import type { Json, JsonObject } from '../../base/json.ts';
 import { count } from '../../base/text.ts';
+import type { FaultRecord } from '../../faults/fault-record.ts';
 import { notCarriedOut } from '../../faults/punctuality.ts';
-import type { FaultRecord } from '../../run/types.ts';
 import { abridged, evidenceText, faultText, isActive } from '../faults.ts';
 import { recoveryText } from '../recovery.ts';
 import { type Markup, markup, nothing } from './markup.ts';

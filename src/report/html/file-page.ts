@@ -3,7 +3,7 @@
 
 import { count, formatNumber } from '../../base/text.ts';
 import type { History } from '../../history/types.ts';
-import type { RunResults } from '../../run/types.ts';
+import type { RunResults } from '../../results/run.ts';
 import { leadingFindings } from '../account.ts';
 import { plainText } from '../line.ts';
 import { modelLines } from '../transactions.ts';

@@ -2,7 +2,7 @@
 
 import { formatElapsed, formatMoment } from '../../base/duration.ts';
 import { count, formatNumber } from '../../base/text.ts';
-import type { FaultRecord } from '../../run/types.ts';
+import type { FaultRecord } from '../../faults/fault-record.ts';
 import { leadingFindings } from '../account.ts';
 import { faultsByKind } from '../faults.ts';
 import { type Operation, operationsAt, type Span } from '../operations.ts';

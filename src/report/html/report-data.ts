@@ -3,9 +3,9 @@
 
 import type { OverTime } from '../../../checkers/checker.ts';
 import type { History } from '../../history/types.ts';
+import type { RunResults } from '../../results/run.ts';
 import type { Origin } from '../../run/origin.ts';
 import type { StoredTest } from '../../run/stored-run.ts';
-import type { RunResults } from '../../run/types.ts';
 import type { FaultPlan } from '../../runtime/faults.ts';
 import type { PlantedBug } from '../../system/system.ts';
 import type { NextStep } from '../next-step.ts';

@@ -1,7 +1,7 @@
 // The services of a run, the links that carried traffic, and the faults on each: a drawing, and the
 // same facts as a table.
 
-import type { ServiceResults } from '../../run/types.ts';
+import type { ServiceResults } from '../../results/run.ts';
 import { abridged, gapNs } from '../faults.ts';
 import { type DrawnFault, type DrawnLink, servicesDrawing } from './drawings/services.ts';
 import { type Content, type Markup, markup, nothing } from './markup.ts';

@@ -1,7 +1,7 @@
 // Reads the node metrics that changed most around a run's violation.
 
 import type { History } from '../../history/types.ts';
-import type { RunResults } from '../../run/types.ts';
+import type { RunResults } from '../../results/run.ts';
 import { movedMost } from '../metrics.ts';
 import { violationSpan, violationTime, violationWithin } from '../violation-time.ts';
 import { isLongRun } from './long-run.ts';

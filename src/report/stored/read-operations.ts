@@ -3,7 +3,7 @@
 import { formatMoment } from '../../base/duration.ts';
 import { UsageError } from '../../base/errors.ts';
 import type { History, Op } from '../../history/types.ts';
-import type { RunResults } from '../../run/types.ts';
+import type { RunResults } from '../../results/run.ts';
 import { findingsOf } from '../account.ts';
 import { eventsOf } from '../anomaly-details.ts';
 import { diagnosedFindings } from '../diagnoses.ts';

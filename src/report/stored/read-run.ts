@@ -4,6 +4,7 @@
 import { join } from 'node:path';
 import { systems } from '../../../systems/index.ts';
 import { count } from '../../base/text.ts';
+import type { RunResults } from '../../results/run.ts';
 import {
   RunFile,
   readStoredOrigin,
@@ -12,7 +13,6 @@ import {
   readStoredTest,
   type StoredRun,
 } from '../../run/stored-run.ts';
-import type { RunResults } from '../../run/types.ts';
 import { nodeNames } from '../../system/node-names.ts';
 import { spanText } from '../html/overview-section.ts';
 import type { ReportData } from '../html/report-data.ts';

@@ -2,8 +2,8 @@
 
 import { join } from 'node:path';
 import { findWorkload } from '../../../workloads/index.ts';
+import type { RunResults } from '../../results/run.ts';
 import { RunFile, readStoredRun } from '../../run/stored-run.ts';
-import type { RunResults } from '../../run/types.ts';
 import type { SweepOutcome, SweepResults, SweptScenario } from '../../sweep/types.ts';
 import { activityOf, readActivity } from '../../sweep/write-gaps/read-activity.ts';
 import {

@@ -2,8 +2,8 @@
 
 import { join } from 'node:path';
 import type { History } from '../../history/types.ts';
+import type { RunResults } from '../../results/run.ts';
 import { RunFile } from '../../run/stored-run.ts';
-import type { RunResults } from '../../run/types.ts';
 import {
   type Anchor,
   anchorsOf,

@@ -3,8 +3,8 @@
 import { join } from 'node:path';
 import { readHistoryFile } from '../../history/jsonl.ts';
 import type { History } from '../../history/types.ts';
+import type { RunResults } from '../../results/run.ts';
 import { RunFile } from '../../run/stored-run.ts';
-import type { RunResults } from '../../run/types.ts';
 import { explainedFindings, findingsOf } from '../account.ts';
 import { eventsOf } from '../anomaly-details.ts';
 import { diagnosedFindings } from '../diagnoses.ts';

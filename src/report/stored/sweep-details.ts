@@ -3,8 +3,8 @@
 import { join } from 'node:path';
 import { scenarioOf } from '../../../nemeses/index.ts';
 import type { UnmetPremise } from '../../faults/vocabulary/scenario.ts';
+import type { RunResults } from '../../results/run.ts';
 import { RunFile, readStoredPlan, readStoredRun } from '../../run/stored-run.ts';
-import type { RunResults } from '../../run/types.ts';
 import type { SweepOutcome } from '../../sweep/types.ts';
 import type { Advice } from '../../system/advice.ts';
 import { findingsOf } from '../account.ts';

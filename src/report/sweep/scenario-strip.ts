@@ -4,7 +4,7 @@
 import { groupBy } from '../../../checkers/group-by.ts';
 import { formatMoment } from '../../base/duration.ts';
 import { count } from '../../base/text.ts';
-import type { FaultRecord } from '../../run/types.ts';
+import type { FaultRecord } from '../../faults/fault-record.ts';
 import type { WriteGap } from '../../sweep/types.ts';
 import type { ScenarioActivity } from '../../sweep/write-gaps/read-activity.ts';
 import type { ClusterMap } from '../../system/cluster-map.ts';

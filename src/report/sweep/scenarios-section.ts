@@ -2,8 +2,9 @@
 
 import { eventText } from '../../../nemeses/scenario/words.ts';
 import type { EventPoint } from '../../faults/vocabulary/point.ts';
-import type { SweepResults, SweptScenario, TrialStatus } from '../../sweep/types.ts';
+import type { SweepResults, SweptScenario } from '../../sweep/types.ts';
 import { isFoundIn, isScenario } from '../../sweep/write-gaps/scenario-runs.ts';
+import type { TrialStatus } from '../../verdict/assess/types.ts';
 import { codeSpans } from '../html/code-spans.ts';
 import { type Content, type Markup, markup } from '../html/markup.ts';
 import { commandLine } from '../repeat-command.ts';

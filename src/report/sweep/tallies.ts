@@ -8,7 +8,8 @@ import {
   type PointFault,
   type StepPoint,
 } from '../../faults/vocabulary/point.ts';
-import type { SweepResults, SweptPoint, TrialStatus } from '../../sweep/types.ts';
+import type { SweepResults, SweptPoint } from '../../sweep/types.ts';
+import type { TrialStatus } from '../../verdict/assess/types.ts';
 
 /** `equivalent`: skipped because another fault stands for it. */
 export type ShownStatus = TrialStatus | 'equivalent';

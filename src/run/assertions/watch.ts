@@ -5,12 +5,12 @@ import type { Anomaly, CheckResult } from '../../../checkers/checker.ts';
 import type { Json } from '../../base/json.ts';
 import { clip, count, formatNumber, sanitize } from '../../base/text.ts';
 import type { NodeId } from '../../node/types.ts';
+import type { Doubt, Reached } from '../../results/run.ts';
 import {
   ASSERTION_VARIABLE,
   type RecordAssertion,
 } from '../../runtime/observation/assertion-output.ts';
 import type { InsideDetails } from '../../system/invariant.ts';
-import type { Doubt, Reached } from '../types.ts';
 import { type Assertion, parseAssertionLine } from './parse.ts';
 
 /** Bounds the memory for a program that puts unique ids into its assertions' messages. */

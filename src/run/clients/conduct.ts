@@ -3,7 +3,7 @@
 
 import { formatElapsed } from '../../base/duration.ts';
 import type { Op } from '../../history/types.ts';
-import type { Doubt } from '../types.ts';
+import type { Doubt } from '../../results/run.ts';
 
 /** A client that is closed may take so long to say good-bye. */
 const FAREWELL_MS = 500;

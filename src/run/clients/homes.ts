@@ -1,10 +1,10 @@
 // Assigns a node to each client. As in Jepsen, a thread keeps its node: if clients moved on after
 // each indeterminate result, they would gather on one side of a partition.
 
+import type { Statuses } from '../../faults/survey.ts';
 import type { NodeId } from '../../node/types.ts';
 import { isWitnessRole } from '../../system/roles.ts';
 import type { System } from '../../system/system.ts';
-import type { Statuses } from '../monitor.ts';
 import type { RunSpec } from '../types.ts';
 
 export class Homes {

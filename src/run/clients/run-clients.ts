@@ -9,6 +9,7 @@ import type { Recorder } from '../../history/recorder.ts';
 import { ReplyCheck } from '../../history/replies.ts';
 import type { Op } from '../../history/types.ts';
 import type { NodeId } from '../../node/types.ts';
+import type { Doubt } from '../../results/run.ts';
 import type { Cluster, Connection } from '../../runtime/types.ts';
 import type { ClientRun } from '../../system/client-run.ts';
 import type { Client } from '../../system/system.ts';
@@ -23,7 +24,7 @@ import {
 } from '../interpreter.ts';
 import type { Monitor } from '../monitor.ts';
 import { connectTo, endpointOf } from '../reach-node.ts';
-import type { Doubt, RunSpec } from '../types.ts';
+import type { RunSpec } from '../types.ts';
 import { doubtReplies } from '../untested.ts';
 import { ClientConduct } from './conduct.ts';
 import { withFreshKeys } from './fresh-keys.ts';

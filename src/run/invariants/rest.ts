@@ -1,9 +1,9 @@
 // What a system does by itself once nothing is broken and nobody asks for anything any more: a
 // follower catches up, locks whose holders are gone become free, what is in doubt is decided.
 
+import type { Statuses } from '../../faults/survey.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { LiveRun } from '../live-run.ts';
-import type { Statuses } from '../monitor.ts';
 import type { InvariantWatch } from './watch.ts';
 
 /**

@@ -4,7 +4,9 @@
 import type { Anomaly, CheckResult } from '../../../checkers/checker.ts';
 import { messageOf } from '../../base/errors.ts';
 import type { JsonObject } from '../../base/json.ts';
+import type { Statuses } from '../../faults/survey.ts';
 import type { NodeId } from '../../node/types.ts';
+import type { RunResults } from '../../results/run.ts';
 import type { ClusterSpec, NodeExit } from '../../runtime/types.ts';
 import {
   type FollowLife,
@@ -16,8 +18,7 @@ import {
   type WatchLife,
 } from '../../system/invariant.ts';
 import type { Duty, Invariant, LookAtFiles, LookAtStatuses, System } from '../../system/system.ts';
-import type { Statuses } from '../monitor.ts';
-import type { RunResults, RunSpec } from '../types.ts';
+import type { RunSpec } from '../types.ts';
 
 /** One invariant during one run. */
 interface Watched<Watch> {

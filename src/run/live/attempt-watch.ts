@@ -2,10 +2,10 @@
 
 import { type Clock, sleep } from '../../base/clock.ts';
 import type { Op, RequestAttempt } from '../../history/types.ts';
+import type { ActionAttempts } from '../../results/run.ts';
 import type { HttpCalls } from '../../runtime/abilities/exchanges.ts';
 import type { Cluster } from '../../runtime/types.ts';
 import type { CallSample } from '../attempt-results.ts';
-import type { ActionAttempts } from '../types.ts';
 
 const INTERVAL_MS = 1_000;
 /** Counts are cumulative, so a long run can drop every second sample. */

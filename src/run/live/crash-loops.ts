@@ -1,12 +1,12 @@
 // Decides when a live run can stop waiting for a node that keeps exiting.
 
 import type { Clock } from '../../base/clock.ts';
+import type { Statuses } from '../../faults/survey.ts';
 import type { NodeId } from '../../node/types.ts';
 import { hasHelpers } from '../../registry/node-kind.ts';
 import { RepeatedExits } from '../../runtime/lifecycle/repeated-exits.ts';
 import type { NodeExit } from '../../runtime/types.ts';
 import type { System } from '../../system/system.ts';
-import type { Statuses } from '../monitor.ts';
 
 export class CrashLoops {
   readonly #system: System;

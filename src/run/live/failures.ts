@@ -9,9 +9,9 @@ import {
   StuckNodeError,
 } from '../../base/errors.ts';
 import { expectedError } from '../../base/system-error.ts';
+import type { Doubt } from '../../results/run.ts';
 import { hasRuntimeStopped } from '../../verdict/run-facts.ts';
 import { doubtOfFullDisk } from '../run-files.ts';
-import type { Doubt } from '../types.ts';
 import type { RunSignals } from './run-signals.ts';
 
 export class Failures {

@@ -2,7 +2,8 @@
 
 import type { Patience } from '../../../workloads/probes.ts';
 import type { Op } from '../../history/types.ts';
-import type { RunObserver, RunWarning } from '../types.ts';
+import type { RunWarning } from '../../results/run.ts';
+import type { RunObserver } from '../types.ts';
 
 export class LateEffects implements Patience {
   faultAt: number | null = null;

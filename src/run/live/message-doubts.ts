@@ -1,8 +1,8 @@
 // Reasons for `unknown`, and warnings, from the messages that the runtime carried.
 
 import type { Workload } from '../../../workloads/workload.ts';
+import type { Doubt, RunWarning } from '../../results/run.ts';
 import type { Cluster } from '../../runtime/types.ts';
-import type { Doubt, RunWarning } from '../types.ts';
 import type { ServiceUse } from './service-use.ts';
 
 const NOTHING_CUT: Doubt = {

@@ -5,11 +5,11 @@ import { sleep } from '../../base/clock.ts';
 import { NodeError } from '../../base/errors.ts';
 import type { NodeId } from '../../node/types.ts';
 import { restartPolicyOf } from '../../registry/node-kind.ts';
+import type { Crash } from '../../results/run.ts';
 import type { RestartPolicy } from '../../runtime/implementation.ts';
 import { restartDelayMs, shouldRestart } from '../../runtime/lifecycle/restart-policy.ts';
 import type { Cluster, NodeExit } from '../../runtime/types.ts';
 import type { System } from '../../system/system.ts';
-import type { Crash } from '../types.ts';
 
 /** As in Docker, the delay begins anew after a service has run for ten seconds. */
 const STREAK_ENDS_NS = 10e9;

@@ -1,6 +1,6 @@
 // How well alerts tell of faults that are known to have been there.
 
-import type { FaultRecord } from '../types.ts';
+import type { FaultRecord } from '../../faults/fault-record.ts';
 import type { Firing } from './alerts.ts';
 
 /** What one alert made of the faults of one kind. */

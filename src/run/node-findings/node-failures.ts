@@ -6,13 +6,14 @@ import type { LivenessAttempt } from '../../../checkers/liveness.ts';
 import { panicKind } from '../../../checkers/panic.ts';
 import { objectIn } from '../../base/json.ts';
 import type { Secrets } from '../../base/secrets/secrets.ts';
+import type { FaultRecord } from '../../faults/fault-record.ts';
 import type { NodeId } from '../../node/types.ts';
+import type { Crash } from '../../results/run.ts';
 import { type Group, plainMap } from '../../system/cluster-map.ts';
 import { hasMajorities } from '../../system/quorum.ts';
 import { messageOf } from '../panics/cause/log-line.ts';
 import type { ExitError } from '../panics/exit-error.ts';
 import type { NodeEnd, PanicWatch } from '../panics/watch.ts';
-import type { Crash, FaultRecord } from '../types.ts';
 import { formerKind } from './former-id.ts';
 
 /** As in Docker, a node that has run for ten seconds has started. */

@@ -2,8 +2,8 @@
 
 import { filesOfFault } from '../../../nemeses/index.ts';
 import { count, sentenceList } from '../../base/text.ts';
+import type { FaultRecord } from '../../faults/fault-record.ts';
 import type { LostFile } from '../../runtime/abilities/disks.ts';
-import type { FaultRecord } from '../types.ts';
 
 /** Keeps the summary short. The likeliest causes come first, and the others are counted. */
 const NAMED_MAX = 5;

@@ -3,8 +3,8 @@
 import { nemesisOf } from '../../../nemeses/index.ts';
 import type { FaultController } from '../../faults/controller.ts';
 import type { NodeId } from '../../node/types.ts';
+import type { RunResults, RunWarning } from '../../results/run.ts';
 import type { LiveRun } from '../live-run.ts';
-import type { RunResults, RunWarning } from '../types.ts';
 
 export function wipedMembers({ roster }: LiveRun, faults: FaultController): readonly NodeId[] {
   const targets = faults.records

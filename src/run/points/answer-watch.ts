@@ -1,10 +1,10 @@
 // Relates the requests that stay unanswered in an exploring run to their faults.
 
+import type { Suspicion } from '../../results/explored.ts';
 import type { OverdueRequest } from '../clients/overdue-requests.ts';
 import { keyOf } from './selection.ts';
 import type { Injection, PointSession } from './session.ts';
 import type { Stepper } from './stepper.ts';
-import type { Suspicion } from './types.ts';
 
 /** Requests that queued up during a fault are answered just after it. */
 const BACKLOG_MS = 300;

@@ -1,11 +1,11 @@
 // The interface of the code that finds and fails one kind of point.
 
 import type { Op } from '../../history/types.ts';
+import type { Learned } from '../../results/explored.ts';
 import type { PointGate } from '../../runtime/abilities/points.ts';
 import type { NodeExit } from '../../runtime/types.ts';
 import type { Stepper } from './stepper.ts';
 import type { SymptomWatch } from './symptom-watch.ts';
-import type { Learned } from './types.ts';
 
 export interface Driving {
   readonly stepper: Stepper;

@@ -2,7 +2,8 @@
 
 import { delayEffects, lastingEffects } from '../../faults/vocabulary/call-faults.ts';
 import type { PointEffect } from '../../faults/vocabulary/point.ts';
-import type { FaultGroup, Scope, SeenPoint, SweepLevel } from './types.ts';
+import type { SeenPoint } from '../../results/explored.ts';
+import type { FaultGroup, Scope, SweepLevel } from './types.ts';
 
 /** The faults that every call gets in some level. The others are tried only in `core`. */
 export const BASIC_EFFECTS: readonly PointEffect[] = [

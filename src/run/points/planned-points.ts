@@ -8,10 +8,10 @@ import type {
   PointKind,
   PointParams,
 } from '../../faults/vocabulary/point.ts';
+import type { SeenPoint } from '../../results/explored.ts';
 import { CLIENT } from '../../runtime/abilities/points.ts';
 import type { FaultPlan, PlannedFault } from '../../runtime/faults.ts';
 import type { Target, Targets } from './targets.ts';
-import type { SeenPoint } from './types.ts';
 
 const HTTP_CALL = /^[A-Z]+ \/\S*$/;
 

@@ -10,6 +10,7 @@ import { needsByKind, type StepKind } from '../../faults/vocabulary/point.ts';
 import { limit } from '../../generator/limit.ts';
 import type { Op } from '../../history/types.ts';
 import type { NodeId } from '../../node/types.ts';
+import type { Explored, Learned } from '../../results/explored.ts';
 import type { PointGate } from '../../runtime/abilities/points.ts';
 import type { FaultPlan } from '../../runtime/faults.ts';
 import type { NodeExit } from '../../runtime/types.ts';
@@ -24,7 +25,6 @@ import { keyOf } from './selection.ts';
 import { PointSession } from './session.ts';
 import { type SteppedRun, Stepper } from './stepper.ts';
 import { SymptomWatch } from './symptom-watch.ts';
-import type { Explored, Learned } from './types.ts';
 
 const explorers: Record<StepKind, (session: PointSession) => Explorer> = {
   calls: (session) =>

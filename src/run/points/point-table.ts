@@ -2,12 +2,13 @@
 
 import { POINT } from '../../../nemeses/index.ts';
 import type { Point, PointEffect, PointFault, PointKind } from '../../faults/vocabulary/point.ts';
+import type { SeenPoint } from '../../results/explored.ts';
 import { CLIENT } from '../../runtime/abilities/points.ts';
 import type { PlannedFault } from '../../runtime/faults.ts';
 import { BASIC_EFFECTS, classOf, groupOf, levelOf, levelOfPoint } from './levels.ts';
 import { combined, isSelected, keyOf, timeoutParamOf } from './selection.ts';
 import type { Target, Targets } from './targets.ts';
-import { type Exploration, type Scope, type SeenPoint, sweepLevels } from './types.ts';
+import { type Exploration, type Scope, sweepLevels } from './types.ts';
 
 const ALL_LEVELS: Scope = {
   levels: sweepLevels,

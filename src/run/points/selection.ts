@@ -4,8 +4,9 @@ import { pointText } from '../../../nemeses/parts/point-words.ts';
 import { shortHash } from '../../base/short-hash.ts';
 import { delayEffects } from '../../faults/vocabulary/call-faults.ts';
 import type { Point, PointEffect, PointFault } from '../../faults/vocabulary/point.ts';
+import type { SeenPoint } from '../../results/explored.ts';
 import { BASIC_EFFECTS } from './levels.ts';
-import { NO_TIMEOUT, type PointSelection, type SeenPoint } from './types.ts';
+import { NO_TIMEOUT, type PointSelection } from './types.ts';
 
 /** What `PointLabels` appends. It depends on the other points, so it cannot select one. */
 const DIFFERENCE = /(?<=\)) \[.*\]$/;

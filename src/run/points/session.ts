@@ -6,19 +6,21 @@ import { faultText } from '../../../nemeses/parts/point-words.ts';
 import { type Clock, sleep } from '../../base/clock.ts';
 import type { Json } from '../../base/json.ts';
 import type { FaultController } from '../../faults/controller.ts';
+import type { FaultRecord } from '../../faults/fault-record.ts';
 import type { PointEffect, PointFault } from '../../faults/vocabulary/point.ts';
 import type { NodeId } from '../../node/types.ts';
+import type { SeenPoint } from '../../results/explored.ts';
+import type { Doubt, RunWarning } from '../../results/run.ts';
 import type { PointControl } from '../../runtime/abilities/points.ts';
 import type { FaultPlan, PowerFate } from '../../runtime/faults.ts';
 import { restartDelayMs } from '../../runtime/lifecycle/restart-policy.ts';
 import type { NodeExit } from '../../runtime/types.ts';
 import type { RunDependencies } from '../dependencies.ts';
-import type { Doubt, FaultRecord, RunSpec, RunWarning } from '../types.ts';
+import type { RunSpec } from '../types.ts';
 import { PlannedPoints } from './planned-points.ts';
 import { PointTable } from './point-table.ts';
 import { StartWatch } from './start-watch.ts';
 import type { Targets } from './targets.ts';
-import type { SeenPoint } from './types.ts';
 
 export interface Injection extends PointFault {
   readonly id: string;

@@ -4,13 +4,13 @@ import { mayResolve } from '../../../checkers/rules/lateness.ts';
 import type { Symptom, SymptomReader } from '../../../workloads/probes.ts';
 import { objectIn } from '../../base/json.ts';
 import type { Op } from '../../history/types.ts';
+import type { Suspicion } from '../../results/explored.ts';
 import { CLIENT } from '../../runtime/abilities/points.ts';
 import { runDefaults } from '../defaults.ts';
 import { AnswerWatch } from './answer-watch.ts';
 import { keyOf } from './selection.ts';
 import type { Injection, PointSession } from './session.ts';
 import type { Stepper } from './stepper.ts';
-import type { Suspicion } from './types.ts';
 
 /** A check that needs longer is not awaited after each trial, if its rows name their requests. */
 const PROMPT_MS = 700;

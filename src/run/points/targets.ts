@@ -1,8 +1,8 @@
 // The source of a run's faults at points: a sweep's table, or a written plan.
 
 import type { PointEffect, PointFault, PointKind } from '../../faults/vocabulary/point.ts';
+import type { SeenPoint } from '../../results/explored.ts';
 import type { PlannedFault } from '../../runtime/faults.ts';
-import type { SeenPoint } from './types.ts';
 
 export type Target = PointFault & Omit<SeenPoint, 'effects'>;
 

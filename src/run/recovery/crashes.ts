@@ -1,10 +1,11 @@
 // Relates the crashes of services to the faults that preceded them.
 
 import { nemesisOf } from '../../../nemeses/index.ts';
+import type { FaultRecord } from '../../faults/fault-record.ts';
 import type { NodeId } from '../../node/types.ts';
+import type { Crash } from '../../results/run.ts';
 import type { NodeExit } from '../../runtime/types.ts';
 import { faultsAround } from '../finding-faults.ts';
-import type { Crash, FaultRecord } from '../types.ts';
 
 /** A crash loop in a long run must not flood the results. */
 const REPEATS_APART_NS = 10e9;

@@ -1,6 +1,6 @@
 // Circumstances in which a missed deadline is not the system's failure.
 
-import type { DoubtCause } from '../types.ts';
+import type { DoubtCause } from '../../results/run.ts';
 
 export interface Excuse {
   readonly text: string;

@@ -12,13 +12,13 @@
 import { nemesisOf } from '../../../nemeses/index.ts';
 import type { Patience, Probes } from '../../../workloads/probes.ts';
 import { type Clock, nextPoll, OVER, sleep } from '../../base/clock.ts';
+import type { FaultRecord, FaultRecovery } from '../../faults/fault-record.ts';
 import type { Op } from '../../history/types.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { Remote } from '../../runtime/abilities/remote.ts';
 import type { NodeNeeds } from '../nodes/node-needs.ts';
 import type { ShardRecovery } from '../nodes/shard-recovery.ts';
 import { stallExcuse } from '../tunnel-stalls.ts';
-import type { FaultRecord, FaultRecovery } from '../types.ts';
 import type { Baseline } from './baseline.ts';
 import { Round } from './round.ts';
 import type { NodeNeed, Obstacle } from './service.ts';

@@ -11,6 +11,7 @@ import {
   type ScenarioRecord,
   type UnmetPremise,
 } from '../../faults/vocabulary/scenario.ts';
+import type { Doubt } from '../../results/run.ts';
 import { disturbsClocks } from '../../runtime/clocks/wrong-clocks.ts';
 import type { PlannedFault } from '../../runtime/faults.ts';
 import { describeMap } from '../../system/cluster-map.ts';
@@ -20,7 +21,6 @@ import { expectsLeader } from '../stages/failover.ts';
 import { isKnownInvalid } from '../stages/known-violation.ts';
 import type { PreparedRun } from '../stages/prepare.ts';
 import { learnTopology } from '../topology/learn.ts';
-import type { Doubt } from '../types.ts';
 import { unreachedWarning, warn } from '../warnings.ts';
 import { Cast } from './cast.ts';
 import type { EventFeed } from './event-feed.ts';

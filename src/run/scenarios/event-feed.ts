@@ -2,6 +2,7 @@
 
 import type { Secrets } from '../../base/secrets/secrets.ts';
 import { clip, sanitize } from '../../base/text.ts';
+import type { Statuses } from '../../faults/survey.ts';
 import type { NodeId } from '../../node/types.ts';
 import {
   type FileDecision,
@@ -11,7 +12,6 @@ import {
 import { isEvent } from '../../runtime/observation/node-events.ts';
 import type { Cluster, ClusterSpec } from '../../runtime/types.ts';
 import type { Moment } from '../../system/system.ts';
-import type { Statuses } from '../monitor.ts';
 import { namePattern } from '../points/files/file-pattern.ts';
 import { logTemplate } from './log-template.ts';
 

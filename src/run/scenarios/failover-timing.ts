@@ -4,6 +4,7 @@ import { sleep } from '../../base/clock.ts';
 import { formatDuration } from '../../base/duration.ts';
 import { USUAL_FAILOVER_MS } from '../../faults/plan/rehearsal.ts';
 import type { NodeId } from '../../node/types.ts';
+import type { Doubt } from '../../results/run.ts';
 import { runDefaults } from '../defaults.ts';
 import {
   declaresFailover,
@@ -18,7 +19,6 @@ import { scaleRecovery } from '../stages/failover.ts';
 import type { PreparedRun } from '../stages/prepare.ts';
 import { leaderServingAlone } from '../topology/rejoin.ts';
 import { retirementMs } from '../topology/served-keys.ts';
-import type { Doubt } from '../types.ts';
 import type { Scope } from './scope.ts';
 
 /** A lucky election must not make the later faults too short for any other. */

@@ -11,9 +11,9 @@ import type {
   ScenarioStep,
 } from '../../faults/vocabulary/scenario.ts';
 import type { NodeId } from '../../node/types.ts';
+import type { Doubt } from '../../results/run.ts';
 import type { LiveRun } from '../live-run.ts';
 import { PROMOTION_MS } from '../topology/rejoin.ts';
-import type { Doubt } from '../types.ts';
 import type { Cast } from './cast.ts';
 import { type FailoverTiming, USUAL_FAILOVERS } from './failover-timing.ts';
 import type { Race } from './race/race.ts';

@@ -7,10 +7,11 @@ import { borne } from '../../faults/assumptions.ts';
 import type { ExternalClients } from '../../faults/control/parts.ts';
 import { FaultController } from '../../faults/controller.ts';
 import { OwnFaults } from '../../faults/own-faults.ts';
+import type { Statuses, Survey } from '../../faults/survey.ts';
 import type { ClusterView } from '../../faults/vocabulary/cluster-view.ts';
 import { isPlain, votersOf } from '../../system/cluster-map.ts';
 import type { LiveRun } from '../live-run.ts';
-import { type Statuses, type Survey, surveyOf } from '../monitor.ts';
+import { surveyOf } from '../monitor.ts';
 import { stoppedBy } from '../recovery/crashes.ts';
 import type { PreparedRun } from './prepare.ts';
 

@@ -1,6 +1,7 @@
 // Waits for a leader, and plans the rehearsal that suits the cluster's topology.
 
 import type { FaultController } from '../../faults/controller.ts';
+import type { FaultRecord } from '../../faults/fault-record.ts';
 import {
   failoverMsOf,
   lastOpening,
@@ -11,6 +12,7 @@ import {
 } from '../../faults/plan/opening.ts';
 import { slowestTurnMs } from '../../faults/plan/quorum-turns.ts';
 import { marginMsOf, type RehearsalSettings, rehearsalFor } from '../../faults/plan/rehearsal.ts';
+import type { Statuses } from '../../faults/survey.ts';
 import type { NodeId } from '../../node/types.ts';
 import { votersOf } from '../../system/cluster-map.ts';
 import { canFailOver, VOTERS_MIN } from '../../system/quorum.ts';
@@ -18,11 +20,9 @@ import { awaitsLeader, isJoiningRole, leadersIn } from '../../system/roles.ts';
 import { runDefaults } from '../defaults.ts';
 import { declaresFailover, declaresLeader, mustFailOver } from '../failover-promise.ts';
 import type { LiveRun } from '../live-run.ts';
-import type { Statuses } from '../monitor.ts';
 import { contradictionsOf } from '../topology/contradictions.ts';
 import { leadersOf, shardsIn } from '../topology/group-statuses.ts';
 import { leaderServingAlone, PROMOTION_MS } from '../topology/rejoin.ts';
-import type { FaultRecord } from '../types.ts';
 import { inMemoryCheck } from './in-memory.ts';
 import type { PreparedRun } from './prepare.ts';
 import { defaultLimitMs } from './recover.ts';

@@ -1,9 +1,9 @@
 // Warns of the nemeses, moments, services and failovers that a generated plan left untested.
 
 import { untestedMoments } from '../../faults/plan/declared-moments.ts';
+import type { RunWarning, ServiceResults } from '../../results/run.ts';
 import { unavailableDefaults } from '../defaults.ts';
 import type { LiveRun } from '../live-run.ts';
-import type { RunWarning, ServiceResults } from '../types.ts';
 import type { PreparedRun } from './prepare.ts';
 
 /** A written plan, one seed of a search and one run of a sweep each test only a part by design. */

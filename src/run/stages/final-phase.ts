@@ -10,12 +10,12 @@ import type { Generator } from '../../generator/generator.ts';
 import { script } from '../../generator/script.ts';
 import { eventsBetween } from '../../history/recorded-history.ts';
 import type { History, Op } from '../../history/types.ts';
+import type { Doubt } from '../../results/run.ts';
 import type { Interpreted } from '../interpreter.ts';
 import type { LiveRun } from '../live-run.ts';
 import { type Excuse, excuseOf } from '../recovery/excuse.ts';
 import { Starvation } from '../recovery/starvation.ts';
 import { stallExcuse } from '../tunnel-stalls.ts';
-import type { Doubt } from '../types.ts';
 import type { PreparedRun } from './prepare.ts';
 import { reportUnreadableData } from './unreadable-data.ts';
 

@@ -2,6 +2,7 @@
 
 import { formatDuration } from '../../base/duration.ts';
 import { sentenceList } from '../../base/text.ts';
+import type { FaultRecord } from '../../faults/fault-record.ts';
 import { lastOpening, OPENING_ID } from '../../faults/plan/opening.ts';
 import { hasAllTurns, unservedTurn } from '../../faults/plan/quorum-turns.ts';
 import { VOTERS_MIN } from '../../system/quorum.ts';
@@ -16,7 +17,6 @@ import {
 import type { LiveRun } from '../live-run.ts';
 import { faultNames } from '../recovery/result.ts';
 import { reportContradictions, reportTopology } from '../topology/learn.ts';
-import type { FaultRecord } from '../types.ts';
 import {
   disruptsLeader,
   expectsLeader,

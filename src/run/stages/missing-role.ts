@@ -2,10 +2,11 @@
 // leaderless system, without a failover.
 
 import { InputError } from '../../base/errors.ts';
+import type { Statuses } from '../../faults/survey.ts';
 import { nodeNames } from '../../system/node-names.ts';
 import { claimsToLead, MISSING_ROLE, MISSING_SHARD } from '../../system/roles.ts';
 import type { LiveRun } from '../live-run.ts';
-import { type Statuses, statusesOf } from '../monitor.ts';
+import { statusesOf } from '../monitor.ts';
 import type { PreparedRun } from './prepare.ts';
 import { defaultLimitMs } from './recover.ts';
 

@@ -3,6 +3,7 @@
 import { HarnessError, HookError } from '../../base/errors.ts';
 import { hook } from '../../base/hook.ts';
 import { START_WITHIN_MS } from '../../base/start-limit.ts';
+import type { Statuses } from '../../faults/survey.ts';
 import { lastEvent } from '../../history/recorded-history.ts';
 import type { NodeId } from '../../node/types.ts';
 import { startError } from '../../runtime/abilities/refusals.ts';
@@ -10,7 +11,6 @@ import { leadersIn } from '../../system/roles.ts';
 import { endForHook } from '../lifecycle/hook-failure.ts';
 import { StartHooks } from '../lifecycle/start-hooks.ts';
 import type { LiveRun } from '../live-run.ts';
-import type { Statuses } from '../monitor.ts';
 import type { PreparedRun } from './prepare.ts';
 import { reportSlowStart } from './start-progress.ts';
 import { watchStart } from './stuck-start.ts';

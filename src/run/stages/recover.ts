@@ -7,6 +7,7 @@ import type { FaultController } from '../../faults/controller.ts';
 import type { Generator } from '../../generator/generator.ts';
 import type { Op } from '../../history/types.ts';
 import type { NodeId } from '../../node/types.ts';
+import type { Doubt } from '../../results/run.ts';
 import { hasHookFailed, hasRuntimeFailed } from '../../verdict/run-facts.ts';
 import { runDefaults } from '../defaults.ts';
 import type { Interpreted } from '../interpreter.ts';
@@ -21,7 +22,6 @@ import { doubtHurriedPlan, faultNames, recoveryResult } from '../recovery/result
 import type { Obstacle } from '../recovery/service.ts';
 import { RecoveryWatch } from '../recovery/watch.ts';
 import { withProbes } from '../recovery/with-probes.ts';
-import type { Doubt } from '../types.ts';
 import type { PreparedRun } from './prepare.ts';
 import { statusError } from './readiness.ts';
 

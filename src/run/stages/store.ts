@@ -5,8 +5,8 @@ import type { JsonObject } from '../../base/json.ts';
 import { ownerName } from '../../base/owner.ts';
 import { buildCommit } from '../../base/package-root.ts';
 import { redactRecord } from '../../base/secrets/redact-json.ts';
+import type { RunResults } from '../../results/run.ts';
 import { RUN_FORMAT, RunFile, type StoredTest, writeRunFile } from '../stored-run.ts';
-import type { RunResults } from '../types.ts';
 import { warn } from '../warnings.ts';
 import type { PreparedRun } from './prepare.ts';
 

@@ -1,10 +1,10 @@
 // Concludes a topology from the statuses of the nodes, or from the results of their writes.
 
 import { sentenceList } from '../../base/text.ts';
+import type { Statuses } from '../../faults/survey.ts';
 import type { NodeId } from '../../node/types.ts';
 import { leadersIn } from '../../system/roles.ts';
 import type { Topology } from '../../system/topology.ts';
-import type { Statuses } from '../monitor.ts';
 import { leadersOf, shardsIn } from './group-statuses.ts';
 import type { WriteResult } from './write-results.ts';
 

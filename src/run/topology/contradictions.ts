@@ -1,9 +1,9 @@
 // Compares the groups that a config declares with what their members report.
 
 import { sentenceList } from '../../base/text.ts';
+import type { Statuses } from '../../faults/survey.ts';
 import { type ClusterMap, type Group, votersOf } from '../../system/cluster-map.ts';
 import { awaitsLeader, isGatewayRole, leadersIn } from '../../system/roles.ts';
-import type { Statuses } from '../monitor.ts';
 import { leadersOf, shardsIn, statusesIn } from './group-statuses.ts';
 
 /** One sentence for each group that the statuses contradict. */

@@ -1,13 +1,14 @@
 // Finds the members that get no requests from clients, in a cluster whose config has no `groups`.
 
 import { sleep } from '../../base/clock.ts';
+import type { Statuses } from '../../faults/survey.ts';
 import type { NodeId } from '../../node/types.ts';
 import { VOTERS_MIN } from '../../system/quorum.ts';
 import { declaresReplication, promisesFailover } from '../../system/replication.ts';
 import { hasMemberRole, leadersIn, MISSING_ROLE } from '../../system/roles.ts';
 import type { NodeStatus } from '../../system/system.ts';
 import type { LiveRun } from '../live-run.ts';
-import { type Statuses, statusesOf } from '../monitor.ts';
+import { statusesOf } from '../monitor.ts';
 import type { PreparedRun } from '../stages/prepare.ts';
 import { defaultLimitMs } from '../stages/recover.ts';
 

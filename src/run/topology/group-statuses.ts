@@ -1,9 +1,9 @@
 // Divides the statuses of a cluster among its groups and shards.
 
+import type { Statuses } from '../../faults/survey.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { Group } from '../../system/cluster-map.ts';
 import { leadersIn } from '../../system/roles.ts';
-import type { Statuses } from '../monitor.ts';
 
 type Members = Pick<Group, 'name' | 'nodes'>;
 

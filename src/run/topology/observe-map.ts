@@ -1,11 +1,11 @@
 // Completes the map of a cluster from what its nodes reported before the first fault.
 
+import type { Statuses } from '../../faults/survey.ts';
 import type { NodeId } from '../../node/types.ts';
 import { type ClusterMap, DEFAULT_GROUP, type Group, mapOf } from '../../system/cluster-map.ts';
 import { VOTERS_MIN } from '../../system/quorum.ts';
 import { isElectorRole, isLearnerRole, isWitnessRole } from '../../system/roles.ts';
 import type { Topology } from '../../system/topology.ts';
-import type { Statuses } from '../monitor.ts';
 import { leadersOf, shardsIn, statusesIn } from './group-statuses.ts';
 
 type Nodes = readonly NodeId[];

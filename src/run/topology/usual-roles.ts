@@ -1,7 +1,7 @@
 // The roles that the members of a healthy cluster report.
 
+import type { Statuses } from '../../faults/survey.ts';
 import { hasMemberRole, isCandidateRole } from '../../system/roles.ts';
-import type { Statuses } from '../monitor.ts';
 
 export class UsualRoles {
   readonly #roles = new Set<string>();

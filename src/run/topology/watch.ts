@@ -5,6 +5,7 @@
 import type { Workload } from '../../../workloads/workload.ts';
 import { sentenceList } from '../../base/text.ts';
 import type { Roster } from '../../faults/roster.ts';
+import type { Statuses } from '../../faults/survey.ts';
 import type { Op } from '../../history/types.ts';
 import type { NodeId } from '../../node/types.ts';
 import {
@@ -18,7 +19,6 @@ import {
 import { awaitsLeader, isGatewayRole, leadersIn } from '../../system/roles.ts';
 import type { NodeStatus } from '../../system/system.ts';
 import type { Topology, TopologyKind } from '../../system/topology.ts';
-import type { Statuses } from '../monitor.ts';
 import { servedBy, topologyOfStatuses, topologyOfWrites, unknownTopology } from './classify.ts';
 import { contradictionsOf } from './contradictions.ts';
 import { statusesIn } from './group-statuses.ts';

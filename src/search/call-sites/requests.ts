@@ -3,9 +3,10 @@
 import type { Anomaly } from '../../../checkers/checker.ts';
 import { nemesisOf } from '../../../nemeses/index.ts';
 import { objectIn } from '../../base/json.ts';
+import type { FaultRecord } from '../../faults/fault-record.ts';
 import type { History, Op } from '../../history/types.ts';
+import type { RunResults } from '../../results/run.ts';
 import { violationsOf } from '../../run/signature.ts';
-import type { FaultRecord, RunResults } from '../../run/types.ts';
 
 export interface NamedRequest {
   readonly id: string;

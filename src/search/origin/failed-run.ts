@@ -1,6 +1,6 @@
 // A failing run as it was, as far as its origin depends on it.
 
-import type { FaultRecord } from '../../run/types.ts';
+import type { FaultRecord } from '../../faults/fault-record.ts';
 import type { SentMessage } from './sent-messages.ts';
 
 export interface FailedRun {

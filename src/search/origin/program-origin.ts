@@ -3,8 +3,9 @@
 // before any branches are sampled.
 
 import { nemesisOf, pointOf } from '../../../nemeses/index.ts';
+import type { FaultRecord } from '../../faults/fault-record.ts';
+import type { RunResults } from '../../results/run.ts';
 import type { Origin } from '../../run/origin.ts';
-import type { FaultRecord, RunResults } from '../../run/types.ts';
 import type { CallTrace } from '../call-sites/call-trace.ts';
 import {
   anomaliesOf,

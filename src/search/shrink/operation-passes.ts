@@ -2,7 +2,8 @@
 // rounder moments.
 
 import type { History } from '../../history/types.ts';
-import type { RunResults, RunSpec } from '../../run/types.ts';
+import type { RunResults } from '../../results/run.ts';
+import type { RunSpec } from '../../run/types.ts';
 import type { Attempts } from './attempts.ts';
 import { leaveOut } from './leave-out.ts';
 import { type ScriptStep, stepsOf, withSteps } from './size.ts';

@@ -2,9 +2,11 @@
 // rest stays.
 
 import { nemesisOf } from '../../../nemeses/index.ts';
+import type { FaultRecord } from '../../faults/fault-record.ts';
 import type { ScriptedOp } from '../../generator/script.ts';
 import type { History } from '../../history/types.ts';
-import type { FaultRecord, RunResults, RunSpec } from '../../run/types.ts';
+import type { RunResults } from '../../results/run.ts';
+import type { RunSpec } from '../../run/types.ts';
 import type { PlannedFault } from '../../runtime/faults.ts';
 import { profileOf } from '../simulate.ts';
 

@@ -5,10 +5,10 @@ import { PANIC } from '../../../checkers/panic.ts';
 import { RECOVERY } from '../../../checkers/recovery.ts';
 import { RESTART } from '../../../checkers/restart.ts';
 import type { Proportion } from '../../base/proportion.ts';
+import type { RunResults } from '../../results/run.ts';
 import { findingsOfRun } from '../../run/findings.ts';
 import { outcomeOfRun } from '../../run/outcome.ts';
 import { checkerOf, closestTo, type Named, withoutOthers } from '../../run/same-bug.ts';
-import type { RunResults } from '../../run/types.ts';
 import { idOf } from '../../verdict/outcome.ts';
 
 /** These checks report a node that is down, and a run without one may have no result for them. */

@@ -2,8 +2,9 @@
 
 import type { Registry } from '../../registry/registry.ts';
 import type { Confirmation } from '../../results/confirmation.ts';
+import type { RunResults } from '../../results/run.ts';
 import type { StoredRun } from '../../run/stored-run.ts';
-import type { RunResults, RunSpec } from '../../run/types.ts';
+import type { RunSpec } from '../../run/types.ts';
 import type { Finding } from '../../verdict/outcome.ts';
 
 export interface StoredFinding {

@@ -2,13 +2,14 @@
 // and `verify` all start their runs through it.
 
 import pLimit, { type LimitFunction } from 'p-limit';
+import type { RunResults } from '../../results/run.ts';
 import {
   type ClusterMeter,
   type Measurement,
   measureRun,
 } from '../../run/capacity/cluster-meter.ts';
 import { StartQueue } from '../../run/capacity/start-queue.ts';
-import type { RunObserver, RunResults } from '../../run/types.ts';
+import type { RunObserver } from '../../run/types.ts';
 import { wasOverloaded } from '../../verdict/assess/causes.ts';
 
 export interface RunnerOptions {

@@ -3,7 +3,7 @@
 
 import type { Clock } from '../../base/clock.ts';
 import type { Need } from '../../faults/vocabulary/nemesis.ts';
-import type { RunPhase } from '../../run/types.ts';
+import type { RunPhase } from '../../results/run.ts';
 import type { SweepState } from '../state.ts';
 import { type EventTask, needsOfTasks } from './event-runs.ts';
 import type { Progress } from './pace.ts';

@@ -2,8 +2,8 @@
 
 import type { PointEffect } from '../../faults/vocabulary/point.ts';
 import { eventRoles, splitEvent } from '../../faults/vocabulary/scenario.ts';
+import type { SeenPoint } from '../../results/explored.ts';
 import { pointId } from '../../run/points/selection.ts';
-import type { SeenPoint } from '../../run/points/types.ts';
 import type { PlannedSweep } from '../plan-sweep.ts';
 import { isScenarioLevel } from '../required-levels.ts';
 import { workloadNames } from '../workloads.ts';

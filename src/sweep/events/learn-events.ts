@@ -7,8 +7,8 @@ import {
   type StepFault,
   splitEvent,
 } from '../../faults/vocabulary/scenario.ts';
+import type { SeenPoint } from '../../results/explored.ts';
 import { pointId } from '../../run/points/selection.ts';
-import type { SeenPoint } from '../../run/points/types.ts';
 import { needsOwnCluster } from './scenario-points.ts';
 
 interface RunSighting extends Sighting {

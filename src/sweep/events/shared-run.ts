@@ -1,6 +1,7 @@
 // Runs a batch on one cluster, and keeps the batch up to date.
 
-import type { RunPhase, ScenariosSoFar } from '../../run/types.ts';
+import type { RunPhase } from '../../results/run.ts';
+import type { ScenariosSoFar } from '../../run/types.ts';
 import type { SweepState } from '../state.ts';
 import type { FinishedRun } from '../sweep-runs.ts';
 import { Batch, type Opening } from './batches.ts';

@@ -1,8 +1,8 @@
 // Chooses and words the violations of a cluster's run.
 
 import type { Diagnosis } from '../../../checkers/checker.ts';
+import type { RunResults } from '../../results/run.ts';
 import { findingsOfRun } from '../../run/findings.ts';
-import type { RunResults } from '../../run/types.ts';
 import type { Finding } from '../../verdict/outcome.ts';
 
 /** For findings without a diagnosis, by signature. The most specific comes first. */

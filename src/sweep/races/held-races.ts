@@ -1,8 +1,9 @@
 // Turns the surveys into races that hold a node at a file operation, or delay its functions.
 
 import type { RaceParams, RareFunction } from '../../faults/vocabulary/race.ts';
+import type { SeenPoint } from '../../results/explored.ts';
 import { isInShard, pointId } from '../../run/points/selection.ts';
-import type { PointSelection, SeenPoint } from '../../run/points/types.ts';
+import type { PointSelection } from '../../run/points/types.ts';
 import { affordable, delayOf, HOLD_MS, phasesOf, samplesOf } from './function-groups.ts';
 import { racePoint, type Survey } from './race-points.ts';
 

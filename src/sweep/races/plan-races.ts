@@ -9,7 +9,7 @@ import type { StepFault } from '../../faults/vocabulary/scenario.ts';
 import type { Capabilities } from '../../runtime/types.ts';
 import type { Chosen } from '../../spec/choose-parts.ts';
 import { raceOperations } from '../../system/race-operations.ts';
-import type { SweepWarning } from '../types.ts';
+import type { SweepWarning } from '../../verdict/limits.ts';
 
 export interface PlannedRaces {
   readonly transitions: readonly Scenario[];

@@ -2,8 +2,8 @@
 
 import type { EventPoint, Point } from '../../faults/vocabulary/point.ts';
 import type { RaceParams, RaceRecord } from '../../faults/vocabulary/race.ts';
+import type { SeenPoint } from '../../results/explored.ts';
 import { pointId } from '../../run/points/selection.ts';
-import type { SeenPoint } from '../../run/points/types.ts';
 
 /** A transition that ran without holds. */
 export interface Survey extends Pick<RaceRecord, 'rare' | 'files'> {

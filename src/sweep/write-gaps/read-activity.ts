@@ -1,13 +1,13 @@
 // Reads when the operations of a stored run began and ended, and assigns them to its scenarios.
 
 import { join } from 'node:path';
+import type { FaultRecord } from '../../faults/fault-record.ts';
 import type { ScenarioRecord } from '../../faults/vocabulary/scenario.ts';
 import { parseJsonLine } from '../../history/jsonl.ts';
 import { opOfJson } from '../../history/op-shape.ts';
 import { completeLines } from '../../history/text-lines.ts';
 import type { Op, OpType } from '../../history/types.ts';
 import { RunFile } from '../../run/stored-run.ts';
-import type { FaultRecord } from '../../run/types.ts';
 import { changesState } from '../../run/untested.ts';
 
 /** Times are in nanoseconds since the start of the run. */

@@ -1,10 +1,9 @@
 // Decides whether a fault gets another attempt.
 
-import type { SweepGap } from '../../sweep/types.ts';
 import { sweepGap } from './gaps.ts';
 import type { TrialPolicy } from './policy.ts';
 import { isReplaceable } from './replacement.ts';
-import type { ConfirmingRun, Decision, ExploringRun, FaultHistory } from './types.ts';
+import type { ConfirmingRun, Decision, ExploringRun, FaultHistory, SweepGap } from './types.ts';
 import { whyInconclusive } from './unanswered.ts';
 
 /** One inconclusive run of a single fault may be chance, but a second one is unlikely to be. */

@@ -2,7 +2,7 @@
 
 import type { Anomaly } from '../../../checkers/checker.ts';
 import { objectIn } from '../../base/json.ts';
-import type { RunResults } from '../../run/types.ts';
+import type { RunResults } from '../../results/run.ts';
 import { type Finding, signaturesOf } from '../outcome.ts';
 import { undecidedKeysOf } from '../run-facts.ts';
 

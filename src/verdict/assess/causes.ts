@@ -1,6 +1,6 @@
 // What the codes and causes of a run's reasons say about the course of that run.
 
-import type { Doubt, DoubtCause, RunResults } from '../../run/types.ts';
+import type { Doubt, DoubtCause, RunResults } from '../../results/run.ts';
 
 export function hasCause({ causes = [] }: Doubt, ...wanted: readonly DoubtCause[]): boolean {
   return causes.some((cause) => wanted.includes(cause));

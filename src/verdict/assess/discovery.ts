@@ -1,8 +1,7 @@
 // Decides whether a sweep can continue after its first runs. An obstacle ends the sweep.
 
-import type { SweepGap } from '../../sweep/types.ts';
 import { gapOfRun, sweepGap } from './gaps.ts';
-import type { NamedRun } from './types.ts';
+import type { NamedRun, SweepGap } from './types.ts';
 
 /** Unless the run without faults passes, no later failure can be attributed to a fault. */
 export function obstaclesOfControl({ name, results }: NamedRun): readonly SweepGap[] {

@@ -2,7 +2,7 @@
 // a symptom have already been tried alone.
 
 import { FOOTPRINTS } from '../../../checkers/footprints/reading.ts';
-import type { Doubt } from '../../run/types.ts';
+import type { Doubt } from '../../results/run.ts';
 import { reasonOf } from '../reasons.ts';
 import { afterInconclusiveStep, afterMiss } from './attempts.ts';
 import { hasCause, isDeferred, wasHurried, wasOverloaded } from './causes.ts';

@@ -1,7 +1,7 @@
 // A sweep confirms a missing failover on a fresh cluster. It repeats the scenarios of the first run that
 // lacks one. A second such run, of any scenario, makes the sweep `unknown`.
 
-import type { Doubt, RunResults } from '../../run/types.ts';
+import type { Doubt, RunResults } from '../../results/run.ts';
 import type { NamedRun } from './types.ts';
 
 function isMissingFailover({ code }: Doubt): boolean {

@@ -1,7 +1,7 @@
 // Turns the reasons of a run into the gaps of its sweep.
 
-import type { Doubt } from '../../run/types.ts';
-import type { SweepGap } from '../../sweep/types.ts';
+import type { Doubt } from '../../results/run.ts';
+import type { SweepGap } from './types.ts';
 
 export function gapOfRun(run: string, { code, text, causes = [] }: Doubt): SweepGap {
   return { code, text: `${text} (${run})`, ...(causes.length > 0 && { causes }), run };

@@ -1,7 +1,7 @@
 // Decides which reasons of a run a later run can replace, and which stay as gaps of the sweep. A system
 // that once did not recover is not `valid`, even if it recovers from the same faults later.
 
-import type { Doubt, RunResults } from '../../run/types.ts';
+import type { Doubt, RunResults } from '../../results/run.ts';
 import { type ReasonKind, reasonOf } from '../reasons.ts';
 import { undecidedKeysOf, wasInterrupted } from '../run-facts.ts';
 import { hasCause, isDeferred, wasHurried, wasOverloaded } from './causes.ts';

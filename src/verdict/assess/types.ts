@@ -1,8 +1,42 @@
 // The input and the output of `assess`. All faults are written as `POINT-ID:EFFECT`.
 
-import type { Explored, Suspicion } from '../../run/points/types.ts';
-import type { RunResults } from '../../run/types.ts';
-import type { SweepGap, TrialStatus } from '../../sweep/types.ts';
+import type { Explored, Suspicion } from '../../results/explored.ts';
+import type { DoubtCause, RunResults } from '../../results/run.ts';
+import type { ReasonCode } from '../reasons.ts';
+
+/**
+ * - `passed`: the fault was injected, and the checks held.
+ * - `review`: the checks held, but it caused a finding for review, such as unconfirmed damage.
+ * - `violated`: it caused a violation.
+ * - `inconclusive`: it was injected, but its run was `unknown`.
+ * - `not-reached`: the point did not occur again, even on a fresh cluster, or a scenario lacked its premise.
+ * - `skipped`: `only` or `shard` excludes it, the fault that leads to its point has failed, its
+ *   level is optional and was not completed, it has nothing to act on in this system, or it could
+ *   only repeat a violation.
+ * - `pending`: it is still to be tried.
+ */
+export type TrialStatus =
+  | 'passed'
+  | 'review'
+  | 'violated'
+  | 'inconclusive'
+  | 'not-reached'
+  | 'skipped'
+  | 'pending';
+
+/** A reason why a sweep is not `valid`, even if all of its violations are accepted. */
+export interface SweepGap {
+  /** The code of a run's reason, or else one of the `sweep-` codes. */
+  readonly code: ReasonCode;
+  readonly text: string;
+  readonly causes?: readonly DoubtCause[];
+  /** The run that reported it, relative to the sweep's directory. */
+  readonly run?: string;
+  /** The ids of the violations that it occurred with. */
+  readonly signatures?: readonly string[];
+  /** Set if `reasons` leaves it out, because it accompanies another gap or a violation. */
+  readonly isExtra?: true;
+}
 
 export interface NamedRun {
   readonly name: string;

@@ -1,10 +1,9 @@
 // Explains an inconclusive run, in particular one whose checks could no longer be observed.
 
-import type { Doubt, RunResults } from '../../run/types.ts';
-import type { SweepGap } from '../../sweep/types.ts';
+import type { Doubt, RunResults } from '../../results/run.ts';
 import { wasOverloaded } from './causes.ts';
 import { gapOfRun, listingFirst, sweepGap } from './gaps.ts';
-import type { NamedRun } from './types.ts';
+import type { NamedRun, SweepGap } from './types.ts';
 
 const REMEDY =
   "find the error in that run's service logs; if damaged data causes it, add a noRows check that queries the database for that data";

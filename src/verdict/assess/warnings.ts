@@ -1,6 +1,6 @@
 // Decides how far a warning applies within a sweep.
 
-import type { SweepWarning } from '../../sweep/types.ts';
+import type { SweepWarning } from '../limits.ts';
 
 /**
  * - `run`: it concerns the faults of one run, which has only a few of the sweep's.

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { gateCell } from '../../../src/campaign/cell-gate.ts';
 import { endOfResults } from '../../../src/campaign/run-end.ts';
 import type { PlannedCell, RunEnd } from '../../../src/campaign/types.ts';
-import type { RunResults } from '../../../src/run/types.ts';
+import type { RunResults } from '../../../src/results/run.ts';
 import type { KnownFailure } from '../../../src/verdict/known.ts';
 import { judged, planOfSeeds, ran } from './support/campaigns.ts';
 

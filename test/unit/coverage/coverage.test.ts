@@ -2,9 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { Coverage } from '../../../src/coverage/coverage.ts';
 import { overviewOf } from '../../../src/coverage/overview.ts';
 import { sightingsOf } from '../../../src/coverage/sightings.ts';
+import type { FaultRecord } from '../../../src/faults/fault-record.ts';
 import { coverageLines } from '../../../src/report/coverage.ts';
 import { plainText } from '../../../src/report/line.ts';
-import type { FaultRecord, Reached } from '../../../src/run/types.ts';
+import type { Reached } from '../../../src/results/run.ts';
 import type { Hit } from '../../../src/runtime/faults.ts';
 
 const reached: Reached = {

@@ -17,7 +17,7 @@ function entriesUnder(heading: string): string[] {
 }
 
 it('lists each code of a reason, limit or warning exactly once', () => {
-  const [union = ''] = /interface Doubt \{[^;]+/.exec(read('src/run/types.ts')) ?? [];
+  const [union = ''] = /interface Doubt \{[^;]+/.exec(read('src/results/run.ts')) ?? [];
   const codes = [...union.matchAll(/\| '([^']+)'/g)].map(([, code]) => code);
   expect(codes).toContain('interrupted');
   const headings = read('docs/reference/reasons.md').match(/(?<=^### `)[^`]+/gm) ?? [];

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { Encounters } from '../../../src/faults/encounters.ts';
+import type { FaultRecord } from '../../../src/faults/fault-record.ts';
 import { latenessNs, metNothing } from '../../../src/faults/punctuality.ts';
 import type { Op } from '../../../src/history/types.ts';
 import { faultSummary } from '../../../src/report/faults.ts';
 import { plainText } from '../../../src/report/line.ts';
-import type { FaultRecord } from '../../../src/run/types.ts';
 import { doubtEncounters } from '../../../src/run/verdict.ts';
 
 let index = 0;

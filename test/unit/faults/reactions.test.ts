@@ -3,8 +3,8 @@
 import { describe, expect, it } from 'vitest';
 import { Leadership } from '../../../src/faults/leadership.ts';
 import { Reactions } from '../../../src/faults/reactions.ts';
+import type { Statuses } from '../../../src/faults/survey.ts';
 import type { OpType } from '../../../src/history/types.ts';
-import type { Statuses } from '../../../src/run/monitor.ts';
 import type { Condition } from '../../../src/runtime/faults.ts';
 
 /** One character for each node: `P` leads, a digit leads in that term, `s` follows, `-` is silent. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import type { FaultRecord } from '../../../src/faults/fault-record.ts';
 import { evidenceText, faultLines, isActive, resolvedText } from '../../../src/report/faults.ts';
 import { plainText } from '../../../src/report/line.ts';
-import type { FaultRecord } from '../../../src/run/types.ts';
 import type { Link, ResolvedFault } from '../../../src/runtime/faults.ts';
 
 function between(from: readonly string[], to: readonly string[]): Link[] {

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Anomaly } from '../../../checkers/checker.ts';
 import { statsChecker } from '../../../checkers/stats.ts';
+import type { FaultRecord } from '../../../src/faults/fault-record.ts';
 import type { Op, OpType } from '../../../src/history/types.ts';
 import { intervalsDrawing } from '../../../src/report/html/drawings/intervals.ts';
 import { nodesSection } from '../../../src/report/html/nodes-section.ts';
@@ -12,8 +13,8 @@ import { nodeActivity } from '../../../src/report/stored/node-activity.ts';
 import { OperationBuilder } from '../../../src/report/stored/operation-builder.ts';
 import { terminalReport } from '../../../src/report/terminal.ts';
 import { nodeLines } from '../../../src/report/terminal-nodes.ts';
+import type { RunResults } from '../../../src/results/run.ts';
 import { storedProblem } from '../../../src/run/stored-json.ts';
-import type { FaultRecord, RunResults } from '../../../src/run/types.ts';
 import { mapOf } from '../../../src/system/cluster-map.ts';
 import { runSpec } from '../../support/run-spec.ts';
 import { resultsWith } from './support/results.ts';

@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { CheckResult } from '../../../checkers/checker.ts';
+import type { FaultRecord } from '../../../src/faults/fault-record.ts';
 import type { Op } from '../../../src/history/types.ts';
 import { plainText } from '../../../src/report/line.ts';
 import { type ReportedRun, summaryLine, terminalReport } from '../../../src/report/terminal.ts';
 import { storyLines } from '../../../src/report/terminal-story.ts';
-import type { FaultRecord, RunResults } from '../../../src/run/types.ts';
+import type { RunResults } from '../../../src/results/run.ts';
 import { runSpec } from '../../support/run-spec.ts';
 
 const spec = runSpec({

@@ -1,11 +1,11 @@
 // A run as traces: operations, what they set off, and faults.
 
 import { expect, it } from 'vitest';
+import type { FaultRecord } from '../../../src/faults/fault-record.ts';
 import type { Op } from '../../../src/history/types.ts';
 import { run } from '../../../src/library/ordeal.ts';
 import { readTraced } from '../../../src/report/stored/read-traces.ts';
 import { tracesOf } from '../../../src/report/traces.ts';
-import type { FaultRecord } from '../../../src/run/types.ts';
 import type { MessageEvent } from '../../../src/runtime/observation/message-trace.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import type { Json } from '../../../src/base/json.ts';
 import { plainText } from '../../../src/report/line.ts';
 import { modelLines } from '../../../src/report/transactions.ts';
-import type { RunResults } from '../../../src/run/types.ts';
+import type { RunResults } from '../../../src/results/run.ts';
 
 function linesOf(statistics: Json): readonly string[] {
   const checkers = { 'list-append': { verdict: 'valid', statistics } };

@@ -1,11 +1,11 @@
 // Alert rules, and what they make of faults.
 
 import { describe, expect, it } from 'vitest';
+import type { FaultRecord } from '../../../src/faults/fault-record.ts';
 import { MetricRegistry } from '../../../src/node/metrics.ts';
 import { firingsOf, parseRule } from '../../../src/run/metrics/alerts.ts';
 import { detectionOf } from '../../../src/run/metrics/detection.ts';
 import type { MetricLine } from '../../../src/run/metrics/metric-log.ts';
-import type { FaultRecord } from '../../../src/run/types.ts';
 
 const SECOND = 1e9;
 

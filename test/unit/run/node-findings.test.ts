@@ -4,13 +4,14 @@ import { describe, expect, it } from 'vitest';
 import type { CheckResult } from '../../../checkers/checker.ts';
 import { errorKind } from '../../../checkers/diagnosis/nodes/error-kind.ts';
 import { Secrets } from '../../../src/base/secrets/secrets.ts';
+import type { FaultRecord } from '../../../src/faults/fault-record.ts';
+import type { Crash } from '../../../src/results/run.ts';
 import { findingsOfRun, idsOfRun } from '../../../src/run/findings.ts';
 import { diagnoseNodes, type NodeResults } from '../../../src/run/node-findings/diagnose-nodes.ts';
 import type { NodeFacts } from '../../../src/run/node-findings/node-failures.ts';
 import { unsyncedFilesText } from '../../../src/run/node-findings/unsynced-files.ts';
 import { messageOf } from '../../../src/run/panics/cause/log-line.ts';
 import { PanicWatch } from '../../../src/run/panics/watch.ts';
-import type { Crash, FaultRecord } from '../../../src/run/types.ts';
 import { signaturesOf } from '../../../src/verdict/outcome.ts';
 
 const NODES = ['east', 'west', 'north'];

@@ -5,10 +5,14 @@ import ts from 'typescript';
 import { expect, it } from 'vitest';
 import { parsed } from '../../support/imports.ts';
 
-const runSpec = parsed('src/run/types.ts').statements.find(
-  (node) => ts.isInterfaceDeclaration(node) && node.name.text === 'RunSpec',
-);
-const fields = runSpec.members.map(({ name }) => name.text);
+const fieldsOf = (path: string, type: string) =>
+  parsed(path)
+    .statements.find((node) => ts.isInterfaceDeclaration(node) && node.name.text === type)
+    .members.map(({ name }) => name.text);
+const fields = [
+  ...fieldsOf('src/run/types.ts', 'RunSpec'),
+  ...fieldsOf('src/faults/plan/settings.ts', 'PlanSettings'),
+];
 
 it('the schema of test.json knows every field of a spec', () => {
   const schema = JSON.parse(readFileSync('schemas/test.schema.json', 'utf8'));

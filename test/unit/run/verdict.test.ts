@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { CheckResult } from '../../../checkers/checker.ts';
+import type { FaultRecord } from '../../../src/faults/fault-record.ts';
 import type { Op } from '../../../src/history/types.ts';
-import type { FaultRecord } from '../../../src/run/types.ts';
 import { doubtFaults, doubtRequired, judgeRun } from '../../../src/run/verdict.ts';
 import type { PlannedFault } from '../../../src/runtime/faults.ts';
 

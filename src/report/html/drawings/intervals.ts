@@ -4,7 +4,7 @@
 
 import { formatMoment } from '../../../base/duration.ts';
 import { clip, count } from '../../../base/text.ts';
-import type { FaultRecord } from '../../../run/types.ts';
+import type { FaultRecord } from '../../../faults/fault-record.ts';
 import { gapNs, isActive } from '../../faults.ts';
 import { type Operation, outcomeText, processText, requestText } from '../../operations.ts';
 import { type Markup, markup, nothing } from '../markup.ts';

@@ -2,7 +2,7 @@
 
 import { formatMoment } from '../../../base/duration.ts';
 import { clip } from '../../../base/text.ts';
-import type { FaultRecord } from '../../../run/types.ts';
+import type { FaultRecord } from '../../../faults/fault-record.ts';
 import { faultText } from '../../faults.ts';
 import { OUTCOMES, type OutcomeCounts } from '../../nodes.ts';
 import type { Span } from '../../operations.ts';

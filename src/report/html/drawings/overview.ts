@@ -3,7 +3,7 @@
 
 import { formatDuration } from '../../../base/duration.ts';
 import { clip, formatNumber } from '../../../base/text.ts';
-import type { FaultRecord } from '../../../run/types.ts';
+import type { FaultRecord } from '../../../faults/fault-record.ts';
 import { type Markup, markup } from '../markup.ts';
 import type { Overview, OverviewInterval } from '../overview.ts';
 

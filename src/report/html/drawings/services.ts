@@ -1,7 +1,7 @@
 // Draws services as boxes and their links as arrows, with a square for each fault.
 
 import { clip } from '../../../base/text.ts';
-import type { FaultRecord } from '../../../run/types.ts';
+import type { FaultRecord } from '../../../faults/fault-record.ts';
 import { type Content, type Markup, markup, nothing } from '../markup.ts';
 import {
   type Area,

@@ -3,9 +3,9 @@
 
 import type { CallName } from '../../../faults/vocabulary/point.ts';
 import type { NodeId } from '../../../node/types.ts';
+import type { Learned } from '../../../results/explored.ts';
 import type { HeldCall } from '../../../runtime/abilities/points.ts';
 import { pointId } from '../selection.ts';
-import type { Learned } from '../types.ts';
 import { callKey } from './call-names.ts';
 import { Strand } from './strand.ts';
 

@@ -3,13 +3,13 @@
 import type { StepPoint } from '../../../faults/vocabulary/point.ts';
 import { type CallPoint, serviceOf } from '../../../faults/vocabulary/point.ts';
 import type { Op } from '../../../history/types.ts';
+import type { Learned } from '../../../results/explored.ts';
 import type { Driving, Explorer } from '../explorer.ts';
 import { readBack } from '../files/read-back.ts';
 import type { PointTable } from '../point-table.ts';
 import type { PointSession } from '../session.ts';
 import type { Request, Stepper } from '../stepper.ts';
 import type { Target } from '../targets.ts';
-import type { Learned } from '../types.ts';
 import { CallGate } from './call-gate.ts';
 import { callFault } from './faults/index.ts';
 import { PointSearch } from './point-search.ts';

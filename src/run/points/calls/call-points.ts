@@ -2,11 +2,11 @@
 
 import type { CallName, CallPoint, Point, PointEffect } from '../../../faults/vocabulary/point.ts';
 import type { NodeId } from '../../../node/types.ts';
+import type { SeenPoint } from '../../../results/explored.ts';
 import type { HeldCall } from '../../../runtime/abilities/points.ts';
 import { BASIC_EFFECTS } from '../levels.ts';
 import { keyOf } from '../selection.ts';
 import type { PointSession } from '../session.ts';
-import type { SeenPoint } from '../types.ts';
 import { callKey } from './call-names.ts';
 import { isSession, type TrackedCall } from './call-tracker.ts';
 import { CommitPoints } from './commit-points.ts';

@@ -4,10 +4,10 @@
 import { commitEffects, delayEffects } from '../../../faults/vocabulary/call-faults.ts';
 import type { CallPoint } from '../../../faults/vocabulary/point.ts';
 import { lacksVolumes } from '../../../registry/node-kind.ts';
+import type { SeenPoint } from '../../../results/explored.ts';
 import { CLIENT, type HeldCall } from '../../../runtime/abilities/points.ts';
 import { pointId } from '../selection.ts';
 import type { PointSession } from '../session.ts';
-import type { SeenPoint } from '../types.ts';
 import { callKey } from './call-names.ts';
 import type { TrackedCall } from './call-tracker.ts';
 import { keysOf, serviceName } from './fault-classes.ts';

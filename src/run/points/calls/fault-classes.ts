@@ -3,9 +3,9 @@
 
 import type { CallName, CallPoint, PointEffect } from '../../../faults/vocabulary/point.ts';
 import type { NodeId } from '../../../node/types.ts';
+import type { SeenPoint } from '../../../results/explored.ts';
 import { CLIENT, type HeldCall } from '../../../runtime/abilities/points.ts';
 import { pointId } from '../selection.ts';
-import type { SeenPoint } from '../types.ts';
 import type { Boundary } from './boundaries.ts';
 import { callKey } from './call-names.ts';
 

@@ -1,9 +1,9 @@
 // Finds the calls of a system, by performing its actions without faults until no new point appears.
 
 import type { CallPoint } from '../../../faults/vocabulary/point.ts';
+import type { SeenPoint } from '../../../results/explored.ts';
 import type { PointTable } from '../point-table.ts';
 import type { Request, Stepper } from '../stepper.ts';
-import type { SeenPoint } from '../types.ts';
 
 /** The search ends after this many actions without a new point. */
 const BARREN_ACTIONS = 100;

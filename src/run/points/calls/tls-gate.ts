@@ -4,10 +4,11 @@
 
 import { pointOf } from '../../../../nemeses/index.ts';
 import type { NodeId } from '../../../node/types.ts';
+import type { Learned } from '../../../results/explored.ts';
 import type { HeldCall } from '../../../runtime/abilities/points.ts';
 import type { Link } from '../../../runtime/faults.ts';
 import type { RunSpec } from '../../types.ts';
-import type { Exploration, Learned } from '../types.ts';
+import type { Exploration } from '../types.ts';
 
 type PlaintextLink = NonNullable<Learned['plaintext']>[number];
 

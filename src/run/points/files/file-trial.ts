@@ -4,12 +4,13 @@
 //
 // The second crash reveals a recovery that serves from memory but leaves broken files.
 
+import type { Statuses } from '../../../faults/survey.ts';
 import type { FilePoint } from '../../../faults/vocabulary/point.ts';
 import type { NodeId } from '../../../node/types.ts';
 import type { PowerFate } from '../../../runtime/faults.ts';
 import { votersOf } from '../../../system/cluster-map.ts';
 import { toleratedOf } from '../../../system/quorum.ts';
-import { type Statuses, surveyOf } from '../../monitor.ts';
+import { surveyOf } from '../../monitor.ts';
 import { coreOf } from '../../parts.ts';
 import { statusesIn } from '../../topology/group-statuses.ts';
 import type { Driving } from '../explorer.ts';

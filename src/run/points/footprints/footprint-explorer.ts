@@ -9,13 +9,18 @@ import { hook } from '../../../base/hook.ts';
 import { objectIn } from '../../../base/json.ts';
 import type { CallPoint } from '../../../faults/vocabulary/point.ts';
 import type { Op } from '../../../history/types.ts';
+import type {
+  ExploredFootprints,
+  Learned,
+  SeenPoint,
+  Suspicion,
+} from '../../../results/explored.ts';
 import { crashesOf } from '../../recovery/crashes.ts';
 import { CallGate } from '../calls/call-gate.ts';
 import type { Driving, Explorer } from '../explorer.ts';
 import { keyOf } from '../selection.ts';
 import type { Injection, PointSession } from '../session.ts';
 import type { Target } from '../targets.ts';
-import type { ExploredFootprints, Learned, SeenPoint, Suspicion } from '../types.ts';
 import { Aftermath } from './aftermath.ts';
 import { FootprintSearch } from './footprint-search.ts';
 import { LateReplies } from './late-replies.ts';

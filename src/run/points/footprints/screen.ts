@@ -1,9 +1,9 @@
 // Chooses the faults of a footprint sweep. Each must affect exactly one request.
 
 import type { PointEffect } from '../../../faults/vocabulary/point.ts';
+import type { SeenPoint } from '../../../results/explored.ts';
 import { CLIENT } from '../../../runtime/abilities/points.ts';
 import { EXTENDED } from '../calls/possible-effects.ts';
-import type { SeenPoint } from '../types.ts';
 
 /** Null for a call of Ordeal's client, of a background job or of a start. */
 export function screen(seen: SeenPoint): SeenPoint | null {

@@ -5,7 +5,7 @@ import { type Episode, faultOf } from '../../../../checkers/footprints/episodes.
 import type { Assessment } from '../../../../checkers/footprints/findings.ts';
 import { formatDuration } from '../../../base/duration.ts';
 import type { CallPoint } from '../../../faults/vocabulary/point.ts';
-import type { Crash } from '../../types.ts';
+import type { Crash } from '../../../results/run.ts';
 import { serviceName } from '../calls/fault-classes.ts';
 import type { Injection } from '../session.ts';
 import { DELAY_MS } from './late-replies.ts';

@@ -2,8 +2,9 @@
 
 import { rmSync } from 'node:fs';
 import type { OrdealError } from '../../../base/errors.ts';
+import type { RunResults } from '../../../results/run.ts';
 import { findingsOfRun, idsOfRun } from '../../../run/findings.ts';
-import type { RunResults, RunSpec } from '../../../run/types.ts';
+import type { RunSpec } from '../../../run/types.ts';
 import { wasOverloaded } from '../../../verdict/assess/causes.ts';
 import type { Finding } from '../../../verdict/outcome.ts';
 import { countTrial } from '../../trials/count-trial.ts';

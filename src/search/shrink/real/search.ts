@@ -4,7 +4,8 @@
 // clusters. If that fails, the search is repeated without it, and reuses all earlier runs.
 
 import type { Proportion } from '../../../base/proportion.ts';
-import type { FaultRecord, RunSpec } from '../../../run/types.ts';
+import type { FaultRecord } from '../../../faults/fault-record.ts';
+import type { RunSpec } from '../../../run/types.ts';
 import type { FaultPlan, PlannedFault } from '../../../runtime/faults.ts';
 import { rateOfTrials } from '../../trials/count-trial.ts';
 import { type Bar, type Clusters, emptyTally, fails, race, type Tally } from './race.ts';

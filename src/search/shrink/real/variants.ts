@@ -4,8 +4,9 @@ import { nemesisOf, pointOf, scenarioOf } from '../../../../nemeses/index.ts';
 import { LONE_FAULTS, scenarioNamed } from '../../../../nemeses/scenario/catalog.ts';
 import { faultsIn } from '../../../../nemeses/scenario/step-faults.ts';
 import { joinName, splitName } from '../../../../nemeses/scenario/targets.ts';
+import type { FaultRecord } from '../../../faults/fault-record.ts';
 import { triggerFaults } from '../../../faults/vocabulary/scenario.ts';
-import type { FaultRecord, RunSpec } from '../../../run/types.ts';
+import type { RunSpec } from '../../../run/types.ts';
 import type { FaultPlan, PlannedFault } from '../../../runtime/faults.ts';
 
 /** The load before the first fault and after the last. It exceeds an operation's default timeout. */

@@ -5,7 +5,7 @@ import { markup, scriptJson } from '../../../../src/report/html/markup.ts';
 import { reportPage } from '../../../../src/report/html/page.ts';
 import type { ReportData } from '../../../../src/report/html/report-data.ts';
 import { deflate } from '../../../../src/report/stored/pack-operations.ts';
-import type { RunResults } from '../../../../src/run/types.ts';
+import type { RunResults } from '../../../../src/results/run.ts';
 import type { Capabilities } from '../../../../src/runtime/types.ts';
 import { runSpec } from '../../../support/run-spec.ts';
 

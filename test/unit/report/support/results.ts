@@ -1,6 +1,6 @@
 // The results of a run, for tests of reports.
 
-import type { RunResults } from '../../../../src/run/types.ts';
+import type { RunResults } from '../../../../src/results/run.ts';
 
 export function resultsWith(parts: Partial<RunResults>): RunResults {
   return {

@@ -1,0 +1,33 @@
+// The record of an injected fault, as `faults.jsonl` and `results.json` store it.
+
+import type { Evidence, Hit, ResolvedFault } from '../runtime/faults.ts';
+
+/** One fault as it was carried out; one line of `faults.jsonl`. */
+export interface FaultRecord {
+  readonly id: string;
+  readonly kind: string;
+  /** Nanoseconds since the start of the run, as in the history. */
+  readonly injectedAt: number;
+  readonly healedAt: number;
+  /** When it was to begin and to end, on the same clock; absent in runs of older versions. */
+  readonly planned?: { readonly at: number; readonly until: number };
+  /**
+   * How many operations were in progress that had to do with what it acts on; absent in runs of
+   * older versions.
+   */
+  readonly operationsMet?: number;
+  /** Absent in runs of older versions. */
+  readonly hit?: Hit;
+  readonly resolved: ResolvedFault;
+  readonly evidence: Evidence;
+  /** Only in `results.json`. Absent for bundled systems, and in runs of older versions. */
+  readonly recovery?: FaultRecovery;
+}
+
+/** Whether a system served again after a fault. Overlapping faults share one recovery. */
+export interface FaultRecovery {
+  /** `interrupted`: the next fault or the end of the load came first. */
+  readonly outcome: 'recovered' | 'not-recovered' | 'interrupted';
+  /** The time from healing to this outcome, in milliseconds. */
+  readonly afterMs: number;
+}
