@@ -1,6 +1,7 @@
 // The rules of the house that a machine can keep. All parts are one test file, so that each source
 // is parsed once.
 
+import './house/directory-order.ts';
 import './house/layers.ts';
 import './house/quorums.ts';
 import './house/reads.ts';
