@@ -9,7 +9,7 @@ import { evidenceOf, keyOf, nameOf, valuesOf } from './evidence.ts';
 import { lostUpdates } from './isolation.ts';
 import type { Lineage } from './lineage.ts';
 import { type Absence, absenceOf } from './lost-writes.ts';
-import type { Append, Observations, Read } from './observations.ts';
+import { type Append, elementsOf, type Observations, type Read } from './observations.ts';
 
 export interface PartialCommits {
   readonly assumptions: readonly Assumption[];
@@ -69,9 +69,13 @@ function partialCommitOf(
   const absences = own.flatMap(
     (append) => absenceOf(seen, listOf(append), append, dueAt, true) ?? [],
   );
-  const lost = absences.filter(
-    (one) => !one.mayBeDiverged && (one.isLost || isFinallyMissed(seen, listOf(one.append), dueAt)),
-  );
+  const lost = absences.filter(({ append, isLost, mayBeDiverged }) => {
+    const list = listOf(append);
+    if (mayBeDiverged) return false;
+    return (
+      isLost || (isFinallyMissed(seen, list, dueAt) && !isStale(list.reads.at(-1)!, own, listOf))
+    );
+  });
   const omitted = absences.map(({ append }) => append);
   const [kept] = own
     .filter((append) => listOf(append).isOnTrunk.has(append) && !omitted.includes(append))
@@ -99,6 +103,17 @@ function isFinallyMissed(seen: Observations, list: Lineage, dueAt: number): bool
   const hasRead = (node: string): boolean =>
     list.lastReads.some((read) => read.node === node && isFinal(seen, read, dueAt));
   return isFinal(seen, last, dueAt) && seen.nodesServingAfter(seen.lastWrite).every(hasRead);
+}
+
+/** Whether the reader also missed one of these appends that a later read returned. */
+function isStale({ txn, completed }: Read, appends: readonly Append[], listOf: ListOf): boolean {
+  return appends.some(
+    (append) =>
+      (append.lastRead?.invoked ?? -1) > completed &&
+      listOf(append).reads.some(
+        (read) => read.txn === txn && !elementsOf(read.state).includes(append),
+      ),
+  );
 }
 
 /** When a later append was first known to have taken the place of this one, or Infinity. */

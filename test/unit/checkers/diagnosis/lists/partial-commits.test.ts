@@ -59,6 +59,12 @@ describe('the diagnosis of a partial commit', () => {
     ['one fractured read at the end', 'n1 x+1 y+1; n2 x=1 y=', 'G-single-item'],
     ['a node that stays behind', 'n1 x+1 y+1; n1 y=1; n2 x=1 y=; n2 x=1 y=', 'G-single-item'],
     ['a part that arrives late', 'n1 x+1 y+1; n1 y+2; n2 x=1 y=2; n2 y=2,1', 'G-single-item'],
+    ['a last read that misses both parts', 'n2 x+1 y+1; n1 y+2; n2 x= y=; n1 y=1,2', 'stale-read'],
+    [
+      'a stale read before the last one',
+      'n2 x= y= x+1; n1 x+2 fail; n2 x=1; n2 x=; n2 y+3 x+4; n2 y=3 x+5 y+6; n1 y=3,6; n2 x= y=; n1 y=3,6',
+      'stale-read',
+    ],
     ['a lost transaction', 'n1 x+1 y+1; n1 x+2 y+2; n2 x=2 y=2', 'lost-write'],
     ['a rollback', 'n1 x+1 y+1; n2 x=1; n1 x+2 y+2; n2 x=2 y=2', 'lost-write'],
     ['a dirty read', 'n1 x+1 y+1 fail | n2 x=1; n1 y+2; n2 x= y=2', 'G1a'],
