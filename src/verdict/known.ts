@@ -1,6 +1,6 @@
 // Known failures, and the findings and gaps that they accept.
 
-import { hypothesesOf } from '../../checkers/diagnosis/hypotheses.ts';
+import { hypothesesOf, idOfHypotheses } from '../../checkers/diagnosis/hypotheses.ts';
 import { type Finding, type Gap, idOf, mergeFindings, signaturesOf } from './outcome.ts';
 import { reasonOf } from './reasons.ts';
 
@@ -52,12 +52,25 @@ function namesOf(finding: Finding): readonly (readonly string[])[] {
   const formerParts = formerIds.flatMap((each) =>
     hypothesesOf(each).length > 0 ? hypothesesOf(each) : each,
   );
-  return [[id], hypotheses, formerIds, formerParts, signaturesOf(finding)];
+  return [[id], hypotheses, staleReadIds(id), formerIds, formerParts, signaturesOf(finding)];
+}
+
+/**
+ * The ids of stale reads, if this id is one of them with a further hypothesis. A stale value whose write
+ * is still pending also fits a repeated write. In a run with other stale reads, it would join them.
+ */
+function staleReadIds(id: string): readonly string[] {
+  const hypotheses = hypothesesOf(id);
+  const tie = ['lost-write', 'stale-read'] as const;
+  const isWider = hypotheses.length > tie.length && tie.every((each) => hypotheses.includes(each));
+  return isWider ? ['stale-read', idOfHypotheses(tie)] : [];
 }
 
 /** Whether the entry accepts this diagnosed finding without naming its diagnosis. */
 export function isBroad({ signature }: KnownFailure, { id }: Finding): boolean {
-  return id !== undefined && ![id, ...hypothesesOf(id)].includes(signature ?? '');
+  return (
+    id !== undefined && ![id, ...hypothesesOf(id), ...staleReadIds(id)].includes(signature ?? '')
+  );
 }
 
 export function gateFindings(

@@ -14,6 +14,7 @@ import { gate } from '../../../src/verdict/gate.ts';
 import { merge, PASSED } from '../../../src/verdict/outcome.ts';
 
 const [STALE, LOST, TIE] = ['stale-read', 'lost-write', 'lost-write-or-stale-read'];
+const TWICE = 'write-applied-twice';
 /** A tie that earlier releases called a loss. */
 const LIKELY = 'likely';
 const anomalyOf = (kind) => ({ kind, summary: kind, ops: [] });
@@ -65,6 +66,10 @@ describe('known entries for diagnosed findings', () => {
     [[TIE], [], [TIE, STALE], 'known ambiguous-anomaly possible-loss'],
     [[TIE], [], [STALE, LOST], 'known'],
     [[LOST], [], [TIE], 'invalid'],
+    [[`${TIE}-or-${TWICE}`], [], [TIE, STALE], 'known ambiguous-anomaly possible-loss'],
+    [[`${TIE}-or-${TWICE}`], [], [TIE], 'invalid'],
+    [[`${TIE}-or-${TWICE}`], [], [STALE], 'invalid'],
+    [[`${LOST}-or-${TWICE}`], [], [TIE, STALE], 'invalid'],
     [[TIE, STALE], [], [STALE], 'known ambiguous-anomaly possible-loss'],
     [[STALE, LOST], ['masked'], ['c/a', 'c/b'], 'known broad-entry possible-loss'],
     [[LIKELY], [], [LOST], 'known ambiguous-anomaly'],
