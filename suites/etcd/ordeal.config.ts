@@ -1,6 +1,7 @@
 // etcd, which clients reach over its HTTP gateway, without a client library.
 
 import { command, debian, defineConfig, defineSystem, maintenanceCommands } from 'ordeal';
+import { compactionFlags, compactionOptions } from './compaction.ts';
 import { driver } from './driver.ts';
 import { electionFlags, electionOptions } from './elections.ts';
 import { equalHashes } from './equal-hashes.ts';
@@ -24,9 +25,7 @@ const etcd = defineSystem({
       `--snapshot-count=${options['snapshot-count']}`,
       ...(options['fsync'] === 'off' ? ['--unsafe-no-fsync'] : []),
       `--strict-reconfig-check=${options['reconfig-check'] === 'on'}`,
-      ...(options['compaction-batch']
-        ? [`--experimental-compaction-batch-limit=${options['compaction-batch']}`]
-        : []),
+      ...compactionFlags(options),
       ...electionFlags(options, nodes.length),
       '--listen-client-urls=http://0.0.0.0:2379',
       `--advertise-client-urls=http://${host(id)}:2379`,
@@ -92,11 +91,7 @@ const etcd = defineSystem({
       default: 'on',
       choices: ['on', 'off'],
     },
-    {
-      name: 'compaction-batch',
-      summary: 'changes per commit of a compaction; 0: etcd’s default',
-      default: 0,
-    },
+    ...compactionOptions,
     {
       name: 'txn-reads',
       summary: 'any: transactions of the revisions workload also read compacted revisions',

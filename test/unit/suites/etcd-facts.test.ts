@@ -2,6 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { whyNotReady } from '../../../suites/etcd/access.ts';
+import { compactionFlags } from '../../../suites/etcd/compaction.ts';
 import { draft } from '../../../suites/etcd/draft.ts';
 import { equalHashes } from '../../../suites/etcd/equal-hashes.ts';
 
@@ -35,4 +36,12 @@ it('compares hashes only within a cluster', () => {
     );
   expect(compare('a', 'b')).toBeNull();
   expect(compare('a', 'b', 'a').nodes).toEqual(['n0', 'n2']);
+});
+
+it.each([
+  [{ 'compaction-batch': 0, flags: 'stable' }, []],
+  [{ 'compaction-batch': 2 }, ['--experimental-compaction-batch-limit=2']],
+  [{ 'compaction-batch': 2, flags: 'stable' }, ['--compaction-batch-limit=2']],
+])('passes the options %j as %j', (options, flags) => {
+  expect(compactionFlags(options)).toEqual(flags);
 });
