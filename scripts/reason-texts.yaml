@@ -443,9 +443,15 @@ sync-assumed: |-
   A power loss may have kept some unsynced data, such as that of [the first start](disk-faults.md#the-first-start). If
   `disks.syncFirstStart` is set, try without it.
 
+sync-undeclared: |-
+  A server persisted data with `sync` or `syncfs`, although [`disks.fsyncOnly`](disk-faults.md#traced-sync-calls) or its
+  driver states otherwise. This run is right, but one on a host without the trace may report a false loss. Set
+  `disks: { fsyncOnly: false }`.
+
 syncs-untraced: |-
   [Sync calls could not be traced](disk-faults.md#traced-sync-calls), so a power loss may have discarded data that the
-  server had persisted. A violation then makes the run `unknown` instead of `invalid`.
+  server had persisted. A violation then makes the run `unknown` instead of `invalid`. If the server relies only on
+  `fsync` and its relatives, set `disks: { fsyncOnly: true }`.
 
 timeout-untested: |-
   A caller never gave up on a [late reply](sweep-findings.md#late-replies) or a [late request](sweep-faults.md#commits),

@@ -361,6 +361,11 @@ export interface DisksDefinition {
   readonly model?: 'ext4' | 'posix';
   /** Servers only: treats everything that they write before the main phase as synced. */
   readonly syncFirstStart?: boolean;
+  /**
+   * Servers only: they do not rely on `sync`, `syncfs` or `sync_file_range`, so a loss is confirmed
+   * even where these calls cannot be traced. Default: what each server's facts state.
+   */
+  readonly fsyncOnly?: boolean;
   /** Compose only: by service, the data directories that get a volume if they have none. */
   readonly directories?: Readonly<Record<string, readonly string[]>>;
   /** Servers only: glob patterns of the files to damage. Default: those written during the run. */

@@ -1,6 +1,7 @@
 // The `disks` field of a system, in TypeScript and YAML configs: its schema and its defaults.
 
 import type { JsonObject } from '../base/json.ts';
+import type { NodeId } from '../node/types.ts';
 import type { DiskTolerance } from '../runtime/types.ts';
 import type { DisksDefinition } from './definition.ts';
 
@@ -28,6 +29,10 @@ export const disksSchema: JsonObject = {
       type: 'boolean',
       description: 'treats everything that servers write before the main phase as synced',
     },
+    fsyncOnly: {
+      type: 'boolean',
+      description: 'the servers do not rely on sync, syncfs or sync_file_range',
+    },
     directories: {
       type: 'object',
       description: 'by Compose service, the data directories that get a volume if they have none',
@@ -41,7 +46,12 @@ export const disksSchema: JsonObject = {
   },
 };
 
-export function toleranceOf(disks: DisksDefinition, isServer: boolean): DiskTolerance {
+/** `knownFsyncOnly` is the default of `fsyncOnly` for a node. */
+export function toleranceOf(
+  disks: DisksDefinition,
+  isServer: boolean,
+  knownFsyncOnly: (node: NodeId) => boolean = () => false,
+): DiskTolerance {
   const { damaged = 'none', forgotten = 'none', onlyCopies, model = 'ext4', files } = disks;
   return {
     damaged,
@@ -50,6 +60,7 @@ export function toleranceOf(disks: DisksDefinition, isServer: boolean): DiskTole
     ...(isServer && {
       fileSystem: {
         model,
+        isFsyncOnly: (node) => disks.fsyncOnly ?? knownFsyncOnly(node),
         ...(files && { files }),
         ...(disks.syncFirstStart && { syncFirstStart: true }),
       },

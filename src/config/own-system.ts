@@ -25,6 +25,7 @@ import { versionsOf } from './changes/versions.ts';
 import { defaultLoadOf } from './default-load.ts';
 import type { NemesisDefinition, StatusAnswer, SystemDefinition } from './definition.ts';
 import { toleranceOf } from './disks.ts';
+import { factsOf } from './driver-parts.ts';
 import { explainStart } from './explain-start.ts';
 import { CLUSTER, groupStatuses, groupsAmong, serversOf } from './groups/declared.ts';
 import { guaranteeOf } from './guarantee.ts';
@@ -71,7 +72,11 @@ export function systemOf(own: OwnSystem): System {
     recovery: recoveryOf(own),
     ...lifecycleOf(own),
     ...guaranteeOf(own),
-    disks: toleranceOf(own.definition.disks ?? {}, own.implementation.kind === 'server'),
+    disks: toleranceOf(
+      own.definition.disks ?? {},
+      own.implementation.kind === 'server',
+      (node) => factsOf(own, node)?.fsyncOnly === true,
+    ),
     ...(changes && { membership: changes }),
     ...(cluster && {
       groups: (nodes) =>

@@ -14,7 +14,8 @@ interface Distortion {
   readonly cause?: UndecidedCause;
 }
 
-const UNTRACED = 'a power loss discarded data while sync calls were not traced';
+const UNTRACED =
+  'a power loss discarded data while sync calls were not traced (see disks.fsyncOnly)';
 
 /** Turns each violation of a distorted run into `unknown`, with its summary in the reason. */
 export function unlessDistorted(checkers: Checkers, run: Findings): Checkers {

@@ -93,6 +93,7 @@ export interface RuntimeWarning {
     | 'files-outside-volumes'
     | 'sync-assumed'
     | 'syncs-untraced'
+    | 'sync-undeclared'
     | 'unsent-data-kept'
     | 'tracer-failed'
     | 'agent-memory-low'
@@ -190,6 +191,8 @@ export interface FileSystemSettings {
   readonly model: CrashModel;
   /** Whether the servers' own changes before the main phase count as synced. */
   readonly syncFirstStart?: boolean;
+  /** Whether a node is declared not to rely on `sync`, `syncfs` or `sync_file_range`. */
+  readonly isFsyncOnly?: (node: NodeId) => boolean;
   /** Glob patterns of the files to damage. Default: the files that the node writes during the run. */
   readonly files?: readonly string[];
 }

@@ -123,6 +123,7 @@ export const limitLabels: Readonly<Record<LimitCode, Label | null>> = {
   'request-unanswered': null,
   'output-unverified': null,
   'syncs-untraced': null,
+  'sync-undeclared': null,
   'agent-memory-low': null,
   'agent-memory-kill': null,
   'node-misspoke': null,

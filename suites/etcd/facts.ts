@@ -14,6 +14,7 @@ export const facts: ServerFacts = {
   ports: { client: 2379 },
   peers: [2380],
   services,
+  fsyncOnly: true,
   logs: { snapshotInstalled: /\b(applying|applied) incoming (Raft )?snapshot/ },
   snapshotRemedy: 'start each member with --snapshot-count=30',
   client: {

@@ -117,7 +117,7 @@ const etcd = defineSystem({
     ...(workloads && { workloads: workloads.filter((name) => name !== 'append') }),
   })),
   // With fsync=off, a member would otherwise lose its identity, and could not serve at all.
-  disks: { syncFirstStart: true },
+  disks: { syncFirstStart: true, fsyncOnly: true },
   findings,
   workloads: [
     'register',

@@ -32,6 +32,7 @@ export const facts: ServerFacts = {
   title: 'MongoDB',
   ports: { mongodb: 27_017 },
   services,
+  fsyncOnly: true,
   logs: {
     snapshotInstalled: /\bInitial sync done\b/,
     // A bare assertion and its report, and WiredTiger's diagnostics after a failed read.

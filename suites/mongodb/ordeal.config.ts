@@ -81,6 +81,7 @@ const mongodb = defineSystem({
     run: (node: HookLinks, signal: AbortSignal) => run(forDriver(node), signal),
   })),
   findings,
+  disks: { fsyncOnly: true },
   workloads: ['set', 'register'],
   // Without `routedTo`, final reads use the primary. A clock fault can stall a member for minutes.
   client: ({ routedTo: _, ...links }) => driver.client(forDriver(links)),

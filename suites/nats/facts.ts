@@ -22,6 +22,7 @@ export const facts: ServerFacts = {
   ports: { nats: 4222 },
   peers: [6222],
   services,
+  fsyncOnly: true,
   logs: { snapshotInstalled: /^Catchup for stream \* complete$/ },
   client: {
     workloads: ['set'],

@@ -130,7 +130,7 @@ const nats = defineSystem({
   ],
   // Messages have checksums, and JetStream is documented to heal itself.
   // The findings concern the messages of a stream that has long been on disk.
-  disks: { damaged: 'minority', files: ['*.blk'], syncFirstStart: true },
+  disks: { damaged: 'minority', files: ['*.blk'], syncFirstStart: true, fsyncOnly: true },
   nemeses: [transferLeader],
   maintenance: [{ name: 'purge', run: onStream(STREAM, purge) }, ...streamMaintenance],
   findings,

@@ -17,6 +17,7 @@ export const facts: ServerFacts = {
   ports: { amqp: 5672 },
   peers: [4369, 25_672],
   services,
+  fsyncOnly: true,
   logs: {
     // The innermost reason of a failed boot, after those of the supervisors that pass it on.
     // It ends before any binary data.

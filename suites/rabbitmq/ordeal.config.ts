@@ -119,6 +119,7 @@ const rabbitmq = defineSystem({
     { name: 'dump-metadata', run: `${PROGRAMS}/rabbitmqctl eval 'mnesia:dump_log().'` },
   ],
   findings,
+  disks: { fsyncOnly: true },
   workloads: ['total-queue'],
   client: (links) => driver.client(withSettings(links)),
 });

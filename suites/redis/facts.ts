@@ -16,6 +16,7 @@ export const facts: ServerFacts = {
   title: 'Redis',
   ports: { redis: 6379, sentinel: 26_379 },
   services,
+  fsyncOnly: true,
   logs: {
     snapshotInstalled: /REPLICA sync: Finished with success/,
     header: /^\d+:[A-Z] .{24} [#*] /,

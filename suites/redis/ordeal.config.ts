@@ -98,6 +98,7 @@ const redis = defineSystem({
   ...upgrade,
   maintenance: maintenanceCommands({ facts, driver }),
   findings,
+  disks: { fsyncOnly: true },
   workloads: ['set', 'register', 'lock'],
   client: driver.client,
 });

@@ -13,6 +13,7 @@ export const facts: ServerFacts = {
   ports: { zookeeper: 2181 },
   peers: [2888, 3888],
   services,
+  fsyncOnly: true,
   logs: {
     snapshotInstalled: /Getting a snapshot from leader/,
     closing:

@@ -124,6 +124,7 @@ const zookeeper = defineSystem({
     { name: 'purge', run: `${RUN_CLASS} org.apache.zookeeper.server.PurgeTxnLog "$DATA" -n 3` },
   ],
   findings,
+  disks: { fsyncOnly: true },
   workloads: ['register', 'set'],
   copies,
   client: (links) => driver.client(adapt(links)),

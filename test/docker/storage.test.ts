@@ -35,12 +35,12 @@ describeWithEngine('storage faults on a server', () => {
     expect(stdout, stderr).toContain('"results"');
     return JSON.parse(stdout).results;
   };
-  const runWithin = (prefix) =>
+  const runWithin = (prefix, env = {}) =>
     execa(
       prefix[0],
       [...prefix.slice(1), process.execPath, ...entry, ...wordsFor('process', [POWER])],
       {
-        ...{ cwd: project.folder, env: { MODE: 'unsynced' }, reject: false },
+        ...{ cwd: project.folder, env: { MODE: 'unsynced', ...env }, reject: false },
       },
     );
 
@@ -58,8 +58,16 @@ describeWithEngine('storage faults on a server', () => {
   it('cannot confirm a loss in a user namespace, where sync calls are not traced', async () => {
     const { exitCode, stdout, stderr } = await runWithin(['unshare', '--map-root-user', '--net']);
     expect(exitCode, stdout).toBe(2);
-    expect(stdout).toContain('sync calls were not traced, so this is not confirmed');
+    expect(stdout).toContain('were not traced (see disks.fsyncOnly), so this is not confirmed');
     expect(stderr).toContain('may have been missed: tracing requires root');
+  });
+
+  it('confirm a loss in a PID namespace if the server relies only on fsync', async () => {
+    const prefix = ['unshare', '--pid', '--fork', '--mount-proc'];
+    const { exitCode, stdout, stderr } = await runWithin(prefix, { FSYNC_ONLY: 'yes' });
+    expect(exitCode, stdout).toBe(1);
+    expect(stdout).toContain('lost-write');
+    expect(stderr).toContain("tracing requires the host's PID namespace");
   });
 
   it('keep synced writes through a full disk, a crash in a sync and a power loss', async () => {

@@ -11,8 +11,8 @@ describeWithBox('on the current Docker', () => {
   it('Redis loses writes in a power loss', async () => {
     await startOrdeal(['images', 'build', 'redis'], { DOCKER_HOST: machine.engine.address });
     const words = ['run', 'redis', '--finding', 'power-loss', '--seed', '1'];
-    // The box has its own PID namespace, where sync calls cannot be traced to confirm the loss.
-    expectExit(await machine.ordeal(words), 2, /set-full: a power loss discarded data/);
+    // The box has its own PID namespace, where sync calls cannot be traced. Redis relies on none.
+    expectExit(await machine.ordeal(words), 1, /lost-write/);
     expectExit(await machine.ordeal(['clean', '--images']), 0, /image ordeal-/);
     expect(await imagesIn('ordeal-*')).toEqual(['']);
   });

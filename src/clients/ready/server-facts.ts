@@ -37,6 +37,8 @@ export interface ServerFacts {
     /** Matches a line in which a coordinator takes over unfinished commits, and captures their number. */
     readonly commitsResumed?: RegExp;
   };
+  /** The default of `disks.fsyncOnly`: no setting makes it rely on `sync`, `syncfs` or `sync_file_range`. */
+  readonly fsyncOnly?: boolean;
   /** In a few words: how to make a lagging node install a snapshot, or why it installs none. */
   readonly snapshotRemedy?: string;
   /** Absent for a server without a driver. */

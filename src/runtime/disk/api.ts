@@ -85,6 +85,8 @@ export type DiskNotice = SyncNotice | OperationNotice;
 export interface VolumeLoss extends Omit<DataLoss, 'time' | 'files'> {
   /** The assumptions that may have persisted too much. */
   readonly assumed?: readonly string[];
+  /** Set if a traced `sync` or `syncfs` has persisted data since the checkpoint. */
+  readonly reliedOnSyncAll?: true;
   readonly files: readonly (Omit<LostFile, 'syncedAt'> & { readonly syncedAgoMs: number | null })[];
 }
 

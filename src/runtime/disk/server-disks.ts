@@ -180,7 +180,8 @@ export class ServerDisks {
       const now = this.#clock.now();
       const loss = await this.#client.call('cutPower', paths, fate);
       member.losses.push(toDataLoss(loss, time, now));
-      for (const warning of lossWarnings(loss)) this.#spec.onWarning?.(warning);
+      const isFsyncOnly = this.#spec.fileSystem?.isFsyncOnly?.(id);
+      for (const warning of lossWarnings(loss, isFsyncOnly)) this.#spec.onWarning?.(warning);
       await this.#discardUnsent(id);
     });
     return member.crash;

@@ -11,7 +11,11 @@ export const NOT_DATA =
   /^\/(dev|proc|sys|run|var\/run|var\/log)\/|\/hsperfdata_|\/(?!(logs?\/)?(wal|journal|commit|redo)\.log$)(logs?\/[^/\d][^/]*\.(log|txt)[.\d-]*|[^/\d]+\.log)$|\.(pid|lock|out|err)$/;
 
 /** The power was cut at `time`, and the loss was measured at `now`. */
-export function toDataLoss({ assumed, ...loss }: VolumeLoss, time: number, now: number): DataLoss {
+export function toDataLoss(
+  { assumed, reliedOnSyncAll, ...loss }: VolumeLoss,
+  time: number,
+  now: number,
+): DataLoss {
   const files = loss.files.map(({ syncedAgoMs, ...file }) => ({
     ...file,
     syncedAt: syncedAgoMs === null ? null : Math.round(now - syncedAgoMs * 1e6),

@@ -104,6 +104,17 @@ os.pwrite(file, b'n' * 4 * PAGE, 0); memory.flush(PAGE, 1)`;
     expect(read()).toBe(durable);
   });
 
+  it.each([
+    ['libc.syncfs(file)', true],
+    ['os.fsync(file); libc.syncfs(file)', undefined],
+  ])('notes whether %s relies on a traced call', async (calls, relied) => {
+    await python(
+      path,
+      `file = os.open('log', os.O_RDWR); os.write(file, b'new'); ${calls}; os.write(file, b'!')`,
+    );
+    expect((await cutPower()).reliedOnSyncAll).toBe(relied);
+  });
+
   it('clears the set-user-ID bit when the owner changes', async () => {
     await python(path, "os.chmod('log', 0o4755); os.chown('log', 1, 1)");
     expect(statSync(at('log')).mode & 0o7777).toBe(0o755);

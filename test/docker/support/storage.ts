@@ -25,6 +25,7 @@ export default defineConfig({ systems: [defineSystem({
     env: { FOLDER: data('store'), MODE: process.env.MODE },
     ports: { client: 8080 },
   }),
+  disks: { fsyncOnly: process.env.FSYNC_ONLY === 'yes' },
   workloads: ['set'],
   client: ({ url }) => ({ set: {
     add: async (set, element, { signal }) => void (await ask([url('client'), set, element].join('/'), signal)),

@@ -344,3 +344,14 @@ describe('mistakes', () => {
     await expect(yaml({ groups, ...fields })).rejects.toThrow(message);
   });
 });
+
+it.each([
+  [{}, [false, true]],
+  [{ fsyncOnly: true }, [true, true]],
+  [{ fsyncOnly: false }, [false, false]],
+])('with the disks %j, PostgreSQL and its etcd rely only on fsync: %j', async (disks, expected) => {
+  const groups = { pg: { nodes: ['pg'], electedBy: 'etcd' }, etcd: { nodes: ['etcd'] } };
+  const system = await yaml({ client: 'postgresql', groups, disks });
+  const members = system.groups(usualNodes(system.nodes)).map(({ nodes }) => nodes[0]);
+  expect(members.map(system.disks.fileSystem.isFsyncOnly)).toEqual(expected);
+});

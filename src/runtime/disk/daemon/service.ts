@@ -107,6 +107,7 @@ export class DiskService implements DiskApi {
     for (const volume of this.#volumes.values()) {
       volume.checkpoint(savesOlder, isServer);
       volume.assumed.clear();
+      volume.reliedOnSyncAll = false;
     }
     this.#checkpointEpochMs = hostWallMs();
   }
@@ -158,6 +159,7 @@ export class DiskService implements DiskApi {
     return {
       ...loss,
       ...(assumed.length > 0 && { assumed }),
+      ...(losses.some(({ volume }) => volume.reliedOnSyncAll) && { reliedOnSyncAll: true }),
       ...(problem !== null && { untraced: problem }),
     };
   }

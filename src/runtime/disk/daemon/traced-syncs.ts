@@ -186,6 +186,7 @@ export class TracedSyncs {
 
   #syncAll(volumes: NodeVolumes | undefined): void {
     for (const volume of volumes ?? []) {
+      volume.reliedOnSyncAll ||= volume.tree.hasUnsynced();
       volume.syncAll();
       this.#syncedAtMs.set(volume, hostMonotonicMs());
     }

@@ -30,6 +30,8 @@ export class Volume extends FaultyVolume {
   onSync: ((inode: Inode, scope: SyncScope) => void) | null = null;
   /** See `VolumeLoss.assumed`. */
   readonly assumed = new Set<string>();
+  /** See `VolumeLoss.reliedOnSyncAll`. */
+  reliedOnSyncAll = false;
   /** The number of open directory handles. */
   openDirectories = 0;
   readonly #base: string;

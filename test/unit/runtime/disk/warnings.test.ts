@@ -34,7 +34,10 @@ it.each([
   [{ untraced: 'no root', lostBytes: 1 }, ['syncs-untraced']],
   [{ untraced: 'no root', lostOperations: 1 }, ['syncs-untraced']],
   [{ assumed: ['a syncfs'] }, ['sync-assumed']],
-])('a power loss with %j warns of %j', (loss, codes) => {
+  [{ reliedOnSyncAll: true }, []],
+  [{ untraced: 'no root', lostBytes: 1 }, [], true],
+  [{ reliedOnSyncAll: true }, ['sync-undeclared'], true],
+])('a power loss with %j warns of %j', (loss, codes, isFsyncOnly = false) => {
   const empty = { unsyncedBytes: 1, lostBytes: 0, lostOperations: 0, fileCount: 0, files: [] };
-  expect(lossWarnings({ ...empty, ...loss }).map(({ code }) => code)).toEqual(codes);
+  expect(lossWarnings({ ...empty, ...loss }, isFsyncOnly).map(({ code }) => code)).toEqual(codes);
 });
