@@ -84,6 +84,7 @@ describeWithEngine('the doctor', () => {
       'libfaketime',
       'packet faults',
       'storage faults in containers',
+      'clock faults in containers',
       'Docker disk',
       'leftovers',
     ]);

@@ -10,7 +10,12 @@ import { chooseRuntime } from '../../runtime/choose-runtime.ts';
 import { triedCapabilities } from '../../runtime/disk/capabilities.ts';
 import { checkDocker } from '../../runtime/docker/doctor.ts';
 import type { DoctorCheck } from '../../runtime/host/doctor-check.ts';
-import { checkServerStorage, checkServers, checkTracer } from '../../runtime/process/doctor.ts';
+import {
+  checkServerClocks,
+  checkServerStorage,
+  checkServers,
+  checkTracer,
+} from '../../runtime/process/doctor.ts';
 import type { CommandContext } from '../command.ts';
 import { continueInside } from '../continue-inside.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
@@ -38,6 +43,7 @@ export async function run(
     await checkProcessRuntime(),
     await checkServers(),
     await checkServerStorage(),
+    await checkServerClocks(),
     await checkTracer(),
     ...(await checkDocker({ progress: (text) => output.progress([span('dim', text)]) })),
   ];

@@ -45,7 +45,7 @@ export function serverOf<Servers extends ServerImplementation>(
 
 /** `architecture` is that of the machine on which it runs, as Docker or Node.js call it. */
 export function serverClock(
-  { tellsTime, waitsOnWallClock }: ServerImplementation,
+  { tellsTime, waitsOnWallClock }: Pick<ServerImplementation, 'tellsTime' | 'waitsOnWallClock'>,
   architecture: string,
 ): Capability {
   if (!['amd64', 'x64', 'arm64'].includes(architecture)) {
@@ -59,6 +59,15 @@ export function serverClock(
   const mechanism = 'vDSO of each process';
   // Without a hook, a server that never reads the time would make a default run inconclusive.
   return { available: true, mechanism, ...(tellsTime !== true && { onRequestOnly: true }) };
+}
+
+/** `clock`, unless the trial of a clock fault fails. */
+export async function triedClock(
+  clock: Capability,
+  trial: () => Promise<{ readonly reason: string; readonly remedy: string } | null>,
+): Promise<Capability> {
+  const obstacle = clock.available ? await trial() : null;
+  return obstacle === null ? clock : { available: false, ...obstacle };
 }
 
 export function serverCapabilities(

@@ -27,7 +27,7 @@ import {
 /** Where every node listens inside its network, for its peers and for clients. */
 export const NODE_PORT = 7000;
 
-/** The only writable directory of a sidecar. */
+/** A sidecar's place for the function tracer and for the writer of the clock patch. */
 export const TRACER_DIRECTORY = '/tracer';
 
 const MEBIBYTE = 1024 * 1024;
@@ -144,11 +144,21 @@ export function sidecarSpec(
   container: string,
   traces: boolean,
 ): Docker.ContainerCreateOptions {
+  const spec = loneSidecarSpec(place.image.id, traces);
   return {
+    ...spec,
     name,
-    Image: place.image.id,
-    Cmd: [...(traces ? TRACING_AGENT : AGENT), '--beside'],
     Labels: { ...place.labels, [NODE_LABEL]: place.id, [PART_LABEL]: 'clock' },
+    HostConfig: { ...spec.HostConfig, PidMode: `container:${container}` },
+  };
+}
+
+/** A sidecar that sees no other container's processes. */
+export function loneSidecarSpec(image: string, traces: boolean): Docker.ContainerCreateOptions {
+  return {
+    Image: image,
+    Cmd: [...(traces ? TRACING_AGENT : AGENT), '--beside'],
+    Env: [`TMPDIR=${TRACER_DIRECTORY}`],
     OpenStdin: true,
     // Closes stdin when the harness dies, so that the agent removes its breakpoints.
     StdinOnce: traces,
@@ -156,9 +166,8 @@ export function sidecarSpec(
     NetworkDisabled: true,
     HostConfig: {
       ...common(traces ? TRACING_MEMORY_BYTES : SANDBOX_MEMORY_BYTES),
-      ...(traces && { Tmpfs: { [TRACER_DIRECTORY]: 'exec,mode=700' } }),
+      Tmpfs: { [TRACER_DIRECTORY]: 'exec,mode=700' },
       NetworkMode: 'none',
-      PidMode: `container:${container}`,
       CapAdd: ['SYS_PTRACE', 'DAC_OVERRIDE'],
     },
   };

@@ -4,12 +4,14 @@ import { statfsSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { messageOf, OrdealError } from '../../base/errors.ts';
 import { count } from '../../base/text.ts';
+import { checkClock } from '../clocks/check-clock.ts';
 import { checkMount } from '../disk/capabilities.ts';
 import type { DoctorCheck } from '../host/doctor-check.ts';
 import type { Facilities, FacilityName } from '../sandbox/facilities.ts';
 import { describeMechanisms, packetAbilities, packetCapability } from '../sandbox/mechanisms.ts';
 import { findLeftovers } from './clean.ts';
 import { checkClientPath } from './client-path.ts';
+import { tryEngineClock } from './clock-trial.ts';
 import { tryEngineMount } from './disk-container.ts';
 import { call, type Engine, type EngineSearch, findEngine } from './engine.ts';
 import { ensureNodeImage } from './node-image.ts';
@@ -106,7 +108,10 @@ async function checkSandbox(
   const path = await guarded('connections to nodes', async () => [
     await checkClientPath(engine, image),
   ]);
-  return [...path, ...describeFacilities(image.facilities), storage];
+  const clock = await checkClock('clock faults in containers', engine.architecture, () =>
+    tryEngineClock(engine, image.id),
+  );
+  return [...path, ...describeFacilities(image.facilities), storage, clock];
 }
 
 /** One check per facility. */

@@ -10,11 +10,13 @@ import {
   serverCapabilities,
   serverClock,
   serverOf,
+  triedClock,
   withPlace,
 } from '../deployment/server-capabilities.ts';
 import { FUSE, storageCapabilities } from '../disk/capabilities.ts';
 import { needsControlGroups, withPressure } from '../host/with-pressure.ts';
 import type { NodeKind } from '../implementation.ts';
+import type { ClockObstacle } from '../sandbox/clock/clock-trial.ts';
 import type { Facilities } from '../sandbox/facilities.ts';
 import {
   fromFacility,
@@ -25,6 +27,7 @@ import {
 import { NODE_COUNT_MAX } from '../sandbox/subnet.ts';
 import { THIS_HOST, tracingCapability } from '../sandbox/tracing/capability.ts';
 import type { Capabilities, Capability, Cluster, ClusterSpec, Runtime } from '../types.ts';
+import { tryEngineClock } from './clock-trial.ts';
 import { DockerCluster } from './cluster.ts';
 import { tryEngineMount } from './disk-container.ts';
 import { emulatedClock } from './emulated-clock.ts';
@@ -66,7 +69,7 @@ export function createDockerRuntime(options: DockerRuntimeOptions = {}): Runtime
 }
 
 async function findCapabilities(
-  { engine, image, pause, servers }: Prepared,
+  { engine, image, pause, servers, tryClock }: Prepared,
   kind: NodeKind,
 ): Promise<Capabilities> {
   if (kind.kind === 'program') return describeCapabilities(image.facilities, pause);
@@ -76,7 +79,7 @@ async function findCapabilities(
   // The other images are prepared side by side, when their nodes start.
   for (const first of members.slice(0, 1)) await withPlace(server, () => servers.prepare(first));
   const emulated = await emulatedClock(engine, deployment);
-  const clock = emulated ?? serverClock(server, engine.architecture);
+  const clock = emulated ?? (await triedClock(serverClock(server, engine.architecture), tryClock));
   const fixed = members.flatMap(({ fixedAddresses = [] }) => fixedAddresses);
   const isFixed = [...(server.subnets ?? []), ...fixed].length > 0;
   const usesTee = meansFor('duplicate-messages', image.facilities) === 'tee';
@@ -98,6 +101,7 @@ interface Prepared {
   readonly engine: Engine;
   readonly image: NodeImage;
   readonly pause: Capability;
+  readonly tryClock: () => Promise<ClockObstacle | null>;
 }
 
 async function prepare(options: DockerRuntimeOptions): Promise<Prepared> {
@@ -113,7 +117,12 @@ async function prepare(options: DockerRuntimeOptions): Promise<Prepared> {
     ensureNodeImage(engine, payload, progress),
     canPause(engine),
   ]);
-  return { engine, image, pause, servers: new ServerImages(engine, progress) };
+  let clockTrial: Promise<ClockObstacle | null> | null = null;
+  const tryClock = (): Promise<ClockObstacle | null> => {
+    clockTrial ??= tryEngineClock(engine, image.id);
+    return clockTrial;
+  };
+  return { engine, image, pause, tryClock, servers: new ServerImages(engine, progress) };
 }
 
 /**

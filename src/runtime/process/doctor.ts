@@ -1,11 +1,15 @@
 // What `ordeal doctor` says of servers that are to be nodes without an engine.
 
+import { builtFile } from '../../base/built-files.ts';
 import { CapabilityError, messageOf } from '../../base/errors.ts';
+import { checkClock } from '../clocks/check-clock.ts';
 import { checkMount } from '../disk/capabilities.ts';
 import type { DoctorCheck } from '../host/doctor-check.ts';
+import { talkTo } from '../sandbox/agent.ts';
 import { probeFacilities } from '../sandbox/facilities.ts';
 import { runTool } from '../sandbox/run-tool.ts';
 import { tryLocalMount } from './local-disk.ts';
+import { end, lineOf, startDetached } from './namespace.ts';
 import { findPrivilege, localTracingCapability } from './privilege.ts';
 
 export async function checkServerStorage(): Promise<DoctorCheck> {
@@ -15,6 +19,26 @@ export async function checkServerStorage(): Promise<DoctorCheck> {
     return { name, state: 'limited', text: privilege.reason, remedy: privilege.remedy };
   }
   return await checkMount(name, tryLocalMount(privilege.kind === 'here' ? [] : privilege.prefix));
+}
+
+/** Tries a clock fault in an agent with the privileges that a run would have. Never rejects. */
+export async function checkServerClocks(): Promise<DoctorCheck> {
+  const privilege = await findPrivilege();
+  return await checkClock('clock faults for processes', process.arch, async () => {
+    if (privilege.kind === 'none') return privilege;
+    const prefix = privilege.kind === 'here' ? [] : privilege.prefix;
+    const child = startDetached([...prefix, process.execPath, builtFile('agent.mjs')], {});
+    const agent = talkTo(lineOf(child, 'its agent exited'), 'a trial process');
+    try {
+      await agent.ready();
+      return await agent.tryClock();
+    } catch (error) {
+      return { reason: messageOf(error), remedy: 'run ordeal doctor again' };
+    } finally {
+      agent.close();
+      await end(child);
+    }
+  });
 }
 
 /** Compiles the tracer, unless it is cached. */

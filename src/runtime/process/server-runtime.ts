@@ -2,9 +2,15 @@
 
 import { CapabilityError, HarnessError, messageOf } from '../../base/errors.ts';
 import { Deployment, deploymentOf } from '../deployment/deployment.ts';
-import { serverCapabilities, serverClock, withPlace } from '../deployment/server-capabilities.ts';
+import {
+  serverCapabilities,
+  serverClock,
+  triedClock,
+  withPlace,
+} from '../deployment/server-capabilities.ts';
 import { storageCapabilities } from '../disk/capabilities.ts';
 import type { RequestedServers } from '../implementation.ts';
+import { type ClockObstacle, tryClockWrite } from '../sandbox/clock/clock-trial.ts';
 import { type Facilities, probeFacilities } from '../sandbox/facilities.ts';
 import { linkCapabilities } from '../sandbox/mechanisms.ts';
 import { NODE_COUNT_MAX } from '../sandbox/subnet.ts';
@@ -18,13 +24,18 @@ import { findPrivilege, localTracingCapability, type Privilege } from './privile
 
 /** Found once: the plan is checked against them before the cluster is started with them. */
 let facilities: Promise<Facilities> | null = null;
+let clockTrial: Promise<ClockObstacle | null> | null = null;
 
 /** Rejects with an error that says what to do where such nodes cannot run here at all. */
 export async function capabilitiesOfServers(servers: RequestedServers): Promise<Capabilities> {
   // Refused first, because installing a missing program would not help there.
   if (process.platform !== 'linux') await findFacilities();
   await withPlace(servers, () => checkCommands(new Deployment(servers, 'process')));
-  return serverCapabilities(serverClock(servers, process.arch), {
+  const clock = await triedClock(serverClock(servers, process.arch), () => {
+    clockTrial ??= tryClockWrite();
+    return clockTrial;
+  });
+  return serverCapabilities(clock, {
     kill: { available: true, mechanism: 'SIGKILL to all processes' },
     stop: { available: true, mechanism: 'stop signal' },
     pause: { available: true, mechanism: 'SIGSTOP to all processes' },

@@ -22,6 +22,8 @@ import { type CallCommand, type CallEvent, CallReporter } from '../calls/remote-
 import { AssertionFiles } from '../observation/assertion-files.ts';
 import type { AssertionOutput } from '../observation/assertion-output.ts';
 import { ClockKeeper } from './clock/clock-keeper.ts';
+import { tryClockWrite } from './clock/clock-trial.ts';
+import { writeCode, writeSeized } from './clock/code-writes.ts';
 import { Household } from './household.ts';
 import { followListeners, type InboundAddresses } from './inbound-addresses.ts';
 import { watchListeningPorts } from './listening-ports.ts';
@@ -87,6 +89,7 @@ export type AgentRequest =
   | { readonly id: number; readonly op: 'follow-listeners'; readonly inbound: InboundAddresses }
   | { readonly id: number; readonly op: 'set-clock'; readonly setting: ClockSetting }
   | { readonly id: number; readonly op: 'last-clock-read' }
+  | { readonly id: number; readonly op: 'try-clock' }
   /** Hits and changes of status are reported as `TraceNotice`s. */
   | { readonly id: number; readonly op: 'open-tracer'; readonly file: TracerFile }
   | { readonly id: number; readonly op: 'set-trace'; readonly rule: TraceRule | null }
@@ -154,8 +157,10 @@ const {
   },
 }).values;
 const household = folder === undefined ? null : openHousehold(folder);
-const clocks = new ClockKeeper(nodeProcesses);
 let tracer: AgentTracer | null = null;
+const clocks = new ClockKeeper(nodeProcesses, (change) =>
+  writeCode(change, () => tracer?.writeCode(change) ?? writeSeized(change)),
+);
 
 if (tunnel === true) serveTunnel(process.stdin, process.stdout);
 else serveRequests();
@@ -273,9 +278,11 @@ async function perform(request: AgentRequest): Promise<string> {
       void followListeners(request.inbound);
       return '';
     case 'set-clock':
-      return clocks.set(request.setting) ?? '';
+      return (await clocks.set(request.setting)) ?? '';
     case 'last-clock-read':
-      return JSON.stringify(clocks.lastRead());
+      return JSON.stringify(await clocks.lastRead());
+    case 'try-clock':
+      return JSON.stringify(await tryClockWrite());
     case 'open-tracer':
       tracer = await openTracer(request.file);
       return '';

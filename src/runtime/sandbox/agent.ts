@@ -17,6 +17,7 @@ import type {
   TraceNotice,
 } from './agent-main.ts';
 import { type AgentLine, Channel } from './channel.ts';
+import type { ClockObstacle } from './clock/clock-trial.ts';
 import type { InboundAddresses } from './inbound-addresses.ts';
 import type { GroupSignal, Neighbour } from './neighbours.ts';
 import type { DatagramCounts, TransitRequest } from './prober.ts';
@@ -74,6 +75,8 @@ export interface Agent extends TracedNode {
   /** See `ClockPatch`. Both cover the node's processes that the agent sees. */
   setClock(setting: ClockSetting): Promise<string | null>;
   lastClockRead(): Promise<number | null>;
+  /** See `tryClockWrite`. */
+  tryClock(): Promise<ClockObstacle | null>;
   /** Call it once, before `setTrace`. */
   openTracer(file: TracerFile, report: (report: TraceReport) => void): Promise<void>;
   /** See `AssertionFiles`. All files report to the latest `report`. */
@@ -211,6 +214,10 @@ class DistantAgent
   async lastClockRead(): Promise<number | null> {
     const output = await this.#ask({ op: 'last-clock-read' }, 'verifying the clock');
     return JSON.parse(output) as number | null;
+  }
+
+  async tryClock(): Promise<ClockObstacle | null> {
+    return JSON.parse(await this.#ask({ op: 'try-clock' }, 'trying a clock fault'));
   }
 
   async openTracer(file: TracerFile, report: (report: TraceReport) => void): Promise<void> {

@@ -88,6 +88,11 @@ function isStoppedState(state: string | undefined): boolean {
 const STAT = { parent: 1, flags: 6, memorySize: 20 } as const;
 const PF_FORKNOEXEC = 0x40;
 
+/** False from the moment at which a process begins to exit. */
+export function hasMemory(pid: number): boolean {
+  return Number(statOf(pid)[STAT.memorySize]) > 0;
+}
+
 /** In vfork, a parent shares its memory with the child, and cannot stop until that calls exec. */
 function waitsForPausedChild(pid: number): boolean {
   const parent = statOf(pid);

@@ -111,6 +111,6 @@ function branch(at: number, to: number): Write {
   return { at, bytes: instructions(0x14000000 | (((to - at) / 4) & 0x03ffffff)) };
 }
 
-function instructions(...words: readonly number[]): Buffer {
+export function instructions(...words: readonly number[]): Buffer {
   return Buffer.from(Uint32Array.from(words).buffer);
 }

@@ -1,7 +1,7 @@
 // The part of the clock patch that depends on the processor.
 
 export interface Write {
-  /** Bytes from the start of the vDSO. */
+  /** Bytes from the start of the vDSO, unless a function says otherwise. */
   readonly at: number;
   readonly bytes: Buffer;
 }
@@ -17,3 +17,7 @@ export interface InstructionSet {
 }
 
 export class UnsupportedVdso extends Error {}
+
+export function quadwords(...values: readonly (bigint | number)[]): Buffer {
+  return Buffer.from(BigInt64Array.from(values, BigInt).buffer);
+}

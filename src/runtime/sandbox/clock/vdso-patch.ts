@@ -13,7 +13,7 @@ import type { ClockSetting } from '../../abilities/clocks.ts';
 import { isRight } from '../../clocks/wrong-clocks.ts';
 import { ARM64 } from './arm64.ts';
 import { MACHINES, machineOf, readLibrary } from './elf.ts';
-import { type InstructionSet, UnsupportedVdso, type Write } from './instruction-set.ts';
+import { type InstructionSet, quadwords, UnsupportedVdso, type Write } from './instruction-set.ts';
 import { X86_64 } from './x86-64.ts';
 
 export interface VdsoPatch {
@@ -51,17 +51,15 @@ export function patchFor(vdso: Buffer, setting: ClockSetting, stamp: number | nu
   if (!isMissing({ at: room + chosen, bytes }) && vdso[room] === chosen) {
     return { writes: [], jumps };
   }
-  const choice = { at: room, bytes: quadwords(BigInt(other)) };
+  const choice = { at: room, bytes: quadwords(other) };
   return { writes: [code, { at: room + other, bytes }, choice].filter(isMissing), jumps };
 }
 
 function encode({ sinceMs, ratePpm, offsetMs }: ClockSetting, stamp: number | null): Buffer {
   const nanoseconds = (ms: number): bigint => BigInt(Math.round(ms * 1_000)) * 1_000n;
   const deviation = BigInt(Math.round((ratePpm / 1_000_000 - 1) * 2 ** 32));
-  return quadwords(nanoseconds(sinceMs), deviation, nanoseconds(offsetMs), BigInt(stamp ?? 0));
+  return quadwords(nanoseconds(sinceMs), deviation, nanoseconds(offsetMs), stamp ?? 0);
 }
-
-const quadwords = (...values: bigint[]): Buffer => Buffer.from(BigInt64Array.from(values).buffer);
 
 /** Where the patch's code begins in this vDSO. */
 export function codeOffset(vdso: Buffer): number {

@@ -3,6 +3,7 @@
 import { type ClockTimer, createRealClock } from '../../../base/clock.ts';
 import { messageOf } from '../../../base/errors.ts';
 import type { FunctionHit, TraceRule, TraceStatus } from '../../abilities/functions.ts';
+import { type CodeChange, checkWritten, tracerOf, writeSeized } from '../clock/code-writes.ts';
 import { LIMITS } from './problems.ts';
 import { RuleProgress } from './rule-progress.ts';
 import { ServerFiles } from './server-files.ts';
@@ -51,6 +52,25 @@ export class FunctionKeeper {
   /** See `Functions.setTrace`. */
   set(rule: TraceRule | null): Promise<void> {
     return this.#enqueue(() => (rule === null ? this.#release() : this.#replace(rule)));
+  }
+
+  /**
+   * Like `writeSeized`. A process has only one tracer, so this tracer writes for those that it traces,
+   * and attaches to none during another write.
+   */
+  writeCode(change: CodeChange): Promise<void> {
+    const written = this.#queue.then(async () => {
+      const { pid, writes, before } = change;
+      if (this.#tracer === undefined || tracerOf(pid) !== this.#tracer.pid) {
+        return await writeSeized(change);
+      }
+      const pairs = writes.map(({ at, bytes }) => `${at} ${bytes.toString('hex')}`);
+      before();
+      await this.#tracer.request([`write ${pid} ${pairs.join(' ')}`]);
+      checkWritten(change);
+    });
+    this.#queue = written.catch(() => undefined);
+    return written;
   }
 
   /** A failure outlasts its rule, because its effect on the server does. */

@@ -4,6 +4,7 @@
 //   clear                                disarms all sites
 //   sites FILE COUNT (OFFSET HOLD_MS)…   arms sites, at distinct offsets in the file
 //   attach PID                           traces a process, and makes its code match the sites
+//   write PID (ADDRESS HEX)…             changes the code of a traced process, for a clock fault
 //   release                              restores all code, and detaches
 //
 // The tracer answers each request with `done`. Its other lines are the methods of `TracerListener`.
@@ -55,6 +56,10 @@ export class TracerProcess {
       listener.limit(null, `cannot start the tracer (${message}); check that it is executable`),
     );
     this.#child.on('close', (code, signal) => this.#end(code, signal));
+  }
+
+  get pid(): number | undefined {
+    return this.#child.pid;
   }
 
   get hasEnded(): boolean {

@@ -3,6 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { type ClockTimer, createRealClock } from '../../../base/clock.ts';
 import type { TraceRule, TraceStatus } from '../../abilities/functions.ts';
+import type { CodeChange } from '../clock/code-writes.ts';
 import { FunctionKeeper } from '../functions/function-keeper.ts';
 import type { TraceReport, TracerFile } from './protocol.ts';
 
@@ -35,6 +36,10 @@ export class AgentTracer {
     this.#timer?.cancel();
     if (rule === null) this.#report({ status: this.status() });
     else this.#watchStatus('');
+  }
+
+  writeCode(change: CodeChange): Promise<void> {
+    return this.#keeper.writeCode(change);
   }
 
   status(): TraceStatus {

@@ -39,6 +39,7 @@ static void run_request(char *request) {
     else if (strcmp(command, "clear") == 0) disarm_sites();
     else if (strcmp(command, "sites") == 0) arm_sites(line);
     else if (strcmp(command, "attach") == 0) attach(atoi(line));
+    else if (strcmp(command, "write") == 0) write_requested(line);
     else if (strcmp(command, "release") == 0) release();
   }
   unanswered++;

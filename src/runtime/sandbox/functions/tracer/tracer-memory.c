@@ -37,6 +37,36 @@ const struct mapping *find_mapping(const struct process *process, uint64_t addre
 }
 
 /*
+ * Since Linux 7.1, a write needs the file of a thread that is traced and has not exited. The main
+ * thread may have been detached first.
+ */
+bool write_code(const struct process *process, const void *bytes, size_t count, uint64_t address) {
+  /* Zero means that the process has ended. */
+  bool is_written = pwrite(process->memory, bytes, count, address) >= 0;
+  for (const struct thread *each = threads; each != NULL && !is_written; each = each->next) {
+    if (each->process != process || each->id == process->id) continue;
+    int memory = open(proc_path(each->id, "mem"), O_RDWR);
+    if (memory < 0) continue;
+    is_written = pwrite(memory, bytes, count, address) > 0;
+    close(memory);
+  }
+  return is_written;
+}
+
+/* Stops at the first failure, which the agent detects by reading the memory. */
+void write_requested(char *description) {
+  const struct process *process = find_process(atoi(strsep(&description, " ")));
+  while (process != NULL && description != NULL) {
+    uint64_t address = strtoull(strsep(&description, " "), NULL, 10);
+    const char *hex = strsep(&description, " ");
+    uint8_t bytes[PAGE_BYTES];
+    size_t count = 0;
+    while (count < sizeof bytes && sscanf(hex + 2 * count, "%2hhx", &bytes[count]) == 1) count++;
+    if (!write_code(process, bytes, count, address)) return;
+  }
+}
+
+/*
  * Returns the code of a limit, or NULL. The threads can keep running: each instruction changes in
  * its first byte only, which is atomic.
  */
@@ -65,8 +95,7 @@ static const char *update_page(const struct process *process, const struct mappi
     else limit = "modified";
   }
   if (memcmp(desired, current, PAGE_BYTES) == 0) return limit;
-  /* Zero means that the process has ended. */
-  if (pwrite(process->memory, desired, PAGE_BYTES, address) >= 0) return limit;
+  if (write_code(process, desired, PAGE_BYTES, address)) return limit;
   if (had_breakpoints) printf("failure %d unrestored\n", process->id);
   return "unwritable";
 }

@@ -11,7 +11,7 @@ static const long OPTIONS = PTRACE_O_TRACECLONE | PTRACE_O_TRACEFORK | PTRACE_O_
 struct process *processes;
 struct thread *threads;
 
-static struct process *find_process(pid_t id) {
+struct process *find_process(pid_t id) {
   struct process *process = processes;
   while (process != NULL && process->id != id) process = process->next;
   return process;

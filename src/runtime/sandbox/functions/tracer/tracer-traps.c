@@ -63,7 +63,7 @@ void handle_trap(struct thread *thread) {
     return;
   }
 
-  if (pwrite(process->memory, &original, 1, address) < 0) {
+  if (!write_code(process, &original, 1, address)) {
     printf("failure %d unrestored\n", process->id);
   }
   registers.rip = address;

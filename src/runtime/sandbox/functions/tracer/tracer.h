@@ -87,12 +87,15 @@ size_t first_site_from(const struct file *file, uint64_t offset);
 struct site *find_site(const struct file *file, uint64_t offset);
 
 /* tracer-memory.c */
+bool write_code(const struct process *process, const void *bytes, size_t count, uint64_t address);
+void write_requested(char *description);
 void update_breakpoints(struct process *process);
 const struct mapping *find_mapping(const struct process *process, uint64_t address);
 
 /* tracer-processes.c */
 extern struct process *processes;
 extern struct thread *threads;
+struct process *find_process(pid_t id);
 struct thread *find_thread(pid_t id);
 struct thread *adopt_thread(pid_t id);
 void forget_thread(struct thread *thread);

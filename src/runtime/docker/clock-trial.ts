@@ -1,0 +1,34 @@
+// Tries a clock fault in a container like a server's sidecar. The result is not cached in the image,
+// because a boot option or a sysctl changes it.
+
+import { messageOf } from '../../base/errors.ts';
+import type { ClockObstacle } from '../sandbox/clock/clock-trial.ts';
+import { attachAgent } from './attach-agent.ts';
+import { loneSidecarSpec } from './container-specs.ts';
+import { call, type Engine, pingEngine } from './engine.ts';
+import { withThrowaway } from './throwaway.ts';
+
+/** Null if the clocks of servers can be set in this engine. */
+export function tryEngineClock(engine: Engine, imageId: string): Promise<ClockObstacle | null> {
+  const what = 'trying a clock fault';
+  // With `StdinOnce`, the agent exits when the harness dies.
+  const spec = { ...loneSidecarSpec(imageId, false), StdinOnce: true };
+  return withThrowaway(engine, what, spec, async (container) => {
+    const agent = await call(what, attachAgent(container, 'a trial container'));
+    try {
+      try {
+        await call(what, container.start());
+      } catch (error) {
+        if (!(await pingEngine(engine))) throw error;
+        return {
+          reason: `cannot start the container that sets the clocks of servers: ${messageOf(error)}`,
+          remedy: 'use an engine that grants containers SYS_PTRACE and DAC_OVERRIDE',
+        };
+      }
+      await agent.ready();
+      return await agent.tryClock();
+    } finally {
+      agent.close();
+    }
+  });
+}
