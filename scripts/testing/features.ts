@@ -197,8 +197,9 @@ export const FEATURES: readonly Feature[] = [
     always: {
       'docker/clocks': ['jump by', 'leave the clock of this machine'],
       'cli/wrong-clocks': ALL,
+      'cli/seized-writes': ALL,
     },
-    variants: ['docker/server-clocks', 'platforms/arm64'],
+    variants: ['docker/server-clocks', 'platforms/arm64', 'platforms/unstable-kernel'],
   },
   {
     name: 'storage faults',

@@ -8,6 +8,7 @@ import { createInterface } from 'node:readline';
 import { expect, it, onTestFinished } from 'vitest';
 import { serverClock } from '../../src/runtime/deployment/server-capabilities.ts';
 import { ClockKeeper } from '../../src/runtime/sandbox/clock/clock-keeper.ts';
+import { writeCode, writeSeized } from '../../src/runtime/sandbox/clock/code-writes.ts';
 import { isThere } from '../support/requirements.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
@@ -36,36 +37,45 @@ function expectBetween(value: number, least: number, most: number): void {
   expect(value).toBeLessThanOrEqual(most);
 }
 
-it('jumps, drifts and is right again, while its monotonic clock goes on', async ({ skip }) => {
-  skip(!IS_SUPPORTED, 'this needs Linux on x86-64 or arm64');
-  if (!isThere('python3', 'wrong clocks of servers')) return;
-  const child = spawn('python3', ['-c', PROGRAM]);
-  const pids = [Number(child.pid)];
-  onTestFinished(() => {
-    pids.pop();
-    child.kill();
-  });
-  const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
-  const keeper = new ClockKeeper(() => pids);
-  const sinceMs = Date.now() - DAY_MS;
-  const [right, ahead, behind, fast, slow] = [
-    [0, 1],
-    [DAY_MS + 250, 1],
-    [-60_750, 1],
-    [0, 5],
-    [77, 0.25],
-  ] as const;
-  for (const [offsetMs, rate] of [right, ahead, behind, fast, slow, right]) {
-    keeper.set({ offsetMs, ratePpm: rate * 1e6, sinceMs });
-    const wall = (): number => sinceMs + (Date.now() - sinceMs) * rate + offsetMs;
-    const before = { wall: wall(), monotonic: monotonicMs() };
-    child.stdin.write('\n');
-    const { fine, coarse, monotonic } = JSON.parse((await lines.next()).value);
-    for (const time of fine) expectBetween(time, before.wall - 1, wall() + rate + 1);
-    for (const time of coarse) expectBetween(time, before.wall - 2_000, wall() + rate + 1);
-    expectBetween(monotonic, before.monotonic, monotonicMs());
-  }
-});
+/** The second is what Linux 7.1 and later require. It works on older kernels too. */
+const WRITES = [
+  ['the usual write', writeCode],
+  ['a write as its tracer', writeSeized],
+] as const;
+
+it.for(WRITES)(
+  'jumps, drifts and is right again by %s, while its monotonic clock goes on',
+  async ([, write], { skip }) => {
+    skip(!IS_SUPPORTED, 'this needs Linux on x86-64 or arm64');
+    if (!isThere('python3', 'wrong clocks of servers')) return;
+    const child = spawn('python3', ['-c', PROGRAM]);
+    const pids = [Number(child.pid)];
+    onTestFinished(() => {
+      pids.pop();
+      child.kill();
+    });
+    const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
+    const keeper = new ClockKeeper(() => pids, write);
+    const sinceMs = Date.now() - DAY_MS;
+    const [right, ahead, behind, fast, slow] = [
+      [0, 1],
+      [DAY_MS + 250, 1],
+      [-60_750, 1],
+      [0, 5],
+      [77, 0.25],
+    ] as const;
+    for (const [offsetMs, rate] of [right, ahead, behind, fast, slow, right]) {
+      expect(await keeper.set({ offsetMs, ratePpm: rate * 1e6, sinceMs })).toBeNull();
+      const wall = (): number => sinceMs + (Date.now() - sinceMs) * rate + offsetMs;
+      const before = { wall: wall(), monotonic: monotonicMs() };
+      child.stdin.write('\n');
+      const { fine, coarse, monotonic } = JSON.parse((await lines.next()).value);
+      for (const time of fine) expectBetween(time, before.wall - 1, wall() + rate + 1);
+      for (const time of coarse) expectBetween(time, before.wall - 2_000, wall() + rate + 1);
+      expectBetween(monotonic, before.monotonic, monotonicMs());
+    }
+  },
+);
 
 /** Evaluates each line. `raw` bypasses the vDSO. */
 const READER = `
@@ -77,48 +87,53 @@ for line in sys.stdin:
     print(flush=True)
 `;
 
-it('counts only the reads of the shifted clock by the server itself', async ({ skip }) => {
-  skip(!IS_SUPPORTED, 'this needs Linux on x86-64 or arm64');
-  if (!isThere('python3', 'wrong clocks of servers')) return;
-  const pids: number[] = [];
-  const start = () => {
-    const child = spawn('python3', ['-c', READER]);
-    pids.push(Number(child.pid));
-    onTestFinished(() => {
-      pids.length = 0;
-      child.kill();
-    });
-    const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
-    return (code: string) => {
-      child.stdin.write(`${code}\n`);
-      return lines.next();
+it.for(WRITES)(
+  'counts only the reads of the shifted clock by the server itself, after %s',
+  async ([, write], { skip }) => {
+    skip(!IS_SUPPORTED, 'this needs Linux on x86-64 or arm64');
+    if (!isThere('python3', 'wrong clocks of servers')) return;
+    const pids: number[] = [];
+    const start = () => {
+      const child = spawn('python3', ['-c', READER]);
+      pids.push(Number(child.pid));
+      onTestFinished(() => {
+        pids.length = 0;
+        child.kill();
+      });
+      const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
+      return (code: string) => {
+        child.stdin.write(`${code}\n`);
+        return lines.next();
+      };
     };
-  };
-  const [server, script] = [start(), start()];
-  await server('socket.create_server(("127.0.0.1", 0))');
-  await script('0');
-  const keeper = new ClockKeeper(() => pids);
-  for (const offsetMs of [DAY_MS, -DAY_MS]) {
-    const sinceMs = Date.now();
-    expect(keeper.set({ offsetMs, ratePpm: 1e6, sinceMs })).toBeNull();
-    await script('time.time()');
-    await server('raw(), time.monotonic()');
-    expect(keeper.lastRead()).toBeNull();
-    await server('time.time()');
-    expectBetween(Number(keeper.lastRead()), sinceMs, Date.now() + 1);
-  }
+    const [server, script] = [start(), start()];
+    await server('socket.create_server(("127.0.0.1", 0))');
+    await script('0');
+    const keeper = new ClockKeeper(() => pids, write);
+    for (const offsetMs of [DAY_MS, -DAY_MS]) {
+      const sinceMs = Date.now();
+      expect(await keeper.set({ offsetMs, ratePpm: 1e6, sinceMs })).toBeNull();
+      await script('time.time()');
+      await server('raw(), time.monotonic()');
+      expect(await keeper.lastRead()).toBeNull();
+      await server('time.time()');
+      expectBetween(Number(await keeper.lastRead()), sinceMs, Date.now() + 1);
+    }
 
-  // An emulator maps the header and the data of a foreign program, here one for s390x.
-  const foreign = join(temporaryFolder('clocks'), 'program');
-  writeFileSync(foreign, `${'\x7fELF\x02'.padEnd(18, '\0')}\x16`.padEnd(2 ** 18, '\0'));
-  const load = `[mmap.mmap(file.fileno(), 4096, mmap.MAP_PRIVATE, offset=at) for file in [open("${foreign}")] for at in (0, 2 ** 17)]`;
-  await server(`${load}, time.time()`);
-  expect(keeper.lastRead()).toBeNull();
-  keeper.set({ offsetMs: 0, ratePpm: 1e6, sinceMs: 0 });
-  await start()(load);
-  expect(keeper.set({ offsetMs: DAY_MS, ratePpm: 1e6, sinceMs: 0 })).toContain('in an emulator');
-  keeper.set({ offsetMs: 0, ratePpm: 1e6, sinceMs: 0 });
-});
+    // An emulator maps the header and the data of a foreign program, here one for s390x.
+    const foreign = join(temporaryFolder('clocks'), 'program');
+    writeFileSync(foreign, `${'\x7fELF\x02'.padEnd(18, '\0')}\x16`.padEnd(2 ** 18, '\0'));
+    const load = `[mmap.mmap(file.fileno(), 4096, mmap.MAP_PRIVATE, offset=at) for file in [open("${foreign}")] for at in (0, 2 ** 17)]`;
+    await server(`${load}, time.time()`);
+    expect(await keeper.lastRead()).toBeNull();
+    await keeper.set({ offsetMs: 0, ratePpm: 1e6, sinceMs: 0 });
+    await start()(load);
+    expect(await keeper.set({ offsetMs: DAY_MS, ratePpm: 1e6, sinceMs: 0 })).toContain(
+      'in an emulator',
+    );
+    await keeper.set({ offsetMs: 0, ratePpm: 1e6, sinceMs: 0 });
+  },
+);
 
 it('is refused on other architectures', () => {
   expect(serverClock({ tellsTime: true }, 's390x')).toMatchObject({

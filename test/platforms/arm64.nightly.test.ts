@@ -1,14 +1,14 @@
-// Clock faults on Debian's arm64 kernel, under QEMU.
+// Clock faults on Debian's arm64 kernel, under QEMU. It is booted with the default of Linux 7.1 for
+// writes to /proc/PID/mem.
 
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { execa } from 'execa';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { ARM64 } from '../../src/runtime/sandbox/clock/arm64.ts';
-import { root } from '../support/imports.ts';
+import { WRITER_CODE } from '../../src/runtime/sandbox/clock/writer-program.ts';
+import { assembleComments } from '../support/assembly.ts';
 import { isRoot, isThere } from '../support/requirements.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
-import { downloadPackages, installPrograms, runGuest } from './support/arm64-machine.ts';
+import { downloadPackages, installPrograms } from './support/arm64-machine.ts';
+import { resultsIn, runGuest } from './support/emulated-machine.ts';
 
 const TOOLS = ['qemu-system-aarch64', 'aarch64-linux-gnu-gcc', 'depmod', 'mkfs.ext4', 'micromamba'];
 /** Only ends a machine that hangs: an overloaded host needs less than half of it. */
@@ -50,11 +50,7 @@ function expectBetween(value: number, least: number, most: number): void {
 
 describe.runIf(isRoot('arm64') && TOOLS.every((tool) => isThere(tool, 'arm64')))('on arm64', () => {
   let output = '';
-  const resultsOf = (name: string) => {
-    const lines = [...output.matchAll(new RegExp(`^result ${name} (.+)`, 'gm'))];
-    expect(lines.length, output).toBeGreaterThan(0);
-    return lines.map(([, json]) => JSON.parse(json));
-  };
+  const resultsOf = (name: string) => resultsIn(output, name);
   const evidenceOf = (fault: string) =>
     resultsOf('run')[0].results?.faults.find(({ id }) => id === fault)?.evidence;
 
@@ -62,17 +58,17 @@ describe.runIf(isRoot('arm64') && TOOLS.every((tool) => isThere(tool, 'arm64')))
     const folder = temporaryFolder('arm64');
     await downloadPackages(folder);
     await installPrograms(folder, FILES);
-    output = await runGuest(folder, GUEST_TIMEOUT_MS);
+    output = await runGuest(folder, GUEST_TIMEOUT_MS, 'proc_mem.force_override=ptrace');
   }, 2 * GUEST_TIMEOUT_MS);
 
-  it('the bytes of the patch are its assembly source', async () => {
-    const source = readFileSync(join(root, 'src/runtime/sandbox/clock/arm64.ts'), 'utf8');
-    const lines = [...source.matchAll(/^ {2}0x\w{8}, \/\/ ([^;\n]+)/gm)].map(([, line]) => line);
-    const cwd = temporaryFolder('assembly');
-    const input = ['choice: .skip 0x48', ...lines, ''].join('\n');
-    await execa('aarch64-linux-gnu-as', ['-o', 'code'], { cwd, input });
-    await execa('aarch64-linux-gnu-objcopy', ['-O', 'binary', 'code'], { cwd });
-    expect(readFileSync(join(cwd, 'code')).subarray(0x48)).toEqual(ARM64.code);
+  it('the bytes of the patch and of its writer are their assembly source', async () => {
+    const patch = await assembleComments('arm64.ts', 'arm64', 'choice: .skip 0x48');
+    expect(patch.subarray(0x48)).toEqual(ARM64.code);
+    expect(await assembleComments('writer-program.ts', 'arm64')).toEqual(WRITER_CODE.arm64);
+  });
+
+  it('the kernel refuses a plain write, so all others are made as a tracer', () => {
+    expect(resultsOf('plain-write')).toEqual(['EIO']);
   });
 
   it.each(['glibc', 'musl'])(

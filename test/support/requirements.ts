@@ -32,6 +32,7 @@ const REMEDIES = {
   pg_ctlcluster: apt('postgresql'),
   postgres: apt('postgresql'),
   'qemu-system-aarch64': apt('qemu-system-arm'),
+  'qemu-system-x86_64': apt('qemu-system-x86'),
   unshare: apt('util-linux'),
 };
 

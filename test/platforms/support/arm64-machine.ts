@@ -1,37 +1,21 @@
 // An emulated arm64 machine with Debian 13, the built Ordeal, and the programs of ./arm64.
 
-import { cpSync, writeFileSync } from 'node:fs';
+import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { root } from '../../support/imports.ts';
 import { pinned } from '../../support/pinned.ts';
-
-const SOURCES = join(root, 'test/platforms/support/arm64');
-const PACKAGES = [
-  ...[
-    'linux-image-cloud-arm64',
-    'busybox',
-    'bash',
-    'dash',
-    'mount',
-    'util-linux',
-    'libc-bin',
-    'coreutils',
-    'kmod',
-  ],
-  ...['nodejs', 'base-passwd', 'iptables', 'iproute2', 'musl'],
-];
-const PACKAGE_FILES = ['package.json', 'bin', 'dist', 'schemas', 'node_modules/jiti'];
-
-const unpack = (release: string, target: string, packages: readonly string[]) =>
-  execa(join(root, 'scripts/lab/unpack-debian.sh'), [release, 'arm64', target, ...packages]);
+import { installLab, PACKAGES, unpack } from './emulated-machine.ts';
 
 export async function downloadPackages(folder: string): Promise<void> {
   const go = ['create', '-qy', '-p', join(folder, 'go'), '-c', 'conda-forge', pinned('go-nocgo')];
   await Promise.all([
-    unpack('trixie', join(folder, 'root'), PACKAGES),
+    unpack('trixie', 'arm64', join(folder, 'root'), [
+      ...PACKAGES,
+      'linux-image-cloud-arm64',
+      'musl',
+    ]),
     // Built with Go 1.19.
-    unpack('bookworm', join(folder, 'etcd'), ['etcd-server']),
+    unpack('bookworm', 'arm64', join(folder, 'etcd'), ['etcd-server']),
     execa('micromamba', go),
   ]);
 }
@@ -41,12 +25,8 @@ export async function installPrograms(
   folder: string,
   files: Record<string, string>,
 ): Promise<void> {
-  const lab = join(folder, 'root/lab');
-  const copy = (from: string, to: string) => cpSync(from, join(lab, to), { recursive: true });
-  copy(SOURCES, '.');
-  copy(join(folder, 'etcd/usr/bin/etcd'), 'etcd');
-  for (const path of PACKAGE_FILES) copy(join(root, path), join('node_modules/ordeal', path));
-  for (const [name, text] of Object.entries(files)) writeFileSync(join(lab, name), text);
+  const lab = installLab(folder, 'arm64', files);
+  cpSync(join(folder, 'etcd/usr/bin/etcd'), join(lab, 'etcd'));
   const compile = (...words: string[]) =>
     execa('aarch64-linux-gnu-gcc', ['reader.c', ...words], { cwd: lab });
   const musl = join(folder, 'root/usr/lib/aarch64-linux-musl');
@@ -67,11 +47,4 @@ export async function installPrograms(
       extendEnv: false,
     }),
   ]);
-}
-
-/** Boots the machine, runs guest.sh, and returns the console's output, also after a timeout. */
-export async function runGuest(folder: string, timeout: number): Promise<string> {
-  const words = [join(folder, 'root'), 'bash /lab/guest.sh'];
-  const options = { all: true, reject: false, timeout } as const;
-  return (await execa(join(root, 'scripts/lab/arm64.sh'), words, options)).all;
 }

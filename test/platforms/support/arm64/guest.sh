@@ -1,5 +1,6 @@
 # Runs in the emulated machine. Prints its results as lines `result NAME JSON`.
 cd /lab
+node plain-write.mjs
 unshare --pid --fork --mount-proc bash container.sh
 
 node node_modules/ordeal/bin/ordeal.mjs run servers --runtime process --nodes 3 --seed 1 \

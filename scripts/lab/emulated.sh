@@ -1,11 +1,23 @@
 #!/usr/bin/env bash
-# Runs a command as root on an emulated arm64 machine without a network card, and prints its console.
-# Usage: arm64.sh ROOT COMMAND [QEMU-OPTION…]
-#   ROOT: from `unpack-debian.sh trixie arm64 ROOT linux-image-cloud-arm64 busybox bash dash mount base-passwd …`
+# Runs a command as root on an emulated arm64 or x86-64 machine without a network card, and prints its console.
+# Usage: [BOOT_OPTIONS=…] emulated.sh ROOT COMMAND [QEMU-OPTION…]
+#   ROOT: from `unpack-debian.sh trixie arm64 ROOT linux-image-cloud-arm64 busybox bash dash mount base-passwd …`,
+#     or the same for another release or for amd64
+#   BOOT_OPTIONS: for the kernel, such as proc_mem.force_override=ptrace
 #   QEMU-OPTION: such as `-kernel FILE`, or `-cpu max,pauth-impdef=on` for pointer authentication, which is slower
 set -euo pipefail
 root=$(realpath "$1")
 version=$(ls "$root/usr/lib/modules")
+kernel=$root/boot/vmlinuz-$version
+# Debian unstable copies it to /boot only when it is installed.
+[[ -e $kernel ]] || kernel=$root/usr/lib/modules/$version/vmlinuz
+if [[ $version == *-arm64 ]]; then
+  machine=(qemu-system-aarch64 -machine virt -cpu cortex-a72)
+  console=ttyAMA0
+else
+  machine=(qemu-system-x86_64 -accel tcg -cpu Nehalem -vga none)
+  console=ttyS0
+fi
 
 # The packages' installation scripts have not run.
 depmod --basedir "$root" "$version"
@@ -37,9 +49,9 @@ chmod +x "$root/init"
 rm -f "$root.ext4"
 mkfs.ext4 -q -O ^has_journal -d "$root" "$root.ext4" 2G
 # With -icount, the guest's clock counts instructions, so a slow or busy host causes no timeouts.
-exec qemu-system-aarch64 -machine virt -cpu cortex-a72 -m 2048 -icount shift=0 -rtc clock=vm \
+exec "${machine[@]}" -m 2048 -icount shift=0 -rtc clock=vm \
   -nic none -nographic -no-reboot \
   -drive "file=$root.ext4,format=raw,if=none,id=root,cache=unsafe" -device nvme,drive=root,serial=root \
-  -kernel "$root/boot/vmlinuz-$version" \
-  -append 'root=/dev/nvme0n1 rootwait rw init=/init console=ttyAMA0 loglevel=1 panic=-1 mitigations=off cryptomgr.notests' \
+  -kernel "$kernel" \
+  -append "root=/dev/nvme0n1 rootwait rw init=/init console=$console loglevel=1 panic=-1 mitigations=off cryptomgr.notests ${BOOT_OPTIONS:-}" \
   "${@:3}" </dev/null
