@@ -11,8 +11,13 @@ import { withThrowaway } from './throwaway.ts';
 /** Null if the clocks of servers can be set in this engine. */
 export function tryEngineClock(engine: Engine, imageId: string): Promise<ClockObstacle | null> {
   const what = 'trying a clock fault';
-  // With `StdinOnce`, the agent exits when the harness dies.
-  const spec = { ...loneSidecarSpec(imageId, false), StdinOnce: true };
+  const sidecar = loneSidecarSpec(imageId, false);
+  // If the harness dies, the agent exits, and the engine removes its container.
+  const spec = {
+    ...sidecar,
+    StdinOnce: true,
+    HostConfig: { ...sidecar.HostConfig, AutoRemove: true },
+  };
   return withThrowaway(engine, what, spec, async (container) => {
     const agent = await call(what, attachAgent(container, 'a trial container'));
     try {
