@@ -26,8 +26,9 @@ const setClock = (offsetMs) =>
 
 await agent();
 await server('listen');
+await server('handle');
 await server('start');
-await ask('open-tracer', { file: { path: '/lab/tracer' } });
+await ask('open-tracer', { file: { path: './tracer' } });
 const answers = [];
 for (let round = 1; round <= ROUNDS; round++) {
   await ask('set-trace', { rule: { type: 'observe' } });
