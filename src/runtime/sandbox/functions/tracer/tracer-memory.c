@@ -37,20 +37,27 @@ const struct mapping *find_mapping(const struct process *process, uint64_t addre
 }
 
 /*
- * Since Linux 7.1, a write needs the file of a thread that is traced and has not exited. The main
- * thread may have been detached first.
+ * Since Linux 7.1, a write needs the file of a traced thread that still has this memory. The main
+ * thread may have been detached first. A vfork child may have left the memory to its parent, by exec
+ * or exit, and then needs no write.
  */
 bool write_code(const struct process *process, const void *bytes, size_t count, uint64_t address) {
   /* Zero means that the process has ended. */
-  bool is_written = pwrite(process->memory, bytes, count, address) >= 0;
+  bool is_written = pwrite(process->memory, bytes, count, address) >= 0, is_needed = false;
   for (const struct thread *each = threads; each != NULL && !is_written; each = each->next) {
-    if (each->process != process || each->id == process->id) continue;
+    if (each->process != process) continue;
     int memory = open(proc_path(each->id, "mem"), O_RDWR);
-    if (memory < 0) continue;
-    is_written = pwrite(memory, bytes, count, address) > 0;
+    if (memory < 0) {
+      is_needed |= errno != ESRCH && errno != ENOENT;
+      continue;
+    }
+    uint8_t byte;
+    is_needed |= pread(memory, &byte, 1, address) == 1;
+    /* After exec, the main thread's id is that of another program. */
+    is_written = each->id != process->id && pwrite(memory, bytes, count, address) > 0;
     close(memory);
   }
-  return is_written;
+  return is_written || !is_needed;
 }
 
 /* Stops at the first failure, which the agent detects by reading the memory. */
