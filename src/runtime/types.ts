@@ -274,15 +274,18 @@ export interface ClusterAbilities {
   readonly snapshots: Snapshots;
 }
 
+/** Only a mount, or also a power loss on it, which needs a trial node. */
+export type MountTrial = 'mount' | 'power-loss';
+
 export interface Runtime {
   readonly name: RuntimeName;
   /** What faults can be carried out on nodes of this kind. */
   capabilities(kind: NodeKind): Promise<Capabilities>;
   /**
-   * Tries a power loss on the file system for storage faults, which `capabilities` has no time for.
-   * Rejects with a `CapabilityError` if that fails.
+   * Tries the FUSE file system for storage faults, which `capabilities` has no time for. Rejects with
+   * a `CapabilityError` only if the host refuses it.
    */
-  tryMount?(): Promise<void>;
+  tryMount?(trial: MountTrial): Promise<void>;
   /** Present if nodes run in an engine, and not as descendants of this process. */
   usage?(): Promise<EngineUsage>;
   /** Present if nodes run images. Both functions resolve to an image's id. */

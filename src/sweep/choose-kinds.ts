@@ -2,7 +2,7 @@
 
 import { usesFootprints } from '../../checkers/footprints/reading.ts';
 import { CapabilityError, UsageError } from '../base/errors.ts';
-import { missingFor } from '../faults/capabilities.ts';
+import { type Lack, missingFor } from '../faults/capabilities.ts';
 import { needsByKind, pointKinds, type StepKind } from '../faults/vocabulary/point.ts';
 import { hasServers, isStockServer, lacksVolumes } from '../registry/node-kind.ts';
 import type { PointSelection, SweepLevel } from '../run/points/types.ts';
@@ -36,6 +36,8 @@ export interface KindRequest {
   readonly chosen: Chosen;
   readonly spec: RunSpec;
   readonly capabilities: Capabilities;
+  /** Set if the host lacks FUSE. It is the same object as each of the storage capabilities. */
+  readonly noFuse: Lack | null;
   readonly stored: SweepResults | null;
   readonly selection: PointSelection;
   /** Without those that a resumed sweep already had. */
@@ -54,7 +56,7 @@ export interface SweptKinds {
 }
 
 export function chooseKinds(request: KindRequest): SweptKinds {
-  const { chosen, spec, capabilities, selection, namedLevels = [] } = request;
+  const { chosen, spec, capabilities, noFuse, selection, namedLevels = [] } = request;
   const { system } = chosen;
   if (usesFootprints(system, chosen.workload)) {
     requireScenarios(request, undefined);
@@ -80,6 +82,7 @@ export function chooseKinds(request: KindRequest): SweptKinds {
     return lack
       ? {
           kind,
+          lacksFuse: lack === noFuse,
           message: `${kind} cannot be swept: ${lack.reason}`,
           hint: hint ?? 'use --points events',
         }
@@ -99,13 +102,15 @@ export function chooseKinds(request: KindRequest): SweptKinds {
   }
   refuseEmptyLevels(namedLevels, [...kinds, ...(events ? ['events'] : [])]);
   if (events === undefined) refuseEventSettings(chosen);
-  const unswept = lacks.map(
-    ({ kind, message, hint }): SweepWarning => ({
-      code: 'points-not-swept',
-      text: `${message}; ${hint}`,
-      subject: kind,
-    }),
-  );
+  const unswept = lacks
+    .filter(({ lacksFuse }) => !lacksFuse)
+    .map(
+      ({ kind, message, hint }): SweepWarning => ({
+        code: 'points-not-swept',
+        text: `${message}; ${hint}`,
+        subject: kind,
+      }),
+    );
   const notes = unswept.map(({ text }) => text);
   if (
     events === undefined &&
@@ -116,12 +121,19 @@ export function chooseKinds(request: KindRequest): SweptKinds {
     notes.push(NO_EVENTS);
   const wantsPower = kinds.includes('calls') && hasAtomicAction(chosen.workload);
   const noPower = wantsPower ? missingFor('power-loss', capabilities) : null;
+  const learnsFileEvents = events !== undefined && includesCore(selection);
+  const fuseLimits = withoutFuse(noFuse, [
+    ...(events?.withoutFuse ?? []).map((name) => `the nemesis ${name}`),
+    ...(wantsPower ? ['power losses during commits'] : []),
+    ...(learnsFileEvents || lacks.some(({ lacksFuse }) => lacksFuse) ? ['faults at files'] : []),
+  ]);
   return {
     kinds,
     events,
     cutsPower: wantsPower && !noPower,
     unavailable: [
-      ...(noPower ? [withoutPower(noPower.reason)] : []),
+      ...fuseLimits,
+      ...(noPower && noPower !== noFuse ? [withoutPower(noPower.reason)] : []),
       ...(wantedEvents?.warnings ?? []),
       ...(events?.races?.warnings ?? []),
       ...unswept,
@@ -133,6 +145,18 @@ export function chooseKinds(request: KindRequest): SweptKinds {
 
 export function hasAtomicAction({ operations }: Chosen['workload']): boolean {
   return Object.values(operations).some(({ isAtomic }) => isAtomic);
+}
+
+/** One limit for all `parts` of the sweep that need FUSE. */
+function withoutFuse(lack: Lack | null, parts: readonly string[]): readonly SweepWarning[] {
+  if (lack === null || parts.length === 0) return [];
+  const text = `left out ${parts.join(', ')}: ${lack.reason}; ${lack.remedy}`;
+  return [{ code: 'fuse-unavailable', text }];
+}
+
+/** Whether some clusters of the sweep may mount the file system for storage faults. */
+export function mayMount({ kinds, events, cutsPower }: SweptKinds): boolean {
+  return kinds.includes('files') || cutsPower === true || events?.watchesFiles === true;
 }
 
 function withoutPower(reason: string): SweepWarning {
@@ -206,12 +230,13 @@ function eventsOf({
   chosen,
   spec,
   capabilities,
+  noFuse,
   stored,
   selection: { points, levels },
 }: KindRequest): PlannedEvents | undefined {
   const isWanted = wantsEvents(chosen, spec, { points, levels });
   if (!(stored === null ? isWanted : stored.resume?.hasEvents)) return undefined;
-  return planEvents(chosen, spec, capabilities, levels);
+  return planEvents(chosen, spec, capabilities, levels, noFuse);
 }
 
 function requireScenarios(

@@ -3,19 +3,27 @@
 import { resolve } from 'node:path';
 import { usesFootprints } from '../../checkers/footprints/reading.ts';
 import { randomSeed } from '../base/random.ts';
+import { missingFor } from '../faults/capabilities.ts';
 import { executeRun } from '../launch/execute.ts';
 import { canSnapshot, prepareSnapshot } from '../launch/snapshot.ts';
-import { nodeKindOf } from '../registry/node-kind.ts';
+import { hasServers, nodeKindOf } from '../registry/node-kind.ts';
 import { type ClusterMeter, createMeter } from '../run/capacity/cluster-meter.ts';
 import { affordableJobs, committingJobs } from '../run/capacity/jobs.ts';
 import type { PointSelection } from '../run/points/types.ts';
-import type { Runtime } from '../runtime/types.ts';
+import { triedCapabilities } from '../runtime/disk/capabilities.ts';
+import type { Capabilities, Runtime } from '../runtime/types.ts';
 import type { Software } from '../software/types.ts';
 import type { Chosen } from '../spec/choose-parts.ts';
 import { gateWorkloadsOf } from '../spec/gate-workloads.ts';
 import { makeSpec, type PlannedRun, settingNotes } from '../spec/make-spec.ts';
 import { requireVariables } from '../system/variables.ts';
-import { chooseKinds, hasAtomicAction, type SweptKinds, withStepLevels } from './choose-kinds.ts';
+import {
+  chooseKinds,
+  hasAtomicAction,
+  mayMount,
+  type SweptKinds,
+  withStepLevels,
+} from './choose-kinds.ts';
 import type { SweepRequest } from './request.ts';
 import { isScenarioLevel, resumedLevels } from './required-levels.ts';
 import { openSweep, requireSameSettings, requireSameWorkloads } from './resume.ts';
@@ -67,7 +75,8 @@ export async function planSweep(
   const { points, only, shard } = stored?.selection ?? settings;
   const isApplication = system.recovery?.isApplication === true;
   const levels = stored ? resumedLevels(stored, settings.levels, isApplication) : settings.levels;
-  const capabilities = await runtime.capabilities(nodeKindOf(system, request.chosen));
+  const nodeKind = nodeKindOf(system, request.chosen);
+  const assumed = await runtime.capabilities(nodeKind);
   const seed = stored?.seed ?? request.chosen.request.seed ?? randomSeed();
   // The default workload identifies the sweep, because a gate can be resumed with `core`.
   const usual = planWorkload(request.chosen, runtime, seed);
@@ -77,19 +86,29 @@ export async function planSweep(
   if (earlier !== null && usesList) requireSameWorkloads(listed, earlier);
   const workloads = listed.map((each) => planWorkload(each, runtime, seed));
   const [{ chosen, planned } = usual] = workloads;
-  const { kinds, events, unavailable, cutsPower, notes } = chooseKinds({
-    chosen,
-    spec: planned.spec,
-    capabilities,
-    stored,
-    selection: { points, only, levels },
-    namedLevels: settings.levels,
-  });
+  const usesFuse = hasServers(system) && runtime.tryMount !== undefined;
+  const choose = (capabilities: Capabilities): SweptKinds =>
+    chooseKinds({
+      chosen,
+      spec: planned.spec,
+      capabilities,
+      noFuse: usesFuse ? missingFor('file-faults', capabilities) : null,
+      stored,
+      selection: { points, only, levels },
+      namedLevels: settings.levels,
+    });
+  const wanted = choose(assumed);
+  const { kinds, events, unavailable, cutsPower, notes } =
+    usesFuse && mayMount(wanted)
+      ? choose(await triedCapabilities(runtime, nodeKind, 'mount'))
+      : wanted;
   const opened = await openSweep(request, usual.planned.spec, earlier);
   for (const text of opened.notes) observer.warning?.(text);
   if ('successor' in opened)
     return planSweep({ ...request, settings: { ...settings, resume: opened.successor } }, observer);
   for (const text of events?.notes ?? []) observer.warning?.(text);
+  for (const { code, text } of unavailable ?? [])
+    if (code === 'fuse-unavailable') observer.warning?.(text);
   const derivesJobs = events !== undefined && settings.jobs === undefined && runtime.name !== 'sim';
   return {
     ...{ chosen, runtime, signal, planned, kinds, events, unavailable, cutsPower, isApplication },

@@ -10,7 +10,9 @@ export function unsweptParts({
 }: PlannedSweep): readonly SweepWarning[] {
   if (selection.points !== undefined || kinds.length !== 1) return unavailable;
   const subject = kinds.includes('calls') ? 'files' : 'calls';
-  if (unavailable.some((each) => each.subject === subject)) return unavailable;
+  const isNamed = (each: SweepWarning): boolean =>
+    each.subject === subject || (subject === 'files' && each.code === 'fuse-unavailable');
+  if (unavailable.some(isNamed)) return unavailable;
   const text = `${subject} were not swept; a note gives the reason`;
   return [...unavailable, { code: 'points-not-swept', text, subject }];
 }

@@ -15,6 +15,7 @@ export interface SweepWarning extends Omit<RunWarning, 'code'> {
     | 'regression-skipped'
     | 'regression-ambiguous'
     | 'points-not-swept'
+    | 'fuse-unavailable'
     | 'start-abandoned'
     | 'group-too-small'
     | 'node-restarted'
@@ -68,6 +69,7 @@ export const limitLabels: Readonly<Record<LimitCode, Label | null>> = {
   'regression-skipped': { general: 'regression tests' },
   'regression-ambiguous': { general: 'regression tests', of: (name) => `regression test ${name}` },
   'guarantee-unchecked': { general: 'the stated guarantee', of: (name) => name },
+  'fuse-unavailable': { general: 'storage faults (no FUSE)' },
   'no-failover': { general: 'failover', of: (name) => `failover of ${name}` },
   'topology-unknown': { general: 'faults aimed at a leader' },
   'quorum-untested': { general: 'quorums' },

@@ -1,9 +1,10 @@
 // The faults that need Ordeal's file system under a server.
 
-import { CapabilityError, messageOf } from '../../base/errors.ts';
+import { CapabilityError, HarnessError, messageOf, OrdealError } from '../../base/errors.ts';
 import type { DoctorCheck } from '../host/doctor-check.ts';
 import type { NodeKind } from '../implementation.ts';
-import type { Capabilities, Capability, ClusterSpec, Runtime } from '../types.ts';
+import type { Capabilities, Capability, ClusterSpec, MountTrial, Runtime } from '../types.ts';
+import { mountRefusal } from './fuse/refusals.ts';
 
 export const STORAGE_ABILITIES = [
   'power-loss',
@@ -26,19 +27,75 @@ export function storageCapabilities(
   return Object.fromEntries(STORAGE_ABILITIES.map((ability) => [ability, capability]));
 }
 
-export function cannotMount(cause: unknown, remedy: string): CapabilityError {
-  const reason = messageOf((cause as Error).cause ?? cause);
-  const message = `cannot mount the file system for storage faults: ${reason}`;
-  return new CapabilityError({ message, hint: remedy, cause });
+/**
+ * A `CapabilityError` if the host has refused the mount. Any other failure, such as a timeout, is a
+ * `HarnessError`: a sweep must not leave out storage faults because of it.
+ */
+export function cannotMount(
+  error: unknown,
+  remedy: string,
+  refusalIn: (cause: unknown) => string | null = mountRefusal,
+): CapabilityError | HarnessError {
+  const cause = (error as Error).cause ?? error;
+  const refusal = refusalIn(cause);
+  if (refusal !== null) {
+    const message = `cannot mount the file system for storage faults: ${refusal}`;
+    return new CapabilityError({ message, hint: remedy });
+  }
+  return new HarnessError({
+    message: `the file system for storage faults did not start: ${messageOf(cause).trim()}`,
+    hint: 'try again; if it keeps failing, check the load of the machine, and run `ordeal doctor`',
+    cause: error,
+  });
 }
 
-/** A runtime's capabilities, without storage faults if a trial power loss fails. */
-export async function triedCapabilities(runtime: Runtime, kind: NodeKind): Promise<Capabilities> {
+/** Adds `tryMount`, which performs each trial once. `capabilities` reports a refusal from then on. */
+export function withMountTrials(
+  runtime: Runtime,
+  perform: (trial: MountTrial) => Promise<void>,
+): Runtime {
+  const trials = new Map<MountTrial, Promise<void>>();
+  let refusal: CapabilityError | null = null;
+  return {
+    ...runtime,
+    capabilities: async (kind) => withRefusal(await runtime.capabilities(kind), refusal),
+    tryMount(trial) {
+      const result =
+        trials.get(trial) ??
+        perform(trial).catch((error: unknown) => {
+          if (error instanceof CapabilityError) refusal = error;
+          else trials.delete(trial);
+          throw error;
+        });
+      trials.set(trial, result);
+      return result;
+    },
+  };
+}
+
+/** A runtime's capabilities, without storage faults if the host refuses the trial. */
+export async function triedCapabilities(
+  runtime: Runtime,
+  kind: NodeKind,
+  trial: MountTrial = 'power-loss',
+): Promise<Capabilities> {
   const capabilities = await runtime.capabilities(kind);
-  if (capabilities['file-faults']?.available !== true || !runtime.tryMount) return capabilities;
-  const check = await checkMount('', runtime.tryMount());
-  if (check.state === 'ok') return capabilities;
-  const { text: reason, remedy } = check;
+  try {
+    if (hasFileSystem(capabilities)) await runtime.tryMount?.(trial);
+    return capabilities;
+  } catch (error) {
+    if (!(error instanceof CapabilityError)) throw error;
+    return withRefusal(capabilities, error);
+  }
+}
+
+function hasFileSystem(capabilities: Capabilities): boolean {
+  return capabilities['file-faults']?.available === true;
+}
+
+function withRefusal(capabilities: Capabilities, refusal: CapabilityError | null): Capabilities {
+  if (refusal === null || !hasFileSystem(capabilities)) return capabilities;
+  const { message: reason, hint: remedy = '' } = refusal;
   return { ...capabilities, ...storageCapabilities({ available: false, reason, remedy }) };
 }
 
@@ -48,7 +105,8 @@ export async function checkMount(name: string, trial: Promise<void>): Promise<Do
     await trial;
     return { name, state: 'ok', text: 'FUSE file system for power, disk and kill-at-sync' };
   } catch (error) {
-    if (!(error instanceof CapabilityError)) throw error;
-    return { name, state: 'limited', text: error.message, remedy: error.hint ?? '' };
+    if (!(error instanceof OrdealError)) throw error;
+    const state = error instanceof CapabilityError ? 'limited' : 'failed';
+    return { name, state, text: error.message, remedy: error.hint ?? '' };
   }
 }

@@ -61,7 +61,7 @@ export async function tryPowerLoss(
   }
 }
 
-export function trialFailed(cause: unknown): CapabilityError {
+function trialFailed(cause: unknown): CapabilityError {
   return new CapabilityError({
     message: `a trial power loss failed: ${messageOf(cause)}`,
     hint: 'use another runtime for storage faults, and report this with the output of `uname -r` and `mount --version`',

@@ -3,14 +3,17 @@
 
 import { posix } from 'node:path';
 import type Docker from 'dockerode';
-import { messageOf } from '../../base/errors.ts';
+import { HarnessError, messageOf } from '../../base/errors.ts';
 import { randomSeed } from '../../base/random.ts';
 import { cannotMount } from '../disk/capabilities.ts';
 import { DAEMON_ENVIRONMENT, DiskClient, mountLabel } from '../disk/client.ts';
 import { FUSE_DEVICE } from '../disk/fuse/mounts.ts';
-import { trialArguments, trialFailed, tryPowerLoss } from '../disk/trial.ts';
+import { mountRefusal } from '../disk/fuse/refusals.ts';
+import { trialArguments, tryPowerLoss } from '../disk/trial.ts';
+import type { MountTrial } from '../types.ts';
 import { attachLine } from './attach-agent.ts';
 import { call, type Engine } from './engine.ts';
+import { engineRefusal } from './engine-errors.ts';
 import { type Labels, PART_LABEL, runLabels } from './labels.ts';
 import { DISK_PATH } from './node-image.ts';
 import { Resources } from './resources.ts';
@@ -19,7 +22,7 @@ import { withThrowaway } from './throwaway.ts';
 /** Ends the name of the container, and of an empty volume that marks a run as having mounts. */
 export const DISK_SUFFIX = '.disk';
 const REMEDY =
-  'storage faults need an engine that runs as root, on a kernel with FUSE (`modprobe fuse`); or use --runtime process';
+  'use an engine that runs as root, on a kernel with FUSE (`modprobe fuse`), or use --runtime process';
 
 export class DiskContainer {
   readonly #engine: Engine;
@@ -98,7 +101,7 @@ export class DiskContainer {
       await client.call('mount', [{ path, label: '', seed: 0 }], 'ext4');
       return client;
     } catch (error) {
-      throw cannotMount(error, REMEDY);
+      throw cannotMount(error, REMEDY, (cause) => engineRefusal(cause) ?? mountRefusal(cause));
     }
   }
 
@@ -144,8 +147,12 @@ export class DiskContainer {
   }
 }
 
-/** Rejects with a `CapabilityError` if a mount, a power loss or the unmount fails. */
-export async function tryEngineMount(engine: Engine, imageId: string): Promise<void> {
+/** Rejects with a `CapabilityError` if the mount is refused, or the power loss fails. */
+export async function tryEngineMount(
+  engine: Engine,
+  imageId: string,
+  trial: MountTrial,
+): Promise<void> {
   const { docker } = engine;
   const what = 'starting a trial node';
   const id = `trial-${randomSeed()}`;
@@ -159,16 +166,22 @@ export async function tryEngineMount(engine: Engine, imageId: string): Promise<v
   const left: string[] = [];
   try {
     const client = await disk.start(resources, Labels);
-    const { Mountpoint: path } = await call(what, docker.getVolume(volume).inspect());
-    const node = await call(what, resources.make('container', name, create));
-    const line = await call(what, attachLine(node));
-    await call(what, node.start());
-    const kill = (): Promise<unknown> => call('killing the trial node', node.kill());
-    await tryPowerLoss(client, path, { line, kill });
+    if (trial === 'power-loss') {
+      const { Mountpoint: path } = await call(what, docker.getVolume(volume).inspect());
+      const node = await call(what, resources.make('container', name, create));
+      const line = await call(what, attachLine(node));
+      await call(what, node.start());
+      const kill = (): Promise<unknown> => call('killing the trial node', node.kill());
+      await tryPowerLoss(client, path, { line, kill });
+    }
   } finally {
     left.push(...(await disk.stop()), ...(await resources.remove()));
   }
-  if (left.length > 0) throw trialFailed(`could not remove ${left.join('; ')}`);
+  if (left.length === 0) return;
+  throw new HarnessError({
+    message: `a trial mount could not remove ${left.join('; ')}`,
+    hint: 'run `ordeal clean` to remove leftover resources',
+  });
 }
 
 function trialNodeSpec(imageId: string, volume: string): Docker.ContainerCreateOptions {

@@ -103,7 +103,7 @@ async function checkSandbox(
   const payload = options.payload ?? findPayload();
   const progress = options.progress ?? (() => undefined);
   const image = await ensureNodeImage(engine, payload, progress, { recheck: true });
-  const trial = tryEngineMount(engine, image.id);
+  const trial = tryEngineMount(engine, image.id, 'power-loss');
   const storage = await checkMount('storage faults in containers', trial);
   const path = await guarded('connections to nodes', async () => [
     await checkClientPath(engine, image),

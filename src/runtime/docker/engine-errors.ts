@@ -80,3 +80,15 @@ export function statusOf(error: unknown): number | null {
   const status = (error as { readonly statusCode?: unknown } | null)?.statusCode;
   return typeof status === 'number' ? status : null;
 }
+
+/** A missing device, a mount that cannot propagate, as in a rootless engine, or a denied privilege. */
+const REFUSAL =
+  /\/dev\/fuse.*(no such|not a device)|not a shared mount|operation not permitted|permission denied|invalid CapAdd/i;
+
+/** The engine's reason if it refuses a container's devices, mounts or privileges, and otherwise null. */
+export function engineRefusal(error: unknown): string | null {
+  const status = statusOf(error);
+  if (status === null) return null;
+  const text = (error as Error).message.replace(/^\(HTTP code \d+\) .*? - /, '').trim();
+  return status === 403 || REFUSAL.test(text) ? text : null;
+}

@@ -13,7 +13,7 @@ import {
   triedClock,
   withPlace,
 } from '../deployment/server-capabilities.ts';
-import { FUSE, storageCapabilities } from '../disk/capabilities.ts';
+import { FUSE, storageCapabilities, withMountTrials } from '../disk/capabilities.ts';
 import { needsControlGroups, withPressure } from '../host/with-pressure.ts';
 import type { NodeKind } from '../implementation.ts';
 import type { ClockObstacle } from '../sandbox/clock/clock-trial.ts';
@@ -54,11 +54,10 @@ export function createDockerRuntime(options: DockerRuntimeOptions = {}): Runtime
     prepared ??= prepare(options);
     return prepared;
   };
-  return {
+  const runtime: Runtime = {
     name: 'docker',
     capabilities: async (kind) =>
       offered('docker', kind.kind, await findCapabilities(await ready(), kind)),
-    tryMount: () => ready().then(({ engine, image }) => tryEngineMount(engine, image.id)),
     usage: async () => engineUsage((await ready()).engine),
     images: {
       prepare: async (process) => (await (await ready()).servers.of(process)).id,
@@ -66,6 +65,10 @@ export function createDockerRuntime(options: DockerRuntimeOptions = {}): Runtime
     },
     start: async (spec, signal) => startCluster(await ready(), spec, signal),
   };
+  return withMountTrials(runtime, async (trial) => {
+    const { engine, image } = await ready();
+    await tryEngineMount(engine, image.id, trial);
+  });
 }
 
 async function findCapabilities(
@@ -151,7 +154,7 @@ export function describeCapabilities(
     'skew-clock-rate': skew,
     'disturb-clients': { available: true, mechanism: 'client connection' },
     stop: { available: true, mechanism: 'stop signal by the engine' },
-    // Whether the engine allows the mount shows when the cluster starts, before any node does.
+    // A refused mount shows in `tryMount`, or when the cluster starts, before any node does.
     ...(hostsPrograms ? { 'power-loss': KILL } : storageCapabilities(FUSE)),
   };
 }

@@ -9,8 +9,9 @@ import { messageOf } from '../../base/errors.ts';
 import { cannotMount, FUSE } from '../disk/capabilities.ts';
 import { DAEMON_ENVIRONMENT, DiskClient, mountLabel } from '../disk/client.ts';
 import { FUSE_DEVICE } from '../disk/fuse/mounts.ts';
+import { mountRefusal } from '../disk/fuse/refusals.ts';
 import { trialArguments, tryPowerLoss } from '../disk/trial.ts';
-import type { Capability } from '../types.ts';
+import type { Capability, MountTrial } from '../types.ts';
 import { makeFolder, markOf } from './leftovers.ts';
 import { end, lineOf, startDetached } from './namespace.ts';
 
@@ -35,6 +36,8 @@ export function localDiskCapability(): Capability {
     closeSync(openSync(FUSE_DEVICE, 'r+'));
     return FUSE;
   } catch (error) {
+    // The mount reports any other error as a failure of the harness.
+    if (mountRefusal(error) === null) return FUSE;
     const reason = `storage faults require FUSE: ${messageOf(error)}`;
     return { available: false, reason, remedy: MOUNT_REMEDY };
   }
@@ -86,8 +89,11 @@ function startDaemon(
   return { child, client: new DiskClient(lineOf(child, 'its process exited')) };
 }
 
-/** Rejects with a `CapabilityError` if a mount or a power loss fails. */
-export async function tryLocalMount(prefix: readonly string[]): Promise<void> {
+/** Rejects with a `CapabilityError` if the mount is refused, or the power loss fails. */
+export async function tryLocalMount(
+  prefix: readonly string[],
+  trial: MountTrial = 'power-loss',
+): Promise<void> {
   const disk = await startLocalDisk('', prefix);
   const folder = makeFolder('').ORDEAL_FOLDER;
   try {
@@ -98,6 +104,7 @@ export async function tryLocalMount(prefix: readonly string[]): Promise<void> {
       .catch((error: unknown) => {
         throw cannotMount(error, MOUNT_REMEDY);
       });
+    if (trial === 'mount') return;
     const user = prefix.length === 0 ? [] : ['--user', '--preserve-credentials'];
     const program = [process.execPath, ...trialArguments(path)];
     const node = startDetached(

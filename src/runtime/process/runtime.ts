@@ -5,6 +5,7 @@ import { hostTimestamp } from '../../base/clock.ts';
 import { InterruptedError } from '../../base/errors.ts';
 import { offered } from '../deployment/abilities.ts';
 import { CLOCK } from '../deployment/server-capabilities.ts';
+import { withMountTrials } from '../disk/capabilities.ts';
 import { needsControlGroups } from '../host/with-pressure.ts';
 import type { NodeKind } from '../implementation.ts';
 import type { Capabilities, Capability, Cluster, ClusterSpec, Runtime } from '../types.ts';
@@ -21,12 +22,12 @@ const NO_DISK: Capability = {
 };
 
 export function createProcessRuntime(): Runtime {
-  return {
+  const runtime: Runtime = {
     name: 'process',
     capabilities: async (kind) => offered('process', kind.kind, await capabilities(kind)),
-    tryMount: () => tryLocalMount([]),
     start,
   };
+  return withMountTrials(runtime, (trial) => tryLocalMount([], trial));
 }
 
 async function capabilities(kind: NodeKind): Promise<Capabilities> {

@@ -11,7 +11,7 @@ import {
 import { storageCapabilities } from '../disk/capabilities.ts';
 import type { RequestedServers } from '../implementation.ts';
 import { type ClockObstacle, tryClockWrite } from '../sandbox/clock/clock-trial.ts';
-import { type Facilities, probeFacilities } from '../sandbox/facilities.ts';
+import { type Facilities, probeCompletely } from '../sandbox/facilities.ts';
 import { linkCapabilities } from '../sandbox/mechanisms.ts';
 import { NODE_COUNT_MAX } from '../sandbox/subnet.ts';
 import type { Capabilities, ClusterSpec } from '../types.ts';
@@ -94,7 +94,7 @@ async function probe(): Promise<Facilities> {
       const hint = 'install iproute2, on a kernel with bridges, or use --runtime docker';
       throw new CapabilityError({ message, hint, cause });
     });
-    return await probeFacilities(network.run, null);
+    return await probeCompletely(network.run, null);
   } finally {
     await network.release();
   }

@@ -2,8 +2,8 @@
 // trying each thing in a throwaway container, because neither a tool's presence nor a kernel's
 // version settles it.
 
-import { messageOf } from '../../base/errors.ts';
-import type { RunTool } from './run-tool.ts';
+import { HarnessError, messageOf } from '../../base/errors.ts';
+import { KILLED, type RunTool } from './run-tool.ts';
 
 /** One thing that was tried. */
 export type Facility =
@@ -133,6 +133,31 @@ export async function probeFacilities(run: RunTool, faketime: string | null): Pr
       faketime: facility(clock, 'libfaketime'),
     },
   };
+}
+
+/**
+ * Like `probeFacilities`, but rejects with a `HarnessError` if a tool is killed or times out, which
+ * must not be mistaken for a missing tool. The caller may add to `interruptions` in the meantime.
+ */
+export async function probeCompletely(
+  run: RunTool,
+  faketime: string | null,
+  interruptions: string[] = [],
+): Promise<Facilities> {
+  const watched: RunTool = (argv, stdin) =>
+    run(argv, stdin).catch((error: unknown) => {
+      const message = messageOf(error);
+      if (message.includes(KILLED) || message.includes('took longer than')) {
+        interruptions.push(message);
+      }
+      throw error;
+    });
+  const facilities = await probeFacilities(watched, faketime);
+  if (interruptions.length === 0) return facilities;
+  throw new HarnessError({
+    message: `checking which faults this host allows did not finish: ${interruptions[0]}`,
+    hint: 'try again; if it keeps failing, check the load of the machine, and the log of its engine',
+  });
 }
 
 /** The command that applies rules without touching others. */

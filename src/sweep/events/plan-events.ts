@@ -9,9 +9,9 @@ import {
   unaimedFields,
 } from '../../../nemeses/scenario/step-faults.ts';
 import { findScenario, hasTarget } from '../../../nemeses/scenario/targets.ts';
-import { UsageError } from '../../base/errors.ts';
+import { CapabilityError, UsageError } from '../../base/errors.ts';
 import { borne } from '../../faults/assumptions.ts';
-import { missingFor } from '../../faults/capabilities.ts';
+import { type Lack, missingFor } from '../../faults/capabilities.ts';
 import { changeProblems } from '../../faults/plan/changes.ts';
 import { NO_TOLERANCE } from '../../faults/vocabulary/nemesis.ts';
 import { type ScenarioStep, type StepFault, stepFaults } from '../../faults/vocabulary/scenario.ts';
@@ -49,6 +49,8 @@ export interface PlannedEvents {
   readonly notes: readonly string[];
   /** For the nemeses that this runtime does not support. */
   readonly warnings: readonly RunWarning[];
+  /** The nemeses that are left out because the host lacks FUSE. They share one warning. */
+  readonly withoutFuse: readonly string[];
 }
 
 /** Whether the workload consists of an application's actions and checks. */
@@ -61,9 +63,11 @@ export function planEvents(
   spec: RunSpec,
   capabilities: Capabilities,
   levels: readonly SweepLevel[] = [],
+  noFuse: Lack | null = null,
 ): PlannedEvents {
   const notes = new Set<string>();
   const warnings: RunWarning[] = [];
+  const withoutFuse = new Set<string>();
   const faults = stepFaults.filter((name) => {
     if (!isDeclared(name, chosen, spec)) return false;
     const { nemesis } = stepFaultRecords[name];
@@ -71,7 +75,12 @@ export function planEvents(
       .needs(unaimedFields(name))
       .flatMap((need) => missingFor(need, capabilities) ?? []);
     const exclusion = exclusionOf(name, chosen);
-    const reason = exclusion ?? lack?.reason;
+    if (exclusion === undefined && lack === noFuse) {
+      refuseIfNamed(nemesis.name, chosen, lack);
+      withoutFuse.add(nemesis.name);
+      return false;
+    }
+    const reason = exclusion ?? (lack && `${lack.reason}; ${lack.remedy}`);
     if (reason === undefined) return true;
     const text = `no scenario uses the nemesis ${nemesis.name}: ${reason}`;
     notes.add(text);
@@ -125,7 +134,19 @@ export function planEvents(
     rate: isDefaultRate ? RATE : spec.rate,
     notes: [...notes],
     warnings,
+    withoutFuse: [...withoutFuse],
   };
+}
+
+/** As in a run, a nemesis that the user names is required. */
+function refuseIfNamed(name: string, { system, request }: Chosen, lack: Lack): void {
+  const named = request.nemesis ?? (hasCustomNemeses(system) ? system.usualNemeses : undefined);
+  if (!named?.includes(name)) return;
+  const source = request.nemesis === undefined ? "the config's default nemeses" : '--nemesis';
+  throw new CapabilityError({
+    message: `this host does not support the nemesis ${name}: ${lack.reason}`,
+    hint: `${lack.remedy}; or remove ${name} from ${source}`,
+  });
 }
 
 export function plannedScenario(

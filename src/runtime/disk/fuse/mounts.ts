@@ -37,7 +37,9 @@ export function labelOf({ type, source }: Pick<Mount, 'type' | 'source'>): strin
 export async function mount(source: string, path: string): Promise<number> {
   const device = openSync(FUSE_DEVICE, 'r+');
   const words = [...PLAIN, '-t', FILE_SYSTEM_TYPE, '-o', OPTIONS, source, path];
-  const child = spawn('mount', words, { stdio: ['ignore', 'ignore', 'pipe', device] });
+  // `mountRefusal` reads the English message.
+  const env = { ...process.env, LC_ALL: 'C' };
+  const child = spawn('mount', words, { env, stdio: ['ignore', 'ignore', 'pipe', device] });
   const [[code], errors] = await Promise.all([
     once(child, 'exit'),
     text(child.stderr as NodeJS.ReadableStream),
