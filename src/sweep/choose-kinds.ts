@@ -121,11 +121,14 @@ export function chooseKinds(request: KindRequest): SweptKinds {
     notes.push(NO_EVENTS);
   const wantsPower = kinds.includes('calls') && hasAtomicAction(chosen.workload);
   const noPower = wantsPower ? missingFor('power-loss', capabilities) : null;
-  const learnsFileEvents = events !== undefined && includesCore(selection);
+  const needsFiles =
+    lacks.some(({ lacksFuse }) => lacksFuse) || (events !== undefined && includesCore(selection));
+  // A gate injects no fault at a file, but its scenarios watch the files for snapshots.
+  const fileWork = includesCore(selection) ? 'faults at files' : 'the observation of files';
   const fuseLimits = withoutFuse(noFuse, [
-    ...(events?.withoutFuse ?? []).map((name) => `the nemesis ${name}`),
+    ...(events?.withoutFuse ?? []).map((name) => `${name} faults`),
     ...(wantsPower ? ['power losses during commits'] : []),
-    ...(learnsFileEvents || lacks.some(({ lacksFuse }) => lacksFuse) ? ['faults at files'] : []),
+    ...(needsFiles ? [fileWork] : []),
   ]);
   return {
     kinds,

@@ -1,0 +1,82 @@
+// The plan of a sweep on a host that refuses the FUSE mount.
+
+import { expect, it, vi } from 'vitest';
+import { faultsIn, stepFaultRecords } from '../../../nemeses/scenario/step-faults.ts';
+import { registryFor } from '../../../src/registry/open.ts';
+import { ABILITIES } from '../../../src/runtime/deployment/abilities.ts';
+import { cannotMount, withMountTrials } from '../../../src/runtime/disk/capabilities.ts';
+import { chooseParts } from '../../../src/spec/choose-parts.ts';
+import { planSweep } from '../../../src/sweep/plan-sweep.ts';
+import { unsweptParts } from '../../../src/sweep/unswept.ts';
+import { limitsClause } from '../../../src/verdict/limits.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+const GATE = { levels: ['scenarios'] };
+const ALL = Object.fromEntries(ABILITIES.map((name) => [name, { available: true }]));
+
+const failing = (text) => () => Promise.reject(cannotMount(new Error(text), 'load FUSE'));
+const refuse = failing('mount: /data: permission denied.');
+
+async function plan(settings, { trial = refuse, request = {}, system = {}, lacks = {} } = {}) {
+  const chosen = chooseParts({ system: 'etcd', ...request }, await registryFor(['etcd'], null));
+  const capabilities = async () => ({ ...ALL, ...lacks });
+  return planSweep({
+    chosen: { ...chosen, system: { ...chosen.system, ...system } },
+    runtime: withMountTrials({ name: 'process', capabilities }, trial),
+    settings,
+    signal: new AbortController().signal,
+    directory: temporaryFolder('fuse'),
+  });
+}
+
+it.each([
+  [GATE, {}, /^left out power faults, disk faults/],
+  [GATE, { nemesis: ['partition'] }, /^left out the observation of files:/],
+  [{}, {}, /^left out power faults, disk faults, faults at files:/],
+  [{}, { nodes: 1 }, /^left out faults at files:/],
+])('has one limit with the remedy for %j and %j', async (settings, request, text) => {
+  const limits = unsweptParts(await plan(settings, { request }));
+  expect(limitsClause(limits)).toBe('not tested: storage faults (no FUSE)');
+  expect(limits).toEqual([{ code: 'fuse-unavailable', text: expect.stringMatching(text) }]);
+  expect(limits[0].text).toMatch(/permission denied.*load FUSE$/);
+});
+
+it('keeps exactly the scenarios without storage faults, and watches no files', async () => {
+  const capable = await plan(GATE, { trial: async () => undefined });
+  expect(unsweptParts(capable)).toEqual([]);
+  const others = capable.events.scenarios.filter((each) =>
+    faultsIn(each).every((name) => !stepFaultRecords[name].needsStorage),
+  );
+  expect((await plan(GATE)).events).toMatchObject({ scenarios: others, watchesFiles: false });
+});
+
+it.each([
+  ['--nemesis', GATE, { request: { nemesis: ['partition', 'power'] } }],
+  ['the config', GATE, { system: { usualNemeses: ['partition', 'power'] } }],
+  ['--points', { points: ['files'] }, {}],
+])('refuses what %s names', async (_, settings, parts) => {
+  await expect(plan(settings, parts)).rejects.toMatchObject({
+    code: 'capability',
+    hint: expect.stringContaining('load FUSE'),
+  });
+});
+
+it('fails if the trial times out', async () => {
+  const trial = failing('the request "mount" took longer than 30000 ms');
+  await expect(plan(GATE, { trial })).rejects.toMatchObject({ code: 'harness' });
+});
+
+it('tries no mount for a sweep of calls', async () => {
+  const trial = vi.fn();
+  await plan({ points: ['calls'] }, { trial });
+  expect(trial).not.toHaveBeenCalled();
+});
+
+it('gives the remedy for any other missing ability', async () => {
+  const lacks = { pause: { available: false, reason: 'no freezer', remedy: 'use cgroup v2' } };
+  const [, limit] = unsweptParts(await plan(GATE, { lacks }));
+  expect(limit).toMatchObject({ subject: 'pause', text: expect.stringMatching(/use cgroup v2$/) });
+  await expect(plan(GATE, { lacks, request: { nemesis: ['pause'] } })).rejects.toMatchObject({
+    hint: expect.stringContaining('use cgroup v2'),
+  });
+});
