@@ -11,6 +11,6 @@ const REFUSALS = [
 
 /** The error's text if it is a refusal, and otherwise null. */
 export function mountRefusal(error: unknown): string | null {
-  const text = messageOf(error).trim();
+  const text = messageOf(error).trim().replace(/\.$/, '');
   return REFUSALS.some((refusal) => refusal.test(text)) ? text : null;
 }

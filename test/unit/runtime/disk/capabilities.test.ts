@@ -13,7 +13,7 @@ import {
 import { engineRefusal } from '../../../../src/runtime/docker/engine-errors.ts';
 
 const DECLARED = { kill: { available: true }, ...storageCapabilities(FUSE) };
-const DENIED = 'mount: /data: permission denied.';
+const DENIED = 'mount: /data: permission denied';
 const TIMEOUT = 'the request "mount" took longer than 30000 ms';
 
 const failure = (text) => cannotMount(new Error(text), 'be root');
