@@ -283,7 +283,7 @@ export interface Runtime {
   capabilities(kind: NodeKind): Promise<Capabilities>;
   /**
    * Tries the FUSE file system for storage faults, which `capabilities` has no time for. Rejects with
-   * a `CapabilityError` only if the host refuses it.
+   * a `CapabilityError` only if the host refuses it, and `capabilities` then reports the refusal.
    */
   tryMount?(trial: MountTrial): Promise<void>;
   /** Present if nodes run in an engine, and not as descendants of this process. */

@@ -2,6 +2,7 @@
 
 import { resolve } from 'node:path';
 import { usesFootprints } from '../../checkers/footprints/reading.ts';
+import { CapabilityError } from '../base/errors.ts';
 import { randomSeed } from '../base/random.ts';
 import { missingFor } from '../faults/capabilities.ts';
 import { executeRun } from '../launch/execute.ts';
@@ -10,7 +11,6 @@ import { hasServers, nodeKindOf } from '../registry/node-kind.ts';
 import { type ClusterMeter, createMeter } from '../run/capacity/cluster-meter.ts';
 import { affordableJobs, committingJobs } from '../run/capacity/jobs.ts';
 import type { PointSelection } from '../run/points/types.ts';
-import { triedCapabilities } from '../runtime/disk/capabilities.ts';
 import type { Capabilities, Runtime } from '../runtime/types.ts';
 import type { Software } from '../software/types.ts';
 import type { Chosen } from '../spec/choose-parts.ts';
@@ -99,8 +99,8 @@ export async function planSweep(
     });
   const wanted = choose(assumed);
   const { kinds, events, unavailable, cutsPower, notes } =
-    usesFuse && mayMount(wanted)
-      ? choose(await triedCapabilities(runtime, nodeKind, 'mount'))
+    usesFuse && mayMount(wanted) && (await refusesMount(runtime))
+      ? choose(await runtime.capabilities(nodeKind))
       : wanted;
   const opened = await openSweep(request, usual.planned.spec, earlier);
   for (const text of opened.notes) observer.warning?.(text);
@@ -140,6 +140,17 @@ export async function planSweep(
     policy: request.policy,
     bail: settings.bail === true,
   };
+}
+
+/** Rejects if the trial fails for another reason, such as a timeout. */
+async function refusesMount(runtime: Runtime): Promise<boolean> {
+  try {
+    await runtime.tryMount?.('mount');
+    return false;
+  } catch (error) {
+    if (error instanceof CapabilityError) return true;
+    throw error;
+  }
 }
 
 function defaultJobs(

@@ -73,15 +73,11 @@ export function withMountTrials(
   };
 }
 
-/** A runtime's capabilities, without storage faults if the host refuses the trial. */
-export async function triedCapabilities(
-  runtime: Runtime,
-  kind: NodeKind,
-  trial: MountTrial = 'power-loss',
-): Promise<Capabilities> {
+/** A runtime's capabilities, without storage faults if the host refuses a trial power loss. */
+export async function triedCapabilities(runtime: Runtime, kind: NodeKind): Promise<Capabilities> {
   const capabilities = await runtime.capabilities(kind);
   try {
-    if (hasFileSystem(capabilities)) await runtime.tryMount?.(trial);
+    if (hasFileSystem(capabilities)) await runtime.tryMount?.('power-loss');
     return capabilities;
   } catch (error) {
     if (!(error instanceof CapabilityError)) throw error;

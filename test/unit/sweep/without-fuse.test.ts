@@ -42,7 +42,9 @@ it.each([
 });
 
 it('keeps exactly the scenarios without storage faults, and watches no files', async () => {
-  const capable = await plan(GATE, { trial: async () => undefined });
+  const trial = vi.fn().mockResolvedValue(undefined);
+  const capable = await plan(GATE, { trial });
+  expect(trial.mock.calls).toEqual([['mount']]);
   expect(unsweptParts(capable)).toEqual([]);
   const others = capable.events.scenarios.filter((each) =>
     faultsIn(each).every((name) => !stepFaultRecords[name].needsStorage),

@@ -29,10 +29,10 @@ it('withdraws only the storage faults after a refusal, and tries once', async ()
     kill: { available: true },
     'power-loss': { available: false, reason: expect.stringContaining(DENIED), remedy: 'be root' },
   };
-  expect(await triedCapabilities(runtime, {}, 'mount')).toMatchObject(expected);
-  expect(await triedCapabilities(runtime, {}, 'mount')).toMatchObject(expected);
+  expect(await triedCapabilities(runtime, {})).toMatchObject(expected);
+  expect(await triedCapabilities(runtime, {})).toMatchObject(expected);
   expect(await runtime.capabilities({})).toMatchObject(expected);
-  expect(trial.mock.calls).toEqual([['mount']]);
+  expect(trial.mock.calls).toEqual([['power-loss']]);
 });
 
 it('reports a timeout as a failure of the harness, and does not remember it', async () => {
