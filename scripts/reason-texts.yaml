@@ -154,7 +154,7 @@ full-restart-untested: |-
 fuse-unavailable: |-
   The host refused the FUSE mount, so the sweep left out the faults that need it, such as power losses. It cannot show
   whether your servers sync their writes. Use a host that meets the [requirements](disk-faults.md#requirements). To
-  require a nemesis, name it in `--nemesis` or in the config.
+  require a nemesis, name it in `--nemesis`.
 
 group-too-small: |-
   The group or shard has too few voters for some [scenarios](sweep-clusters.md#scenarios). Add voters if your deployment

@@ -138,14 +138,12 @@ export function planEvents(
   };
 }
 
-/** As in a run, a nemesis that the user names is required. */
-function refuseIfNamed(name: string, { system, request }: Chosen, lack: Lack): void {
-  const named = request.nemesis ?? (hasCustomNemeses(system) ? system.usualNemeses : undefined);
-  if (!named?.includes(name)) return;
-  const source = request.nemesis === undefined ? "the config's default nemeses" : '--nemesis';
+/** A nemesis in `--nemesis` is required. One of the config's is a limit, so one config serves all hosts. */
+function refuseIfNamed(name: string, { request }: Chosen, lack: Lack): void {
+  if (!request.nemesis?.includes(name)) return;
   throw new CapabilityError({
     message: `this host does not support the nemesis ${name}: ${lack.reason}`,
-    hint: `${lack.remedy}; or remove ${name} from ${source}`,
+    hint: `${lack.remedy}; or remove ${name} from --nemesis`,
   });
 }
 

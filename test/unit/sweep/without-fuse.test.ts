@@ -54,13 +54,17 @@ it('keeps exactly the scenarios without storage faults, and watches no files', a
 
 it.each([
   ['--nemesis', GATE, { request: { nemesis: ['partition', 'power'] } }],
-  ['the config', GATE, { system: { usualNemeses: ['partition', 'power'] } }],
   ['--points', { points: ['files'] }, {}],
 ])('refuses what %s names', async (_, settings, parts) => {
   await expect(plan(settings, parts)).rejects.toMatchObject({
     code: 'capability',
     hint: expect.stringContaining('load FUSE'),
   });
+});
+
+it('has that limit also for a nemesis of the config, as earlier releases had', async () => {
+  const planned = await plan(GATE, { system: { usualNemeses: ['partition', 'power'] } });
+  expect(unsweptParts(planned).map(({ code }) => code)).toEqual(['fuse-unavailable']);
 });
 
 it('fails if the trial times out', async () => {
