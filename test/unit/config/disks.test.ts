@@ -23,13 +23,15 @@ function systemWith(fields: object): System {
 }
 
 it('gives every server system a crash model, and no tolerance for damage', () => {
+  const isFsyncOnly = expect.any(Function);
   expect(systemWith({}).disks).toEqual({
     damaged: 'none',
     forgotten: 'none',
-    fileSystem: { model: 'ext4' },
+    fileSystem: { model: 'ext4', isFsyncOnly },
   });
   const { disks } = systemWith({ disks: { model: 'posix', files: ['*.wal'], onlyCopies: ['n2'] } });
-  expect(disks?.fileSystem).toEqual({ model: 'posix', files: ['*.wal'] });
+  expect(disks?.fileSystem).toEqual({ model: 'posix', files: ['*.wal'], isFsyncOnly });
+  expect(disks?.fileSystem?.isFsyncOnly?.('n1')).toBe(false);
   expect(disks?.onlyCopies?.(NODES)).toEqual(['n2']);
 });
 
