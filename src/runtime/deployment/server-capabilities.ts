@@ -61,12 +61,15 @@ export function serverClock(
   return { available: true, mechanism, ...(tellsTime !== true && { onRequestOnly: true }) };
 }
 
-/** `clock`, unless the trial of a clock fault fails. */
+/**
+ * `clock`, unless the host refuses a trial clock fault. A trial that does not finish changes nothing:
+ * the command may need no clock fault, and each real one has its own evidence.
+ */
 export async function triedClock(
   clock: Capability,
   trial: () => Promise<{ readonly reason: string; readonly remedy: string } | null>,
 ): Promise<Capability> {
-  const obstacle = clock.available ? await trial() : null;
+  const obstacle = clock.available ? await trial().catch(() => null) : null;
   return obstacle === null ? clock : { available: false, ...obstacle };
 }
 

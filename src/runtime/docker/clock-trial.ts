@@ -1,15 +1,18 @@
 // Tries a clock fault in a container like a server's sidecar. The result is not cached in the image,
 // because a boot option or a sysctl changes it.
 
-import { messageOf } from '../../base/errors.ts';
 import type { ClockObstacle } from '../sandbox/clock/clock-trial.ts';
 import { attachAgent } from './attach-agent.ts';
 import { loneSidecarSpec } from './container-specs.ts';
-import { call, type Engine, pingEngine } from './engine.ts';
+import { call, type Engine } from './engine.ts';
+import { engineRefusal } from './engine-errors.ts';
 import { withThrowaway } from './throwaway.ts';
 
-/** Null if the clocks of servers can be set in this engine. */
-export function tryEngineClock(engine: Engine, imageId: string): Promise<ClockObstacle | null> {
+/** Null if the clocks of servers can be set in this engine. Rejects if the trial does not finish. */
+export async function tryEngineClock(
+  engine: Engine,
+  imageId: string,
+): Promise<ClockObstacle | null> {
   const what = 'trying a clock fault';
   const sidecar = loneSidecarSpec(imageId, false);
   // If the harness dies, the agent exits, and the engine removes its container.
@@ -18,22 +21,23 @@ export function tryEngineClock(engine: Engine, imageId: string): Promise<ClockOb
     StdinOnce: true,
     HostConfig: { ...sidecar.HostConfig, AutoRemove: true },
   };
-  return withThrowaway(engine, what, spec, async (container) => {
-    const agent = await call(what, attachAgent(container, 'a trial container'));
-    try {
+  try {
+    return await withThrowaway(engine, what, spec, async (container) => {
+      const agent = await call(what, attachAgent(container, 'a trial container'));
       try {
         await call(what, container.start());
-      } catch (error) {
-        if (!(await pingEngine(engine))) throw error;
-        return {
-          reason: `cannot start the container that sets the clocks of servers: ${messageOf(error)}`,
-          remedy: 'use an engine that grants containers SYS_PTRACE and DAC_OVERRIDE',
-        };
+        await agent.ready();
+        return await agent.tryClock();
+      } finally {
+        agent.close();
       }
-      await agent.ready();
-      return await agent.tryClock();
-    } finally {
-      agent.close();
-    }
-  });
+    });
+  } catch (error) {
+    const refusal = engineRefusal((error as Error).cause);
+    if (refusal === null) throw error;
+    return {
+      reason: `cannot start the container that sets the clocks of servers: ${refusal}`,
+      remedy: 'use an engine that grants containers SYS_PTRACE and DAC_OVERRIDE',
+    };
+  }
 }

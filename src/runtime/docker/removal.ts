@@ -51,6 +51,10 @@ async function removeOne(engine: Engine, { kind, name }: ResourceName): Promise<
     } catch (error) {
       if (statusOf(error) === 404) return null;
       reason = messageOf(error);
+      if (kind === 'container' && reason.includes('already in progress')) {
+        if (await awaitRemoval(engine, name)) return null;
+        break;
+      }
       // A single connection may drop while the engine is fine.
       if (tries === 0 && /hang up|ECONNRESET|EPIPE|ssh failed/.test(reason)) continue;
       // 409 is a conflict: it is being removed, or still in use. 403 and 500 are what networks in
@@ -60,6 +64,15 @@ async function removeOne(engine: Engine, { kind, name }: ResourceName): Promise<
     }
   }
   return `${kind} ${name}: ${reason.trim()}`;
+}
+
+/** Whether the engine finishes a removal that it has begun, which is slow on a loaded machine. */
+function awaitRemoval({ docker }: Engine, name: string): Promise<boolean> {
+  const removed = docker.getContainer(name).wait({ condition: 'removed' });
+  return withDeadline(removed, REQUEST_DEADLINE_MS, 'removal').then(
+    (result?: { readonly Error?: { readonly Message?: string } | null }) => !result?.Error?.Message,
+    (error: unknown) => statusOf(error) === 404,
+  );
 }
 
 function request(engine: Engine, kind: ResourceKind, name: string): Promise<unknown> {

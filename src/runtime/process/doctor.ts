@@ -32,8 +32,6 @@ export async function checkServerClocks(): Promise<DoctorCheck> {
     try {
       await agent.ready();
       return await agent.tryClock();
-    } catch (error) {
-      return { reason: messageOf(error), remedy: 'run ordeal doctor again' };
     } finally {
       agent.close();
       await end(child);
