@@ -69,6 +69,11 @@ export function withDriverParts(system: System, own: OwnSystem): System {
 
 /** The facts of the server that a node runs, if its group or the client names one. */
 export function factsOf(own: OwnSystem, node: NodeId): ServerFacts | undefined {
+  const facts = namedFacts(own, node);
+  return facts && own.runs?.(node, facts) !== false ? facts : undefined;
+}
+
+function namedFacts(own: OwnSystem, node: NodeId): ServerFacts | undefined {
   const cluster = own.definition[CLUSTER];
   const { database, facts } = clientOf(own);
   if (cluster === undefined) return dataServers(own, [node]).length > 0 ? facts : undefined;

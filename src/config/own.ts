@@ -3,6 +3,7 @@
 import type { Workload } from '../../workloads/workload.ts';
 import type { JsonObject } from '../base/json.ts';
 import type { HttpAccess } from '../clients/http/access.ts';
+import type { ServerFacts } from '../clients/ready/server-facts.ts';
 import type { NodeId } from '../node/types.ts';
 import type { Implementation } from '../runtime/implementation.ts';
 import type { System, SystemSource } from '../system/system.ts';
@@ -36,6 +37,8 @@ export interface OwnSystem {
   readonly hostNames?: readonly string[];
   /** Compose only: the other host names of one instance. */
   readonly aliasesOf?: (node: NodeId) => readonly string[];
+  /** Compose only: whether a node runs this server, and not another with the same protocol. */
+  readonly runs?: (node: NodeId, server: ServerFacts) => boolean;
   /** Compose only: whether a node differs between two versions. */
   readonly differs?: (node: NodeId, from: string, to: string) => boolean;
   /** What of its definition is not done, each with its place and why. */
@@ -63,6 +66,7 @@ export type OwnNodes = Pick<
   | 'takesClients'
   | 'spares'
   | 'instances'
+  | 'runs'
   | 'differs'
   | 'hostNames'
   | 'aliasesOf'

@@ -29,7 +29,7 @@ import { hasStockImage, imageNameOf, stockServer } from './known-images.ts';
 import { projectOf } from './open-project.ts';
 import { disablesRestart } from './restart-policy.ts';
 import { serverPorts } from './server-ports.ts';
-import { factsOfClient } from './servers.ts';
+import { factsOfClient, isOriginal } from './servers.ts';
 import type { ComposeProject, ComposeService } from './types.ts';
 
 /** `file` is where the definition stands. Throws an `InputError` that names the line. */
@@ -134,6 +134,10 @@ export function composedNodes(
     variables: [project, ...upgrades.values()].flatMap(({ variables }) => variables),
     spares: withSpares.slice(names.length),
     instances: new Map(nodeServices.map((service) => [service.name, instancesOf(service)])),
+    runs: (id, server) =>
+      [...services.values()].some(
+        (service) => instancesOf(service).includes(id) && isOriginal(server, service),
+      ),
     differs: (id, from, to) => !isDeepStrictEqual(nodeIn(id, from), nodeIn(id, to)),
     ...(clientNodes === undefined ? {} : { clientNodes }),
     aliasesOf: (id) => memberOf(id).node.aliases ?? [],

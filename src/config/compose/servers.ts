@@ -3,6 +3,7 @@
 import type { ReadyClientMaker } from '../../clients/ready/ready-client.ts';
 import type { ServerFacts } from '../../clients/ready/server-facts.ts';
 import type { GroupTraits } from '../../clients/ready/service-facts.ts';
+import { isImageOf } from '../../registry/images.ts';
 import { serverNamed } from '../../registry/servers.ts';
 import { identify, isServerNode } from './identify.ts';
 import {
@@ -54,6 +55,26 @@ export function defaultNodes(server: ServerFacts, all: Services): Services {
 export function runsServer(server: ServerFacts, service: ComposeService): boolean {
   const identity = identify(service, server);
   return identity?.server === server && isServerNode(identity);
+}
+
+/**
+ * Whether its image or command shows this server. A port or a service's name does not, because a
+ * compatible server often takes both over. A built service has no other evidence than its name.
+ */
+export function isOriginal(server: ServerFacts, service: ComposeService): boolean {
+  if (server.services === undefined) return true;
+  const { image, program, isBuilt } = viewOf(service);
+  const { images, programs } = server.services;
+  const identity = identify(service, server);
+  if (identity?.server !== server) return false;
+  const startsIt = identity.startsServer && !program.startsWith('-');
+  const parts = [image, ...image.split(/[-_]/)];
+  return (
+    isBuilt ||
+    startsIt ||
+    programs?.test(program) === true ||
+    parts.some((part) => isImageOf(images, part))
+  );
 }
 
 /** For a config that does not state them. `all` are the services of the project. */

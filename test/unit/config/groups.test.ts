@@ -355,3 +355,28 @@ it.each([
   const members = system.groups(usualNodes(system.nodes)).map(({ nodes }) => nodes[0]);
   expect(members.map(system.disks.fileSystem.isFsyncOnly)).toEqual(expected);
 });
+
+it.each([
+  ['rabbitmq', { image: 'rabbitmq:4-management' }, true],
+  ['rabbitmq', { image: 'acme/broker', command: 'rabbitmq-server' }, true],
+  ['rabbitmq', { image: 'cloudamqp/lavinmq', expose: [5672] }, false],
+  ['rabbitmq', { image: 'cloudamqp/lavinmq', expose: [5672], command: '--bind ::' }, false],
+  ['etcd', { image: 'quay.io/coreos/etcd:v3.5.21' }, true],
+  ['etcd', { image: 'rancher/kine', expose: [2379] }, false],
+  ['mongodb', { image: 'mongo:8' }, true],
+  ['mongodb', { image: 'mongodb/mongodb-community-server' }, true],
+  ['mongodb', { image: 'ghcr.io/ferretdb/ferretdb', expose: [27_017] }, false],
+  ['nats', { image: 'nats:2', command: '-js' }, true],
+  ['redis', { image: 'valkey/valkey' }, true],
+  ['redis', { image: 'apache/kvrocks', expose: [6379] }, false],
+  ['zookeeper', { image: 'confluentinc/cp-zookeeper', expose: [2181] }, true],
+])('with the client %s, the service %j relies only on fsync: %s', async (client, service, expected) => {
+  const folder = projectWith({
+    'ordeal.yaml': stringify({
+      systems: { store: { compose: 'compose.yaml', nodes: [client], client } },
+    }),
+    'compose.yaml': stringify({ services: { [client]: service } }),
+  });
+  const system = (await loadConfig(join(folder, 'ordeal.yaml'))).systems.get('store');
+  expect(system.disks.fileSystem.isFsyncOnly(client)).toBe(expected);
+});
