@@ -370,13 +370,16 @@ it.each([
   ['redis', { image: 'valkey/valkey' }, true],
   ['redis', { image: 'apache/kvrocks', expose: [6379] }, false],
   ['zookeeper', { image: 'confluentinc/cp-zookeeper', expose: [2181] }, true],
-])('with the client %s, the service %j relies only on fsync: %s', async (client, service, expected) => {
-  const folder = projectWith({
-    'ordeal.yaml': stringify({
-      systems: { store: { compose: 'compose.yaml', nodes: [client], client } },
-    }),
-    'compose.yaml': stringify({ services: { [client]: service } }),
-  });
-  const system = (await loadConfig(join(folder, 'ordeal.yaml'))).systems.get('store');
-  expect(system.disks.fileSystem.isFsyncOnly(client)).toBe(expected);
-});
+])(
+  'with the client %s, the service %j relies only on fsync: %s',
+  async (client, service, expected) => {
+    const folder = projectWith({
+      'ordeal.yaml': stringify({
+        systems: { store: { compose: 'compose.yaml', nodes: [client], client } },
+      }),
+      'compose.yaml': stringify({ services: { [client]: service } }),
+    });
+    const system = (await loadConfig(join(folder, 'ordeal.yaml'))).systems.get('store');
+    expect(system.disks.fileSystem.isFsyncOnly(client)).toBe(expected);
+  },
+);
