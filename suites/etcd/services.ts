@@ -27,13 +27,15 @@ function failsOver(members: readonly ServiceView[]): true | undefined {
 
 export const services: ServiceFacts = {
   images: /^etcd$/,
+  proxyPorts: [2379],
   programs: /^etcd$/,
   variables: /^ETCD_LISTEN_PEER_URLS$/,
   tools: /^(etcdctl|etcdutl|etcdkeeper|etcd-(workbench|viewer)|e3w)$/,
   coordinates: true,
   describe(service) {
     if (PROXY_COMMAND.test(service.script) || setting(service, 'proxy') === 'on')
-      return { kind: 'proxy' };
+      // etcd's own proxies need not forward the HTTP API, which the driver uses.
+      return { kind: 'proxy', usualPort: null };
     const isBitnami = service.publisher.startsWith('bitnami');
     const directory = setting(service, 'data-dir') ?? (isBitnami ? '/bitnami/etcd' : '');
     return { isClustered: 'always', ports: portsOf(service), dataDirectories: [directory] };

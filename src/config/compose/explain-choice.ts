@@ -13,6 +13,7 @@ export function explainChoice(
   groups: ReadonlyMap<string, GroupDraft>,
 ): readonly string[] {
   const all = [...services.values()];
+  const usesMembers = clientServices.some((name) => partOf(name, groups) !== null);
   const choiceFor = (service: ComposeService): string => {
     if (!nodes.includes(service.name))
       return `no faults or requests: ${whyNotDrafted(service, all) ?? 'it has no port, and looks like a client'}`;
@@ -21,6 +22,8 @@ export function explainChoice(
       return 'faults and requests: it is a gateway';
     if (clientServices.includes(service.name))
       return `faults and requests${portNote(service)}${part === null ? '' : `: ${part}`}`;
+    if (usesMembers && part === null)
+      return `no requests, and no faults in a gate: ${whyNoRequests(service, clientServices)}`;
     return `faults, no requests: ${part ?? whyNoRequests(service, clientServices)}`;
   };
   const rows = [

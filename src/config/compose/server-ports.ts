@@ -60,6 +60,7 @@ export function proxyPort(server: ServerFacts, service: ComposeService): number 
   if (proxyPorts === undefined) return undefined;
   const identity = identify(service, server);
   const own = identity?.server === server && identity.kind === 'proxy' ? identity : undefined;
+  if (own?.usualPort === null) return undefined;
   const listeners = listenersIn(Object.values(viewOf(service).files).join('\n'));
   const [main = 0] = Object.values(server.ports);
   const writable = [...service.ports, ...listeners.map(({ port }) => port)].filter(

@@ -67,7 +67,10 @@ export function adoptOtherParts(state: SweepState, events: PlannedEvents): reado
     return scenarios.map(({ name }) => joinName(name, target));
   };
   const surplus = surplusShards(map);
-  leaveOut(map.bystanders, 'a node in no group gets no fault; to include it, list it in `groups`');
+  leaveOut(
+    map.bystanders,
+    'a node in no group gets no fault; list it in `groups`, or in `clientServices` if it is a gateway',
+  );
   leaveOut(
     surplus.map(({ name }) => name),
     `a sweep tests the busiest shard and ${OTHER_SHARDS_MAX} others`,

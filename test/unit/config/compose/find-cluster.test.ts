@@ -53,6 +53,17 @@ it.each([
     ['lb'],
   ],
   ['etcd', three(etcd), 'etcd'],
+  [
+    'etcd behind HAProxy',
+    { lb: { image: 'haproxy', expose: [2379] }, ...three(etcd) },
+    'etcd',
+    ['lb'],
+  ],
+  [
+    'etcd beside its gRPC proxy',
+    { n4: { ...etcd, command: 'etcd grpc-proxy start', expose: [2379] }, ...three(etcd) },
+    'etcd',
+  ],
   ['etcd in a custom image', three({ ...server, command: '/bin/etcd' }), 'etcd'],
   ['a known store without a client', three({ image: 'consul' }), undefined],
   ['a custom store', three({ build: '.' }), undefined],
