@@ -86,6 +86,8 @@ export function checkedGuarantee(spec: RunSpec): { readonly guarantee?: CheckedG
     const value = used[field];
     return value === undefined ? [] : textOf(field, value);
   });
+  // Its checker's name does not say that it tolerates stale reads.
+  if (spec.workload === 'set') texts.unshift('no lost writes, stale reads allowed');
   if (texts.length === 0) return {};
   if (SINGLE_KEY_WORKLOADS.includes(spec.workload))
     texts[0] = texts[0] === LINEARIZABLE ? 'linearizable' : `${texts[0]} for single-key operations`;

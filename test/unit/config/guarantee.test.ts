@@ -16,6 +16,7 @@ import { specOfArguments, specOfLibrary, specsOfCampaign } from '../spec/entry-p
 
 const WORKLOADS = ['list-append', 'total-queue', 'set', 'register', 'bank', 'bounded-staleness'];
 const SI = 'snapshot-isolation';
+const SET = 'no lost writes, stale reads allowed';
 const QUEUE = { workload: 'total-queue' };
 const STALE = { workload: 'bounded-staleness' };
 
@@ -51,7 +52,7 @@ it.each([
   [{ consistency: ['PL-SI', 'pram'] }, {}, `${SI} and pram`, []],
   [{ consistency: SI }, { consistency: ['serializable'] }, 'serializable', []],
   [{ consistency: 'serializable' }, { consistency: [SI] }, SI, ['serializable']],
-  [{ consistency: SI }, { workload: 'set' }, undefined, [SI]],
+  [{ consistency: SI }, { workload: 'set' }, SET, [SI]],
   [
     { consistency: SI },
     { workload: 'register' },
@@ -75,11 +76,16 @@ it.each([
     'reads at most 2s stale',
     ['reads at most 1s stale'],
   ],
-  [{ availability: 'total', liveness: 'core' }, { workload: 'set' }, 'total availability', []],
+  [
+    { availability: 'total', liveness: 'core' },
+    { workload: 'set' },
+    `${SET}, total availability`,
+    [],
+  ],
   [
     { liveness: 'core' },
     { workload: 'set', liveness: 'none' },
-    undefined,
+    SET,
     ['liveness of a healthy core'],
   ],
 ])('the config %j and the request %j check %s', (fields, request, text, unchecked) => {
