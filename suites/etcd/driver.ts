@@ -89,8 +89,7 @@ export const driver = {
         append: (key, element, call) => write(`${key}/${element}`, element, call),
         async read(key, call) {
           const pairs = await pairsIn(key, call);
-          pairs.sort((one, other) => Number(one.mod_revision) - Number(other.mod_revision));
-          return pairs.length === 0 ? null : pairs.map(valueIn<number>);
+          return pairs.length === 0 ? null : inOrderOfPuts(pairs).map(valueIn<number>);
         },
       },
       revisions: revisionsClient(links),
@@ -108,3 +107,13 @@ export const driver = {
   | 'append'
   | 'revisions'
 >;
+
+/** A key that was put again, as after a proxy's retry, stands at its first put and at its last. */
+function inOrderOfPuts(pairs: readonly Pair[]): readonly Pair[] {
+  return pairs
+    .flatMap((pair) =>
+      [...new Set([pair.create_revision, pair.mod_revision])].map((at) => ({ pair, at })),
+    )
+    .sort((one, other) => Number(one.at) - Number(other.at))
+    .map(({ pair }) => pair);
+}

@@ -21,6 +21,7 @@ export function rangeOf(links: MemberLinks, directory: string): object {
 export interface Pair {
   readonly key: string;
   readonly value: string;
+  readonly create_revision: string;
   readonly mod_revision: string;
 }
 

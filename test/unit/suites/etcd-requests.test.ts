@@ -54,6 +54,17 @@ it.each([false, true])('reads a set serializably unless the read is final: %s', 
   expect(bodies).toMatchObject([{ serializable: !isFinal }]);
 });
 
+it('reads an append that was applied twice at both of its places', async () => {
+  const pair = (element, first, last = first) => ({
+    value: base64(String(element)),
+    create_revision: String(first),
+    mod_revision: String(last),
+  });
+  const kvs = [pair(1, 10), pair(2, 9, 11), pair(3, 8), pair(4, 100)];
+  const append = await clientOf((_, reply) => reply.end(JSON.stringify({ kvs })), {}, 'append');
+  expect(await append.read('k', call)).toEqual([3, 2, 1, 2, 4]);
+});
+
 const header = { revision: '7' };
 it.each([
   [{ error: { message: 'transport is closing' } }, {}],
