@@ -94,6 +94,13 @@ export function chooseKinds(request: KindRequest): SweptKinds {
     (kinds.includes('files') ? namedLevels : selection.levels)?.includes('files');
   if (lacks[0] && (isRequested || (kinds.length === 0 && !events)))
     throw new CapabilityError(lacks[0]);
+  const blocked = lacks.find(({ kind }) => hasOpenFaults(request.stored, kind));
+  if (blocked) {
+    throw new CapabilityError({
+      message: `--resume: the sweep has faults left, but ${blocked.message}`,
+      hint: `${blocked.hint}; or start a new sweep, which leaves them out`,
+    });
+  }
   if (!includesCore(selection) && points !== undefined && kinds.length > 0) {
     throw new UsageError({
       message: `--level ${selection.levels} does not sweep ${kinds.join(' or ')}`,
@@ -144,6 +151,15 @@ export function chooseKinds(request: KindRequest): SweptKinds {
     ],
     notes: [...notes, ...(skipsFiles ? [NO_FILES] : []), ...(events?.notes ?? [])],
   };
+}
+
+/** Whether a resumed sweep would try further faults of this kind. */
+function hasOpenFaults(stored: SweepResults | null, kind: StepKind): boolean {
+  const open = ['pending', 'inconclusive', 'not-reached'];
+  return (stored?.points ?? []).some(
+    ({ point, trials }) =>
+      point.kind === kind && Object.values(trials).some((status) => open.includes(status)),
+  );
 }
 
 export function hasAtomicAction({ operations }: Chosen['workload']): boolean {

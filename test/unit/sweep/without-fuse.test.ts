@@ -4,8 +4,13 @@ import { expect, it, vi } from 'vitest';
 import { faultsIn, stepFaultRecords } from '../../../nemeses/scenario/step-faults.ts';
 import { registryFor } from '../../../src/registry/open.ts';
 import { ABILITIES } from '../../../src/runtime/deployment/abilities.ts';
-import { cannotMount, withMountTrials } from '../../../src/runtime/disk/capabilities.ts';
+import {
+  cannotMount,
+  storageCapabilities,
+  withMountTrials,
+} from '../../../src/runtime/disk/capabilities.ts';
 import { chooseParts } from '../../../src/spec/choose-parts.ts';
+import { chooseKinds } from '../../../src/sweep/choose-kinds.ts';
 import { planSweep } from '../../../src/sweep/plan-sweep.ts';
 import { unsweptParts } from '../../../src/sweep/unswept.ts';
 import { limitsClause } from '../../../src/verdict/limits.ts';
@@ -65,6 +70,27 @@ it.each([
 it('has that limit also for a nemesis of the config, as earlier releases had', async () => {
   const planned = await plan(GATE, { system: { usualNemeses: ['partition', 'power'] } });
   expect(unsweptParts(planned).map(({ code }) => code)).toEqual(['fuse-unavailable']);
+});
+
+it.each([
+  ['pending', /^--resume: the sweep has faults left, but files cannot be swept/],
+  ['inconclusive', /^--resume/],
+  ['passed', null],
+  ['skipped', null],
+])('decides before it resumes a sweep whose fault at a file is %s', async (status, message) => {
+  const { chosen, planned } = await plan({}, { request: { nodes: 1 } });
+  const noFuse = { available: false, reason: 'no FUSE', remedy: 'load FUSE' };
+  const choose = () =>
+    chooseKinds({
+      chosen,
+      spec: planned.spec,
+      capabilities: { ...ALL, ...storageCapabilities(noFuse) },
+      noFuse,
+      stored: { points: [{ point: { kind: 'files' }, trials: { kill: status } }] },
+      selection: {},
+    });
+  if (message === null) expect(choose().kinds).toEqual(['calls']);
+  else expect(choose).toThrow(message);
 });
 
 it('fails if the trial times out', async () => {
