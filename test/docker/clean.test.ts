@@ -5,6 +5,7 @@ import { once } from 'node:events';
 import { expect, it } from 'vitest';
 import { clean, findLeftovers } from '../../src/runtime/docker/clean.ts';
 import { checkDocker } from '../../src/runtime/docker/doctor.ts';
+import { ensureNodeImage } from '../../src/runtime/docker/node-image.ts';
 import type { Payload } from '../../src/runtime/docker/package-files.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { newRunId, startParrots } from './support/cluster.ts';
@@ -67,6 +68,17 @@ describeWithEngine('clean', () => {
     } finally {
       expect(await living.stop()).toEqual([]);
     }
+  });
+
+  it('needs no command for the container of an interrupted trial or build', async () => {
+    const image = await ensureNodeImage(engine(), await buildPayload('parrot'), () => undefined);
+    const words = ['--import', 'tsx', 'test/docker/fixtures/hang-in-throwaway.ts', image.id];
+    const child = spawn(process.execPath, words, { stdio: ['ignore', 'pipe', 'inherit'] });
+    const [id] = await once(child.stdout, 'data');
+    const listed = () => engine().docker.listContainers({ all: true, filters: { id: [`${id}`] } });
+    expect(await listed()).toHaveLength(1);
+    child.kill('SIGINT');
+    await expect.poll(listed).toEqual([]);
   });
 
   it('leaves alone what somebody else made of our images', async () => {

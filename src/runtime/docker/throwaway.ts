@@ -1,13 +1,30 @@
-// A container that serves to build an image and is removed again, whatever happens.
+// A short-lived container for a build or a trial, which is always removed.
 
 import type Docker from 'dockerode';
 import { HarnessError, messageOf } from '../../base/errors.ts';
+import { ownerName } from '../../base/owner.ts';
+import { startReaper } from '../lifecycle/reaper.ts';
 import { call, type Engine } from './engine.ts';
 import { BUILDING, RUN_LABEL, toolLabels } from './labels.ts';
 import { removeAll } from './removal.ts';
 
 /** Creates a labelled container, lets `use` work with it, and removes it. Rejects as `use` does. */
 export async function withThrowaway<T>(
+  engine: Engine,
+  what: string,
+  options: Docker.ContainerCreateOptions,
+  use: (container: Docker.Container) => Promise<T>,
+): Promise<T> {
+  // Commands build and try things before they handle Ctrl-C, and before a run has its own reaper.
+  const dismissReaper = startReaper({ owner: ownerName(), runtime: 'docker' }, () => undefined);
+  try {
+    return await createAndRemove(engine, what, options, use);
+  } finally {
+    dismissReaper();
+  }
+}
+
+async function createAndRemove<T>(
   engine: Engine,
   what: string,
   options: Docker.ContainerCreateOptions,
