@@ -4,11 +4,11 @@ import { nodesWithClients } from '../clients/open-client.ts';
 import type { ReadyClientMaker } from '../clients/ready/ready-client.ts';
 import type { ServerFacts } from '../clients/ready/server-facts.ts';
 import type { NodeId } from '../node/types.ts';
-import { serverNamed } from '../registry/servers.ts';
 import { usualNodes } from '../system/node-names.ts';
 import { isLeaderRole } from '../system/roles.ts';
 import type { System } from '../system/system.ts';
 import { callHook } from './call-hook.ts';
+import { factsNamed } from './compose/servers.ts';
 import type { OutageHook } from './definition.ts';
 import { CLUSTER, isMember } from './groups/declared.ts';
 import { lifecycleOf } from './lifecycle.ts';
@@ -69,17 +69,16 @@ export function withDriverParts(system: System, own: OwnSystem): System {
 
 /** The facts of the server that a node runs, if its group or the client names one. */
 export function factsOf(own: OwnSystem, node: NodeId): ServerFacts | undefined {
-  const facts = namedFacts(own, node);
+  const facts = declaredFacts(own, node);
   return facts && own.runs?.(node, facts) !== false ? facts : undefined;
 }
 
-function namedFacts(own: OwnSystem, node: NodeId): ServerFacts | undefined {
+function declaredFacts(own: OwnSystem, node: NodeId): ServerFacts | undefined {
   const cluster = own.definition[CLUSTER];
-  const { database, facts } = clientOf(own);
+  const { facts } = clientOf(own);
   if (cluster === undefined) return dataServers(own, [node]).length > 0 ? facts : undefined;
   const name = cluster.groups.find((group) => isMember(cluster, group, node))?.database;
-  if (!name) return undefined;
-  return name === database ? facts : (serverNamed(name) ?? undefined);
+  return name ? factsNamed(name, own.definition.client) : undefined;
 }
 
 function clientOf({ definition }: OwnSystem): Partial<ReadyClientMaker> {

@@ -25,6 +25,12 @@ export function factsOfClient(client: unknown): ServerFacts | undefined {
   return facts ?? serverNamed(database);
 }
 
+/** The facts of the client's own server take precedence over bundled ones of the same name. */
+export function factsNamed(name: string | null, client: unknown): ServerFacts | undefined {
+  const own = factsOfClient(client);
+  return own?.name === name ? own : serverNamed(name);
+}
+
 /** Whether the driver may get a status from a service, even if its image is not known. */
 export function mayRun(server: ServerFacts | undefined, service: ComposeService): boolean {
   if (server === undefined) return false;

@@ -9,13 +9,12 @@ import {
   readyClients,
   readyClientWith,
 } from '../../clients/ready/ready-client.ts';
-import type { ServerFacts } from '../../clients/ready/server-facts.ts';
 import { serverNamed } from '../../registry/servers.ts';
 import type { Group } from '../../system/cluster-map.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
 import { serverOf } from '../compose/known-images.ts';
 import { inferLogin } from '../compose/logins.ts';
-import { factsOfClient, inferLeadership, mayRun } from '../compose/servers.ts';
+import { factsNamed, inferLeadership, mayRun } from '../compose/servers.ts';
 import type { ComposeService } from '../compose/types.ts';
 import type { StatusHook } from '../definition.ts';
 import { isComposed, portChoices } from '../rules/targets.ts';
@@ -71,18 +70,13 @@ export function databaseOf(at: LocatedValue, group: Group, context: GroupContext
   const fits =
     sharesStatus(group, context) &&
     servicesOf(dataNodes(group, context)).every((service) =>
-      mayRun(factsOf(database, context), service),
+      mayRun(factsNamed(database, context.client), service),
     );
   return recognisedServer(group, context) ?? (fits ? database : null);
 }
 
 function databaseOfClient({ client }: GroupContext): string | null {
   return (client as Partial<ReadyClientMaker> | null)?.database ?? null;
-}
-
-function factsOf(database: string | null, { client }: GroupContext): ServerFacts | undefined {
-  const own = factsOfClient(client);
-  return own?.name === database ? own : serverNamed(database);
 }
 
 function recognisedServer(group: Group, context: GroupContext): string | null {
@@ -131,7 +125,7 @@ function bundledStatus(
   const exempt = members.flatMap(({ id, service }) =>
     group.witnesses?.includes(id) &&
     isComposed(service) &&
-    !mayRun(factsOf(database, context), service)
+    !mayRun(factsNamed(database, context.client), service)
       ? id
       : [],
   );
@@ -148,7 +142,7 @@ export function inferFailover(
   const services = servicesOf(
     [group, elector ?? group].flatMap((each) => membersOf(each, context)),
   );
-  const server = factsOf(database, context);
+  const server = factsNamed(database, context.client);
   const { topology, automaticFailover = server?.client?.failsOver } = inferLeadership(
     server,
     services,
