@@ -145,7 +145,7 @@ export class SweepState {
     );
     this.checkers = new CheckerVerdicts(this.ledger, stored);
     this.acceptance = new Acceptance(sweep);
-    this.violations = new Violations(stored, this.ledger, () => this.#elapsedMs);
+    this.violations = new Violations(stored, this.ledger, () => this.#elapsedMs, sweep.directory);
     this.#footprints = sweep.hasFootprints ? new FootprintFindings(this.ledger, sweep) : undefined;
     this.#scenarios = new ScenarioRuns(sweep);
     this.runs = new SweepRuns(

@@ -102,6 +102,8 @@ const violation = object(
   {
     ...occurrences,
     appearedIn: fault,
+    isBeforeFaults: flag,
+    firstSeenIn: text,
     diagnosis: object({ title: text, summary: text }),
     damage,
     recurrence: object({ failed: positive, clusters: positive }),

@@ -96,6 +96,10 @@ export interface SweepViolation extends Occurrences, Confirmation {
   readonly isConfirmed: boolean;
   /** Only for an unconfirmed violation of a cluster: the one of `faults` in which it appeared. */
   readonly appearedIn?: PointFault;
+  /** Set if its evidence in `run` was complete before the first of `faults` began. */
+  readonly isBeforeFaults?: boolean;
+  /** The scenario in which the sweep first saw it, if `text` does not name that one. */
+  readonly firstSeenIn?: string;
   /** Set if this fault alone caused it in every attempt, on followers and on the leader. */
   readonly anyFault?: { readonly kind: TriggerFault; readonly preventsRestart: boolean };
   /** The faults that were skipped, because they could only repeat it. */

@@ -1,5 +1,6 @@
 // The distinct violations of a sweep. Each invalid run counts, even if no single fault explains it.
 
+import { join } from 'node:path';
 import { FOOTPRINTS } from '../../checkers/footprints/reading.ts';
 import type { Finding as FootprintFinding } from '../../checkers/footprints/types.ts';
 import { stepFaultRecords } from '../../nemeses/scenario/step-faults.ts';
@@ -23,6 +24,7 @@ import { violationsOf } from '../run/signature.ts';
 import { callsAround, callsOfRequest } from '../run/traced-calls.ts';
 import { scenarioOfViolation } from '../verdict/assess/attribution.ts';
 import { type Finding, idOf, signaturesOf } from '../verdict/outcome.ts';
+import { precedesFaults } from './events/before-faults.ts';
 import { faultsOfScenario } from './events/scenario-points.ts';
 import { diagnosisOf, mainFindingsOf, symptomOf } from './events/symptoms.ts';
 import { FindingLog } from './finding-log.ts';
@@ -43,14 +45,23 @@ export class Violations {
   readonly #observed = new Map<string, { violation: SweepViolation; faults: number }>();
   /** By id, the scenarios that count as violated without a confirmation. */
   readonly #attributed = new Map<string, readonly PointFault[]>();
+  /** By id, the scenario that its announcement named. */
+  readonly #announced = new Map<string, PointFault>();
   readonly #log = new FindingLog();
+  readonly #directory: string;
   readonly #elapsedMs: () => number;
   readonly #ledger: Ledger;
 
-  constructor(resumed: SweepResults | null, ledger: Ledger, elapsedMs: () => number) {
+  constructor(
+    resumed: SweepResults | null,
+    ledger: Ledger,
+    elapsedMs: () => number,
+    directory: string,
+  ) {
     const stored = resumed?.violations ?? [];
     for (const each of [...(resumed?.otherViolations ?? []), ...stored]) this.#log.add(each);
     this.#ledger = ledger;
+    this.#directory = directory;
     this.#elapsedMs = elapsedMs;
     // A resumed sweep decides again which faults it skips.
     this.#confirmed = stored.flatMap(({ untested, ...each }) => (each.isConfirmed ? each : []));
@@ -75,9 +86,25 @@ export class Violations {
     return [...this.#confirmed, ...unexplained].map((each) =>
       this.#log.complete({
         ...each,
+        ...this.#firstSeenOf(each),
         similar: distinctFirst({ ...each, similar: this.#similarTo(each) }),
       }),
     );
+  }
+
+  #firstSeenOf(violation: SweepViolation): Pick<SweepViolation, 'firstSeenIn'> {
+    const first = this.#announced.get(idOf(violation))?.point;
+    if (first?.kind !== 'events') return {};
+    const { point } = violation.appearedIn ?? violation.faults.at(-1) ?? {};
+    const isNamed = point?.kind === 'events' && point.scenario === first.scenario;
+    return isNamed && !violation.isBeforeFaults ? {} : { firstSeenIn: first.scenario };
+  }
+
+  precedesFaults(
+    finding: Finding,
+    { name, results }: Pick<FinishedRun, 'name' | 'results'>,
+  ): boolean {
+    return precedesFaults(finding, results, join(this.#directory, name));
   }
 
   #similarTo(violation: SweepViolation): readonly PointFault[] {
@@ -135,10 +162,12 @@ export class Violations {
   /** Returns the violations whose ids are new. */
   observe(run: FinishedRun): readonly SweepViolation[] {
     this.#logFindings(run);
-    const { length } = faultsOf(run);
     const found = this.#describeUnconfirmed(run);
     const fresh = found.filter((each) => !this.#observed.has(idOf(each)) && !this.explains(each));
+    for (const each of fresh)
+      if (each.appearedIn && !each.isBeforeFaults) this.#announced.set(idOf(each), each.appearedIn);
     for (const violation of found) {
+      const length = violation.isBeforeFaults ? 0 : faultsOf(run).length;
       const known = this.#observed.get(idOf(violation));
       if (known === undefined || length < known.faults)
         this.#observed.set(idOf(violation), { violation, faults: length });
@@ -305,10 +334,12 @@ export class Violations {
         const claim = results.scenarios
           ? symptomOf(finding, results)
           : `\`${checkOf(signature)}\` fails`;
+        const isBeforeFaults = faults.length > 0 && this.precedesFaults(finding, { name, results });
         return {
           signature,
           ...occurrences,
-          text: `${claim} ${condition}`,
+          text: `${claim} ${isBeforeFaults ? 'before any fault' : condition}`,
+          ...(isBeforeFaults && { isBeforeFaults }),
           summary: anomaly?.summary ?? text,
           ...(diagnosis && { diagnosis: { title: diagnosis.title, summary: diagnosis.summary } }),
           faults,

@@ -54,6 +54,7 @@ import {
   confirmationText,
   delayedText,
   factTexts,
+  firstSeenText,
   leaderLossText,
   levelResultText,
   type PrintedSweep,
@@ -188,6 +189,7 @@ function violationLines(
   const { text, summary, isConfirmed, similar, run, site } = violation;
   const repeat = repeats[index] ?? null;
   const plan = plans?.[index] ?? null;
+  const seen = firstSeenText(violation);
   const label = `${index + 1}. `;
   const details: Line[] = [
     ...diagnosisTexts(violation).map((each) => [each]),
@@ -195,6 +197,7 @@ function violationLines(
     ...fieldLines(findingFields(violation, gate)),
     ...(site === undefined ? [] : [[siteText(site)]]),
     [span(isConfirmed ? 'dim' : 'unknown', `${confirmationText(violation)} (${run})`)],
+    ...(seen ? [[span('dim', `seen ${seen}`)]] : []),
     ...abridge(
       similar.map((fault) => [span('dim', 'also if '), labels.faults(fault)]),
       isVerbose,

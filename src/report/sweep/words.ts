@@ -92,6 +92,13 @@ export function confirmationText(violation: SweepViolation): string {
   return (workload === undefined ? '' : `workload ${workload}; `) + occurrenceText(violation);
 }
 
+/** Explains why the progress named another scenario. Null if it did not. */
+export function firstSeenText({ firstSeenIn, isConfirmed, run }: SweepViolation): string | null {
+  if (firstSeenIn === undefined) return null;
+  const why = isConfirmed ? 'confirmed it' : 'shows it after fewer scenarios';
+  return `first in scenario ${firstSeenIn}; the title describes ${run}, which ${why}`;
+}
+
 function occurrenceText(violation: SweepViolation): string {
   const { isConfirmed, faults, recurrence, regression } = violation;
   if (regression !== undefined) return 'occurred with the saved plan';

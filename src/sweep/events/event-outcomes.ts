@@ -268,7 +268,7 @@ export class EventOutcomes {
     state.decisions.likelyCauses.set(keyOf(task), findings);
     this.#suspectedIn.set(keyOf(task), run);
     const fresh = findings.find((each) => !state.violations.explains(each));
-    if (fresh && !this.#skipsConfirmation(run))
+    if (fresh && !this.#skipsConfirmation(run) && !state.violations.precedesFaults(fresh, run))
       state.announceSuspect(`${symptomOf(fresh, results)}, possibly`, keyOf(task));
   }
 }

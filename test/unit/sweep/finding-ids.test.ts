@@ -112,7 +112,7 @@ it.each([
     faults: [{ point: { id: name, kind: 'files', file: 'log' }, effect: 'kill-before' }],
   });
   const [first, second] = [runOf('a', STALE), runOf('b', diagnosed('set/lost-element', id))];
-  const violations = new Violations(null, { labels: { faults: () => 'FAULT' } }, () => 0);
+  const violations = new Violations(null, { labels: { faults: () => 'FAULT' } }, () => 0, '');
   violations.confirm(first, first.faults);
   violations.observe(second);
   expect(violations.addSimilar('set/lost-element', second.faults[0])).toBe(repeats);

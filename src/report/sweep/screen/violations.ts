@@ -10,7 +10,7 @@ import { idOf } from '../../../verdict/outcome.ts';
 import { acceptanceText } from '../../findings.ts';
 import { type Line, span } from '../../line.ts';
 import type { WitnessEvent } from '../../witness.ts';
-import { confirmationText, type ReportedSweep } from '../words.ts';
+import { confirmationText, firstSeenText, type ReportedSweep } from '../words.ts';
 import { labelled, TEXT_COLUMNS } from './rows.ts';
 import type { Evidence } from './types.ts';
 
@@ -52,12 +52,14 @@ export function violationLines(
     const gated = sweep.gate?.findings.find(
       (each) => idOf(each) === idOf(violation) && !each.isAccepted,
     );
+    const seen = 'run' in violation && firstSeenText(violation);
     const expired = gated && acceptanceText(gated);
     return [
       [span('invalid', `${index + 1}. `), span('strong', title)],
       ...(index === 0 && summary ? [[`  ${asStatement(summary)}`]] : []),
       ...(own ? evidenceLines(own) : []),
       ...advice.map((text) => labelled('advice', text)),
+      ...(seen ? [labelled('seen', seen)] : []),
       labelled('id', idText(violation)),
       ...(expired ? [labelled('known', expired, 'unknown')] : []),
     ];
