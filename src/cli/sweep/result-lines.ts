@@ -18,9 +18,9 @@ import { idOf } from '../../verdict/outcome.ts';
 export function resultLines(sweep: PrintedSweep, directory: string, isVerbose: boolean): Line[] {
   const { results } = sweep;
   if (!fitsOneScreen(results)) return terminalSweep(sweep, isVerbose);
-  const [worst] = newViolations(sweep);
-  const details = readRunDetails({ results, directory }, worst);
-  const steps = stepsOf(sweep, directory, worst);
+  const violations = newViolations(sweep);
+  const details = readRunDetails({ results, directory }, violations);
+  const steps = stepsOf(sweep, directory, violations[0]);
   return isVerbose
     ? terminalSweep(sweep, true, { evidence: details.evidence, steps })
     : sweepScreen(sweep, details, steps);

@@ -18,10 +18,10 @@ import { ifReadable } from './if-readable.ts';
 import { readOperationsAt } from './stored-events.ts';
 import { readTellingLine } from './telling-line.ts';
 
-export function readRunDetails(sweep: SweepOutcome, worst: Violation | undefined): RunDetails {
+export function readRunDetails(sweep: SweepOutcome, violations: readonly Violation[]): RunDetails {
   const unmet = new Map<string, UnmetPremise>();
   const advice = new Map<string, Advice>();
-  let evidence: Evidence | undefined;
+  const evidence: (Evidence | undefined)[] = [];
   for (const run of sweep.results.runs) {
     const directory = join(sweep.directory, run.directory);
     const results = ifReadable(() => readStoredRun(directory).results);
@@ -33,8 +33,9 @@ export function readRunDetails(sweep: SweepOutcome, worst: Violation | undefined
       const name = fault && scenarioOf(fault)?.name;
       if (name) unmet.set(name, record.unmet);
     }
-    if (worst && (!('run' in worst) || worst.run === run.directory))
-      evidence ??= ifReadable(() => readEvidence(directory, results, worst)) ?? undefined;
+    for (const [index, each] of violations.entries())
+      if (!('run' in each) || each.run === run.directory)
+        evidence[index] ??= ifReadable(() => readEvidence(directory, results, each)) ?? undefined;
   }
   return { unmet, advice: [...advice.values()], evidence };
 }

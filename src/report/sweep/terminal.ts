@@ -34,7 +34,7 @@ import {
   UNTESTED_TITLE,
   withNewFirst,
 } from './findings.ts';
-import type { Evidence } from './screen/types.ts';
+import type { RunDetails } from './screen/types.ts';
 import { evidenceLines, newViolations } from './screen/violations.ts';
 import {
   actionSummaries,
@@ -71,7 +71,7 @@ const gaps: readonly ShownStatus[] = ['inconclusive', 'pending', 'not-reached'];
 
 /** The parts that the summary of a cluster has too. */
 interface Extras {
-  readonly evidence?: Evidence | undefined;
+  readonly evidence?: RunDetails['evidence'];
   readonly steps?: readonly NextStep[];
 }
 
@@ -79,19 +79,21 @@ interface Extras {
 export function terminalSweep(
   stored: PrintedSweep,
   isVerbose = false,
-  { evidence, steps = [] }: Extras = {},
+  { evidence = [], steps = [] }: Extras = {},
 ): Line[] {
   const sweep = withNewFirst(stored);
   const { results, directory, page, resume, extend } = sweep;
   const labels = new PointLabels(results.points);
-  const [worst] = newViolations(sweep);
   const blocks: Line[][] = [
     headLines(sweep, isVerbose),
     ...results.violations.map((violation, index) =>
       violationLines(violation, index, sweep, labels, isVerbose),
     ),
     titled(OTHERS_TITLE, briefLines(otherIdsOf(results), sweep)),
-    worst && evidence ? titled(`Evidence of ${idOf(worst)}`, evidenceLines(evidence)) : [],
+    ...newViolations(sweep).map((violation, index) => {
+      const own = evidence[index];
+      return own ? titled(`Evidence of ${idOf(violation)}`, evidenceLines(own)) : [];
+    }),
     titled(REVIEW_TITLE, reviewLines(sweep, labels, isVerbose)),
     titled(UNTESTED_TITLE, briefLines(openFindings(sweep).untested, sweep)),
     titled(

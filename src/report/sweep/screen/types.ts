@@ -16,6 +16,6 @@ export interface RunDetails {
   /** By the name of the scenario. */
   readonly unmet: ReadonlyMap<string, UnmetPremise>;
   readonly advice: readonly Advice[];
-  /** For the worst violation that is not accepted. */
-  readonly evidence?: Evidence | undefined;
+  /** For each violation that is not accepted, in the order of `newViolations`. */
+  readonly evidence?: readonly (Evidence | undefined)[] | undefined;
 }

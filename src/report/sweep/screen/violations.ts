@@ -1,4 +1,4 @@
-// The violations in the summary of a cluster's sweep. The worst comes first, with its evidence.
+// The violations in the summary of a cluster's sweep. The worst comes first.
 
 import { HYPOTHESES, hypothesesOf, titleOf } from '../../../../checkers/diagnosis/hypotheses.ts';
 import { asStatement } from '../../../../checkers/diagnosis/summary.ts';
@@ -12,7 +12,7 @@ import { type Line, span } from '../../line.ts';
 import type { WitnessEvent } from '../../witness.ts';
 import { confirmationText, firstSeenText, type ReportedSweep } from '../words.ts';
 import { labelled, TEXT_COLUMNS } from './rows.ts';
-import type { Evidence } from './types.ts';
+import type { Evidence, RunDetails } from './types.ts';
 
 export type Violation = SweepViolation | OtherViolation;
 
@@ -41,11 +41,11 @@ function rankOf(violation: Violation): number {
 
 export function violationLines(
   sweep: ReportedSweep,
-  evidence: Evidence | undefined,
+  evidence: RunDetails['evidence'] = [],
 ): readonly Line[] {
   const advised = new Set<string>();
   return newViolations(sweep).flatMap((violation, index): Line[] => {
-    const own = index === 0 ? evidence : undefined;
+    const own = evidence[index];
     const [title, summary] = textsOf(violation, own);
     const advice = (violation.advice ?? []).filter((text) => !advised.has(text));
     for (const text of advice) advised.add(text);
@@ -56,7 +56,7 @@ export function violationLines(
     const expired = gated && acceptanceText(gated);
     return [
       [span('invalid', `${index + 1}. `), span('strong', title)],
-      ...(index === 0 && summary ? [[`  ${asStatement(summary)}`]] : []),
+      ...(summary ? [[`  ${asStatement(summary)}`]] : []),
       ...(own ? evidenceLines(own) : []),
       ...advice.map((text) => labelled('advice', text)),
       ...(seen ? [labelled('seen', seen)] : []),
