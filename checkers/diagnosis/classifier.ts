@@ -17,6 +17,8 @@ export interface Occurrence {
   readonly formerly?: readonly Hypothesis[];
   /** Whether the lost writes were only read, so that they may never have been committed. */
   readonly isUnacknowledged?: boolean;
+  /** How many acknowledged writes it assumes to be lost, if the classifier counts them. */
+  readonly lostCount?: number;
   /** The kinds of anomaly that it may explain. Absent if it may explain any of them. */
   readonly kinds?: readonly string[];
   /** The assumption and its evidence. It continues "The history is valid if ". */

@@ -1,5 +1,6 @@
 // Adds diagnoses to invalid results. It changes no verdict and no anomaly.
 
+import { count } from '../../src/base/text.ts';
 import type { CheckBudget, CheckResult, Diagnosis } from '../checker.ts';
 import { groupBy } from '../group-by.ts';
 import {
@@ -155,6 +156,17 @@ function formerIdsOf(
   return new Map(groups.flatMap(([id, group]) => group.map((each) => [each, id] as const)));
 }
 
+/** The assumption of one occurrence, and the size of the whole loss if that is larger. */
+function withTotalLoss(
+  { assumption, lostCount = 0 }: Occurrence,
+  group: readonly Occurrence[],
+): string {
+  const total = group.reduce((sum, each) => sum + (each.lostCount ?? 0), 0);
+  if (total === lostCount) return assumption;
+  const verb = total === 1 ? 'is' : 'are';
+  return `${assumption.replace(/\.$/, '')}. In all, ${count(total, 'acknowledged write')} ${verb} missing.`;
+}
+
 function diagnosisOf(
   id: string,
   group: readonly Occurrence[],
@@ -167,7 +179,7 @@ function diagnosisOf(
     group.find(
       (each) => !each.isUnacknowledged && each.hypotheses.length === first.hypotheses.length,
     ) ?? first;
-  const { assumption, key, ops, kinds } = shown;
+  const { key, ops, kinds } = shown;
   const own = hypothesesOf(id);
   const others = group.flatMap(({ hypotheses, alsoFits = [] }) =>
     [...hypotheses, ...alsoFits].filter((name) => !own.includes(name)),
@@ -176,7 +188,7 @@ function diagnosisOf(
   return {
     id,
     title: titleOf(own, shown.isUnacknowledged),
-    summary: summaryOf(assumption, isOnly),
+    summary: summaryOf(withTotalLoss(shown, group), isOnly),
     ...(key !== undefined && { key }),
     ops,
     count: group.length,

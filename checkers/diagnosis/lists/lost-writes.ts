@@ -108,6 +108,7 @@ export function lostWrites(
         `the ${subject} of ${valuesOf(table, writes)} to ${keyOf(table, read)} ${verb} lost${orDirty}${orStale}: ` +
         `${valuesOf(table, [first])} was ${known}, but is missing from ${nameOf(table, read)} on`,
       isUnacknowledged: !first.isAcknowledged,
+      lostCount: writes.filter(({ isAcknowledged }) => isAcknowledged).length,
       ...evidenceOf(table, first, first.lastRead, read),
       edits: writes.map(({ txn }) => ({ kind: 'erase', txn })),
     };

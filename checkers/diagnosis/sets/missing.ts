@@ -78,6 +78,7 @@ function lost(element: Element, misses: readonly Read[], set: SetIndex): Occurre
     ...occurrence,
     ...(isUnproven && { formerly: ['lost-write'] }),
     isUnacknowledged: acknowledgement === undefined,
+    lostCount: acknowledgement ? 1 : 0,
   };
 }
 
