@@ -413,6 +413,7 @@ export class SweepState {
       points: new Set(ledger.trials.map(({ seen }) => seen.point.id)).size,
       tried: settled + this.#injected.size,
       total: settled + Math.max(pending, this.#injected.size),
+      finished: settled,
       violations: this.violations.all.length,
       activity,
     });

@@ -294,6 +294,8 @@ export interface SweepProgress {
   /** Faults that were injected, and all that are known so far. */
   readonly tried: number;
   readonly total: number;
+  /** Those of `tried` that have a result. The final result counts the others as left to try. */
+  readonly finished: number;
   readonly violations: number;
   /** What the sweep is doing, in a few words. */
   readonly activity: string;

@@ -21,6 +21,7 @@ export function startSweepView(output: Output, clock: Clock = createRealClock())
     points: 0,
     tried: 0,
     total: 0,
+    finished: 0,
     violations: 0,
     activity: 'starting',
   };
@@ -37,7 +38,7 @@ export function startSweepView(output: Output, clock: Clock = createRealClock())
     return { topic, detail: activity };
   };
   const standing = (): Standing => {
-    const { points, tried, total, violations, activity } = latest;
+    const { points, tried, total, finished, violations, activity } = latest;
     const isLog = output.live === null;
     if (total === 0) {
       if (!isLog) return { done: activity, share: 0 };
@@ -46,7 +47,7 @@ export function startSweepView(output: Output, clock: Clock = createRealClock())
     }
     const found = violations === 0 ? '' : `, ${count(violations, 'violation')}`;
     const size = isGate
-      ? count(total, 'scenario')
+      ? `${count(total, 'scenario')} started, ${formatNumber(finished)} finished`
       : `${count(total, 'fault')} at ${count(points, 'point')}`;
     return {
       done: `${formatNumber(tried)} of ${size}${found}`,

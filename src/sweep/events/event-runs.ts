@@ -20,6 +20,7 @@ import { includesCore } from '../required-levels.ts';
 import type { SweepState } from '../state.ts';
 import type { FinishedRun, RunOptions } from '../sweep-runs.ts';
 import type { SweepRun } from '../types.ts';
+import { hasLeaderIn } from './cluster-groups.ts';
 import { type PlannedEvents, plannedScenario, withPossiblePromotions } from './plan-events.ts';
 import { RUN_LENGTH, scenarioPoint, totalLength } from './scenario-points.ts';
 
@@ -73,9 +74,12 @@ export async function runScenarios(
     if (task === undefined) return;
     const text = state.ledger.labels.faults(task);
     const isRepeated = task.effect === 'scenario' && task.turn > 0;
+    // A leaderless cluster has no such scenario.
+    const isRehearsal = scenarioNamed(task.point.scenario)?.isRehearsal;
     if (purpose === 'confirm') state.report(`confirming: ${text}`);
-    else if (state.cluster === undefined) state.report(`measuring a failover: ${text}`);
-    else state.noteInjected(task, isRepeated ? `again on another cluster: ${text}` : text);
+    else if (state.cluster === undefined)
+      state.report(`${isRehearsal ? 'measuring a failover' : 'first scenario'}: ${text}`);
+    else state.noteInjected(task, isRepeated ? `again ${whyAgain(state, task)}: ${text}` : text);
   };
   const spec = (): Partial<RunSpec> => specOf(state, tasks, continuation);
   const nextScenario = async (soFar: ScenariosSoFar): Promise<PlannedFault | undefined> =>
@@ -105,6 +109,15 @@ export async function runScenarios(
   });
   if (run !== null) state.overloads.observe(run, tasks, isExclusive);
   return run;
+}
+
+/** The reason for a scenario's further turn, as `turnsOf` counts them. */
+function whyAgain(
+  { cluster }: SweepState,
+  { point: { scenario }, turn, workload }: EventTask,
+): string {
+  if (turn < (cluster?.workloads?.[scenario]?.length ?? 0)) return `with the workload ${workload}`;
+  return hasLeaderIn(cluster, scenario) ? 'to learn which events recur' : 'to target another node';
 }
 
 function idAt(index: number): string {
