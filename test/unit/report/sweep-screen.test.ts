@@ -111,6 +111,25 @@ it('states the worst new finding first, and how to accept it', () => {
   expect(screen(sweepWith(failed, ['lost-write'])).join()).toMatch(/1 new violation.*1\. STALE/);
 });
 
+it('gives every new finding its sentence and its history', () => {
+  const evidence = ['A', 'B'].map((text) => ({ operations: [{ time: 0, text }] }));
+  expect(screen(sweepWith(failed), { evidence }).join('\n')).toMatch(
+    /1\. LOST-WRITE\n {2}The add.*\n {2}history .* A\n.*\n2\. STALE-READ\n {2}The add.*\n {2}history .* B\n/,
+  );
+  expect(
+    terminalSweep(
+      sweepWith({
+        ...failed,
+        violations: failed.violations.map((each) => ({ ...each, calls: [] })),
+      }),
+      true,
+      { evidence },
+    )
+      .map(plainText)
+      .join(),
+  ).toMatch(/Evidence of lost-write.* A,.*Evidence of stale-read.* B,/);
+});
+
 it('keeps the full result for applications', () => {
   expect([sampleSweep(0), footprintSweep(), passed].map(fitsOneScreen)).toEqual([
     false,
@@ -138,15 +157,15 @@ it('logs each scenario once, and then only signs of life', () => {
     { level: 'scenarios', isRequired: true, result: 'invalid', faults: 2, tried: 2 },
   ]);
   for (const activity of 'ABABABAB') {
-    observer.progress({ points: 2, tried: 1, total: 2, violations: 0, activity });
+    observer.progress({ points: 2, tried: 1, total: 2, finished: 0, violations: 0, activity });
     clock.tick();
   }
   expect(lines).toEqual([
     'plan   PLAN',
     'level  scenarios: violated, 2 scenarios',
-    'sweep  1 of 2 scenarios: A',
-    'sweep  1 of 2 scenarios: B',
-    'sweep  1 of 2 scenarios: still running after 40 s',
+    'sweep  1 of 2 scenarios started, 0 finished: A',
+    'sweep  1 of 2 scenarios started, 0 finished: B',
+    'sweep  1 of 2 scenarios started, 0 finished: still running after 40 s',
   ]);
 });
 

@@ -1,6 +1,7 @@
 // The verdict and the statuses of a sweep of events, given scripted results of its runs.
 
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { scenarios, suits } from '../../../nemeses/scenario/catalog.ts';
 import { Costs } from '../../../src/sweep/costs.ts';
 import { doubt, LOST, NAMES, once, sighting, sweepEvents } from './scripted-events.ts';
 
@@ -208,6 +209,28 @@ describe('the sentences of a sweep of events', () => {
     const result = (plan) => plan.length > 0 && LOST;
     const { reasons } = await sweepEvents({ bail: true, selection: { only }, result });
     expect(reasons).toEqual([`the sweep stopped at its first violation${rest}`]);
+  });
+
+  it.each([
+    [true, 'again to learn which events recur'],
+    [false, 'again to target another node'],
+  ])('says why it repeats a scenario (leader: %s)', async (hasLeader, reason) => {
+    const { activities } = await sweepEvents({ record: () => ({ hasLeader }) });
+    const repeated = activities.filter((each) => each.startsWith('again'));
+    expect([...new Set(repeated.map((each) => each.split(':')[0]))]).toEqual([reason]);
+  });
+
+  it('measures no failover with the scenarios of a leaderless cluster', async () => {
+    const { activities } = await sweepEvents({
+      record: () => ({ hasLeader: false, failoverMs: undefined }),
+      events: {
+        scenarios: scenarios.filter((each) => suits(each, 'none')),
+        ...{ besideMain: [], faults: ['isolate'], rate: 40 },
+      },
+      selection: { levels: ['scenarios'] },
+    });
+    expect(activities.join()).toContain('first scenario: exactly a quorum');
+    expect(activities.join()).not.toContain('measuring a failover');
   });
 
   it('reports the scenarios that have passed on only one cluster', async () => {

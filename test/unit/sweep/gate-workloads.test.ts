@@ -54,6 +54,13 @@ it.each(['sim', 'docker'])(
   },
 );
 
+it('names the workload for which it repeats a scenario', async () => {
+  const { activities } = await gate();
+  expect(activities.filter((each) => each.startsWith('again'))).toEqual([
+    'again with the workload list-append: the leader is killed (scenario leader-killed)',
+  ]);
+});
+
 it('gives each workload every nemesis of the catalog, in less than one and a half gates', () => {
   const names = scenarios.map(({ name }) => name);
   const shares = shareScenarios(names, 'leader-isolated', ['a', 'b', 'c']);

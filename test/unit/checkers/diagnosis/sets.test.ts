@@ -3,7 +3,8 @@
 import { expect, it } from 'vitest';
 import { convergenceChecker } from '../../../../checkers/convergence.ts';
 import { takeClassifier } from '../../../../checkers/diagnosis/classifier.ts';
-import { diagnosisBudget } from '../../../../checkers/diagnosis/diagnose.ts';
+import { diagnoseResults, diagnosisBudget } from '../../../../checkers/diagnosis/diagnose.ts';
+import { independentKeys } from '../../../../checkers/independent.ts';
 import { setChecker } from '../../../../checkers/set.ts';
 import { setFullChecker } from '../../../../checkers/set-full.ts';
 import { scaled } from '../../../support/tiers.ts';
@@ -91,6 +92,29 @@ it.each<[string, Step[], string[]]>([
   ],
 ])('%s', async (_, steps, ids) => {
   expect(await idsOf(strict, sequence(['add', 1], ...steps))).toEqual(ids);
+});
+
+it.each([
+  [['a'], /first on n1 at [^ ]+\.$/],
+  [['a', 'b', 'c'], /s\. In all, 3 acknowledged writes are missing\.$/],
+])('counts the acknowledged elements that the keys %j lost', async (keys, summary) => {
+  const steps: Step[] = [
+    ['add', 1],
+    ['add', 2, 'n2', 'info'],
+    ['read', [1, 2]],
+    ['add', 3],
+    ['read', [3]],
+    ['read', [3]],
+  ];
+  const history = sequence(...keys.flatMap(() => steps)).map((op, index) => ({
+    ...op,
+    key: keys[Math.floor(index / (2 * steps.length))],
+  }));
+  const limits = { timeMsMax: 1_000, memoryBytesMax: 1e9, now: () => 0 };
+  const checked = await independentKeys(eventual).check(history, limits);
+  expect((await diagnoseResults({ checked }, limits)).checked.diagnoses).toMatchObject([
+    { id: 'lost-write', count: 2 * keys.length, summary: expect.stringMatching(summary) },
+  ]);
 });
 
 it('does not take the last read of a former leader for its final state', async () => {

@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { diagnose } from '../../../../../checkers/diagnosis/diagnose.ts';
 import type { Hypothesis } from '../../../../../checkers/diagnosis/hypotheses.ts';
 import { firstOrAll, scaled } from '../../../../support/tiers.ts';
 import { plantedHistory } from './planted.ts';
-import { classify, findings, historyOf } from './scripts.ts';
+import { classify, findings, historyOf, LIMITS } from './scripts.ts';
 
 describe('the diagnosis of lists', () => {
   it.each([
@@ -31,6 +32,17 @@ describe('the diagnosis of lists', () => {
       occurrences: [{ assumption, key: 'x' }],
       rest: [],
     });
+  });
+
+  it('counts the lost appends of all occurrences', async () => {
+    const history = historyOf('n1 x+1; n1 x+2; n2 x+3; n2 x=3; n1 y+1; n2 y+2; n2 y=2');
+    const { diagnoses } = await diagnose(() => classify(history), LIMITS);
+    expect(diagnoses).toMatchObject([
+      {
+        count: 2,
+        summary: expect.stringMatching(/ on\. In all, 3 acknowledged writes are missing\.$/),
+      },
+    ]);
   });
 
   it.each([
