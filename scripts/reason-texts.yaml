@@ -376,7 +376,8 @@ regression-skipped: |-
 
 rehearsal-failed: |-
   An action was never acknowledged [before the first fault](business-rules.md#the-rehearsal). Correct its request, login
-  or test data.
+  or test data. `ordeal validate` also stops for this reason if an operation of any other workload never succeeds on the
+  healthy cluster.
 
 repeats-finding: |-
   A node could not start again after a power loss or kill, so the sweep [skipped the faults](sweep-clusters.md#violations)

@@ -42,6 +42,12 @@ export function isExpectedError({ type, error }: Op, canBeRefused: boolean): boo
   return EXPECTED_CODES.has(code) || (canBeRefused && !BROKEN_CODES.test(code));
 }
 
+/** The text of an operation's error, after the request that got it, if the client recorded that. */
+export function errorWithRequest({ error, notes }: Op): string {
+  const text = error?.text.trim() ?? '';
+  return notes?.request === undefined ? text : `${notes.request} returned ${text}`;
+}
+
 /** The HTTP status that an operation's error names; null if it got no response. */
 export function httpStatusOf({ error }: Op): number | null {
   const [, status] = /(?:^http-|\bstatus )(\d{3})\b/.exec(`${error?.code} ${error?.text}`) ?? [];

@@ -29,8 +29,10 @@ export type RequestAttempt = {
   readonly step?: number;
 };
 
-/** What the client of business rules records beside the result of an operation. */
+/** What a client records beside the result of an operation. Most notes are for business rules. */
 export interface OpNotes {
+  /** The method and path of a mapped HTTP request whose response was an error, without secrets. */
+  readonly request?: string;
   /** Present if the request was sent more than once. */
   readonly attempts?: readonly RequestAttempt[];
   /** The captures by which checks identify the action's effect. */

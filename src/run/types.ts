@@ -124,6 +124,8 @@ export interface RunObserver extends FaultObserver {
   abandonStartAfterMs?(): number | undefined;
   /** Whether it also does so if a service exits during a start without faults. */
   abandonsStartAtExit?(): boolean | undefined;
+  /** Whether a written plan waits until each operation works. The run ends if one never does. */
+  awaitsOperations?(): boolean;
   nodeExit?(exit: NodeExit): void;
   /** A node's role or leader is another than before; null where it does not answer. */
   nodeStatus?(node: NodeId, status: NodeStatus | null): void;

@@ -5,6 +5,7 @@ import { baseName } from '../../checkers/result-names.ts';
 import { statsChecker } from '../../checkers/stats.ts';
 import type { HistoryContract } from '../../workloads/histories.ts';
 import type { OperationShape, WorkloadRun } from '../../workloads/workload.ts';
+import { errorWithRequest } from '../history/expected-error.ts';
 import { eventsWith, firstEvent, lastEvent, someEvent } from '../history/recorded-history.ts';
 import { isRead, isSteps, type ReplyCheck, type ResultContract } from '../history/replies.ts';
 import type { Op } from '../history/types.ts';
@@ -83,7 +84,9 @@ function doubtCommitted(
 ): readonly Doubt[] {
   if (someEvent(history, (op) => op.type === 'ok' && hasAccess(op))) return [];
   const last = lastEvent(history, (op) => op.type !== 'invoke' && hasAccess(op));
-  return [untested(`no transaction with a ${access} committed`, last?.error?.text)];
+  return [
+    untested(`no transaction with a ${access} committed`, last?.error && errorWithRequest(last)),
+  ];
 }
 
 /** False for reads, and for transactions that only read. */

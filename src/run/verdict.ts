@@ -9,6 +9,7 @@ import { isStall } from '../../nemeses/scenario/step-faults.ts';
 import { count } from '../base/text.ts';
 import type { FaultRecord } from '../faults/fault-record.ts';
 import { metNothing, notCarriedOut } from '../faults/punctuality.ts';
+import { errorWithRequest } from '../history/expected-error.ts';
 import {
   countEvents,
   lastEvent,
@@ -60,8 +61,8 @@ export function doubtRequired(
   return required
     .filter((f) => !someEvent(history, (op) => op.type === 'ok' && op.f === f))
     .map((f) => {
-      const why = lastEvent(history, (op) => op.f === f && op.error !== undefined)?.error?.text;
-      const text = `no ${f} succeeded, so nothing was tested${why === undefined ? '' : `: ${why}`}`;
+      const last = lastEvent(history, (op) => op.f === f && op.error !== undefined);
+      const text = `no ${f} succeeded, so nothing was tested${last ? `: ${errorWithRequest(last)}` : ''}`;
       return { code: 'required-operation-missing' as const, text };
     });
 }

@@ -1,5 +1,7 @@
 // What `ordeal validate` reports for small simulated servers.
 
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { projectWith } from '../support/project-files.ts';
 import { startOrdeal } from './support/ordeal.ts';
@@ -31,17 +33,25 @@ require('node:http').createServer((request, response) => {
 
 const [read, write] = [{ get: '/{key}' }, { put: '/{key}/{value}' }];
 
-async function validate(server: string, http: object) {
+/** The registers, with an error status for the requests that match a condition. */
+const failing = (condition: string, status: number): string =>
+  DURABLE_REGISTERS.replace(
+    '  const [, key',
+    `if (${condition}) return response.writeHead(${status}).end('no');\n$&`,
+  );
+
+function project(server: string, http: object, settings: object = {}): string {
   const node = { program: './server.js', count: 1, ports: [3000], environment: { DATA: '{data}' } };
-  const folder = projectWith({
+  return projectWith({
     'package.json': '{}',
     'server.js': server,
-    'ordeal.yaml': JSON.stringify({ systems: { store: { node, client: { http } } } }),
+    'ordeal.yaml': JSON.stringify({ systems: { store: { node, client: { http }, ...settings } } }),
   });
-  const words = 'validate --runtime sim --seed 1'.split(' ');
-  const { exitCode, stdout } = await startOrdeal(words, {}, folder);
-  return { exitCode, stdout };
 }
+
+const ordeal = (line: string, folder: string) =>
+  startOrdeal(`${line} --runtime sim --seed 1`.split(' '), {}, folder);
+const validate = (server: string, http: object) => ordeal('validate', project(server, http));
 
 it('fails on a violation, and prints the command that explains it', async () => {
   const { exitCode, stdout } = await validate(SETS_IN_MEMORY, {
@@ -57,4 +67,60 @@ it('accepts a client without an optional operation', async () => {
   const { exitCode, stdout } = await validate(DURABLE_REGISTERS, { register: { read, write } });
   expect(stdout).toMatch(/left out +register\.cas/);
   expect(exitCode, stdout).toBe(0);
+});
+
+it.each([
+  ['a rejected read', 400, { read: { get: '/bad/{key}?token=hunter2&all=1' }, write }, 'read'],
+  [
+    'a write that the server cannot process',
+    500,
+    { read, write: { put: '/bad/{key}/{value}' } },
+    'write',
+  ],
+])('stops before any fault for %s', async (_, status, register, f) => {
+  const folder = project(failing("request.url.startsWith('/bad')", status), { register });
+  const { exitCode, stdout, stderr } = await ordeal('validate', folder);
+  const request = f === 'read' ? 'GET /bad/k\\d+\\?token=\\*{3}&all=1' : 'PUT /bad/k\\d+/\\d+';
+  const exchange = `${request} returned status ${status}: no`;
+  expect(exitCode, stdout).toBe(1);
+  expect(stdout).toMatch(new RegExp(`wrong +register.${f} +never succeeded.*\\n.*${exchange}`));
+  expect(stdout.match(/^wrong +\S+/gm)).toEqual([`wrong    register.${f}`, 'wrong    rehearsal']);
+  expect(stderr).toMatch(new RegExp(`the faults wait up to .*${exchange}`));
+  const [, directory] = /^Files: (.+)/m.exec(stdout);
+  expect(readFileSync(join(folder, directory, 'history.jsonl'), 'utf8')).not.toMatch(
+    /nemesis|hunter2/,
+  );
+  const run = await ordeal('run --nemesis none --time-limit 3s', folder);
+  expect(run.stdout).toMatch(new RegExp(`no ${f} succeeded.*${exchange}`));
+});
+
+it.each([
+  [404, 12],
+  [503, 40],
+])(
+  'waits for reads that get status %i for %i s, in a run that replays',
+  async (status, seconds) => {
+    const isEarly = `request.method === 'GET' && process.uptime() < ${seconds} && !fs.existsSync('warm')`;
+    const server = failing(isEarly, status).replace(
+      'listen(3000);',
+      `$& setTimeout(() => fs.writeFileSync('warm', '', { flush: true }) ?? fs.fsyncSync(directory), ${seconds}e3);`,
+    );
+    const folder = project(server, { register: { read, write } });
+    const { exitCode, stdout } = await ordeal('validate', folder);
+    expect(exitCode, stdout).toBe(0);
+    expect(stdout).toMatch(/works +fault kill/);
+    const [, directory] = /^Files: (.+)/m.exec(stdout);
+    const plan = JSON.parse(readFileSync(join(folder, directory, 'plan.json'), 'utf8'));
+    expect(plan[0].at).toBeGreaterThan((seconds - 1) * 1_000);
+    const replay = await startOrdeal(['replay', directory], {}, folder);
+    expect(replay.stdout + replay.stderr).toMatch(/identical/);
+  },
+);
+
+it('does not wait for an operation that gets regular refusals', async () => {
+  const cas = { post: '/{key}/{from}/{to}', fail: 409 };
+  const server = failing("request.method === 'POST'", 409);
+  const { stdout, stderr } = await validate(server, { register: { read, write, cas } });
+  expect(stderr).not.toContain('the faults wait');
+  expect(stdout).toMatch(/works +fault kill/);
 });

@@ -13,6 +13,7 @@ import { randomSeed } from '../../base/random.ts';
 import { count, sentenceList } from '../../base/text.ts';
 import type { FaultRecord } from '../../faults/fault-record.ts';
 import { chancesOf, mountsFiles, type NemesisChance } from '../../faults/possible.ts';
+import { errorWithRequest, isUnreached } from '../../history/expected-error.ts';
 import { falseRefusals } from '../../history/false-refusals.ts';
 import { readHistoryFile } from '../../history/jsonl.ts';
 import type { History } from '../../history/types.ts';
@@ -108,7 +109,8 @@ export async function run(
       hostTimestamp(),
       planned.spec.seed,
     );
-    const ended = await performRun(output, { chosen: parts, planned, runtime, directory, signal });
+    const execution = { chosen: parts, planned, runtime, directory, signal };
+    const ended = await performRun(output, execution, { awaitsOperations: () => parts === chosen });
     violations.push(...violationFindings(ended, asked.config));
     return ended;
   };
@@ -141,13 +143,22 @@ export async function run(
     ...clusterFindings(outcome),
     ...topologyFindings(system, outcome),
   ];
+  // A workload without a rehearsal of its own has failed it in the main phase.
+  const failed = (): Finding[] =>
+    outcome.results.durationsMs.main === undefined
+      ? unrehearsed
+      : [
+          ...operationFindings(chosen, history),
+          ...unrehearsed,
+          ...wrongFindings(chosen, history, outcome),
+        ];
   const findings = [
     ...startFindings(outcome, system),
     ...secretNotes(outcome.spec, chosen).map(
       (text): Finding => ({ state: 'left out', what: 'secrets', text }),
     ),
     ...deploymentFindings(system, outcome),
-    ...(unrehearsed.length > 0 ? unrehearsed : tried()),
+    ...(unrehearsed.length > 0 ? failed() : tried()),
     ...violations,
   ];
   const exitCode = findings.some(({ state }) => state === 'wrong')
@@ -224,9 +235,12 @@ function operationFindings({ workload }: Chosen, history: History): Finding[] {
         { state: 'left out', what, text: 'the client does not have this optional operation' },
       ];
     }
-    const error = [...fail, ...info].find((op) => op.error !== undefined)?.error;
-    const hint =
-      error === undefined ? 'the operation was never invoked' : `${error.code}: ${error.text}`;
+    // The first error may come from a server that is still starting.
+    const errors = history.filter((op) => op.f === f && op.error !== undefined);
+    const shown = errors.findLast((op) => !isUnreached(op)) ?? errors[0];
+    const hint = shown
+      ? `${shown.error?.code}: ${errorWithRequest(shown)}`
+      : 'the operation was never invoked';
     return [{ state: 'wrong', what, text: `never succeeded: ${counts}`, hint }];
   });
 }

@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Execution, executeRun } from '../../launch/execute.ts';
 import { span } from '../../report/line.ts';
-import type { RunOutcome } from '../../run/types.ts';
+import type { RunObserver, RunOutcome } from '../../run/types.ts';
 import { saveCode } from '../coverage/code.ts';
 import type { Output } from '../output.ts';
 import { shownPath } from '../shown-path.ts';
@@ -21,11 +21,15 @@ export async function performCoveredRun(output: Output, execution: Execution): P
 }
 
 /** Rejects like `executeRun`. */
-export async function performRun(output: Output, execution: Execution): Promise<RunOutcome> {
+export async function performRun(
+  output: Output,
+  execution: Execution,
+  observer: RunObserver = {},
+): Promise<RunOutcome> {
   const view = startRunView(output, execution.planned.spec);
   let outcome: RunOutcome | undefined;
   try {
-    outcome = await executeRun(execution, view.observer);
+    outcome = await executeRun(execution, { ...view.observer, ...observer });
     return outcome;
   } finally {
     view.close();

@@ -1,6 +1,8 @@
 // Builds an HTTP request from its template. Each value is encoded for its position, so it stays text.
 
 import { isObject, type Json, type JsonObject, objectIn } from '../../base/json.ts';
+import { isCredential } from '../../base/secrets/credential-name.ts';
+import { looksGenerated } from '../../base/secrets/looks-generated.ts';
 import type { RequestStep } from '../../config/steps/definition.ts';
 import { targetOf } from '../mapping/http-mapping.ts';
 import { fill, fillText, isOnePlaceholder, type Scope } from '../template.ts';
@@ -22,6 +24,15 @@ export function fillRequest(request: RequestStep, scope: Scope, folder: string):
     headers: type === undefined ? headers : { ...headers, 'content-type': type },
     body,
   };
+}
+
+/** The method and path for a report. A query may hold a credential that is not a known secret. */
+export function requestLine(request: RequestStep, scope: Scope): string {
+  const { method, path } = targetOf(request);
+  const shown = fillPath(path, scope).replace(/(?<=[?&])([^=&]*)=([^&]*)/g, (pair, name, value) =>
+    isCredential(name) || looksGenerated(value) ? `${name}=***` : pair,
+  );
+  return `${method} ${shown}`;
 }
 
 /** The parts of a request in which placeholders are replaced. */

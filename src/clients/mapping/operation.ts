@@ -2,19 +2,22 @@
 
 import type { OperationShape } from '../../../workloads/workload.ts';
 import type { Json, JsonObject } from '../../base/json.ts';
+import { clip } from '../../base/text.ts';
 import type { ClientLinks } from '../../config/definition.ts';
-import { type Call, fail, info } from '../../system/outcome.ts';
+import { type Call, fail, info, type Outcome } from '../../system/outcome.ts';
 import { ClientDefinitionError } from '../client-maker.ts';
 import { addressedPorts } from '../http/addressed-ports.ts';
 import { classifier } from '../http/classify.ts';
 import { followRedirects } from '../http/redirects.ts';
-import { answerReaderFor } from '../http/responses.ts';
+import { requestLine } from '../http/request.ts';
+import { answerReaderFor, SHOWN_LENGTH } from '../http/responses.ts';
 import {
   type FieldPlaceholder,
   findMissing,
   MISSING_VALUE_HINT,
   missingText,
 } from '../missing-value.ts';
+import { redacted } from '../own-links.ts';
 import { httpStep } from '../steps/http-step.ts';
 import { namesIn, rootOf, type Scope } from '../template.ts';
 import { type HttpMapping, type HttpRequest, partsOf } from './http-mapping.ts';
@@ -47,11 +50,19 @@ export function compileOperation(
     const { signal } = words.at(-1) as Call;
     const result = await perform({ links, node: links.home, scope, signal });
     const { kind, code, text } = result;
-    if (kind === 'refused' || kind === 'unsent') return fail(code, text);
+    const isRegular = code === 'refused' && shape.refused !== undefined;
+    if (kind === 'unsent' || (kind === 'refused' && isRegular)) return fail(code, text);
+    const withRequest = (outcome: Outcome<never>): Outcome<never> => {
+      if (result.reply === undefined) return outcome;
+      const line = redacted(links, requestLine(operation.request, scope));
+      return { ...outcome, notes: { request: clip(line, SHOWN_LENGTH) } };
+    };
+    if (kind === 'refused') return withRequest(fail(code, text));
     const value = readResult(result, scope);
     if (kind === 'ok' || value !== undefined) return value;
     // An unlisted status must not count as a regular answer, as `http-404` would.
-    return info(code === 'redirected' ? code : signal.aborted ? 'timeout' : 'client-error', text);
+    const reason = code === 'redirected' ? code : signal.aborted ? 'timeout' : 'client-error';
+    return withRequest(info(reason, text));
   };
 }
 

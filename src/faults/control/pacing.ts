@@ -17,6 +17,8 @@ export interface Pacing {
   awaitService(limitMs: number): Promise<boolean>;
   /** Waits for a system that has not served yet. Resolves to the time that this adds to the run. */
   readonly awaitLateStart?: () => Promise<number>;
+  /** Set if a written plan waits for each operation. Resolves to the delay of the plan. */
+  readonly awaitOperations?: () => Promise<number>;
   /** Set if the opening depends on how the nodes answer the first requests. */
   readonly chooseOpening?: (() => Promise<Opening | null>) | undefined;
   /** Whether the system did not recover, so that further faults would test nothing. */
@@ -47,6 +49,7 @@ export async function executePaced(
     if (addedMs > 0) execute = startingAt(addedMs, executor);
   }
   if (pacing.hasFailed()) return;
+  if (pacing.awaitOperations) execute = startingAt(await pacing.awaitOperations(), executor);
   const closing = isGenerated ? plan.filter(isClosing) : [];
   const opening = pacing.chooseOpening === undefined ? planned : await pacing.chooseOpening();
   let endMs = 0;

@@ -18,6 +18,7 @@ export function redactMessages(secrets: Secrets, op: Op): Op {
       notes: {
         ...notes,
         ...(notes.attempts && { attempts: redactRecord(secrets, notes.attempts) }),
+        ...(notes.request && { request: secrets.redact(notes.request) }),
         ...(notes.stderr && { stderr: secrets.redact(notes.stderr) }),
       },
     }),
@@ -52,6 +53,7 @@ export function withSecrets(dependencies: RunDependencies, secrets: Secrets): Ru
   const { observer, onMessage } = dependencies;
   const clean = <T>(record: T): T => redactRecord(secrets, record);
   const redacting: Required<Omit<RunObserver, 'measured' | 'nextScenario'>> & RunObserver = {
+    awaitsOperations: () => observer.awaitsOperations?.() === true,
     isHurried: () => observer.isHurried?.() === true,
     abandonsStartAtExit: () => observer.abandonsStartAtExit?.(),
     abandonStartAfterMs: () => observer.abandonStartAfterMs?.(),

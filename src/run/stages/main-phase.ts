@@ -6,6 +6,7 @@ import { count } from '../../base/text.ts';
 import type { FaultController } from '../../faults/controller.ts';
 import { AFTERMATH_MS, isClosing } from '../../faults/plan/closing.ts';
 import { COVERING_MS_MAX } from '../../faults/plan/cover-faults.ts';
+import { delayed } from '../../faults/plan/groups.ts';
 import { CALM_MS, nemesisNameOf, type Opening } from '../../faults/plan/opening.ts';
 import type { Generator } from '../../generator/generator.ts';
 import type { FaultPlan } from '../../runtime/faults.ts';
@@ -13,6 +14,7 @@ import type { LiveRun } from '../live-run.ts';
 import { mainGenerator } from '../main-generator.ts';
 import { learnTopology } from '../topology/learn.ts';
 import { awaitRejoin } from '../topology/rejoin.ts';
+import { awaitOperations } from './await-operations.ts';
 import { needsTopology, planOpening } from './failover.ts';
 import type { PreparedRun } from './prepare.ts';
 import { pacingOf, runWatchedLoad } from './recover.ts';
@@ -47,6 +49,9 @@ export async function mainPhase(
   const isOpenEnded = endsWithPlan && (!coversFaults || opening !== null || mustLearn);
   let limitMs = isOpenEnded ? OPEN_ENDED_MS : usualLimitMs;
   let addedMs = 0;
+  // A workload with probes has had its rehearsal.
+  const awaitsOperations =
+    run.dependencies.observer.awaitsOperations?.() && spec.plan !== null && !run.work.probes;
   const paced = recovery && pacingOf(run, recovery, limitMs);
   const pacing = paced && {
     ...paced,
@@ -61,6 +66,18 @@ export async function mainPhase(
       return true;
     },
     ...(mustLearn && { chooseOpening }),
+    ...(awaitsOperations && {
+      async awaitOperations(): Promise<number> {
+        limitMs = OPEN_ENDED_MS;
+        const delayMs = await awaitOperations(run, live);
+        limitMs = spec.timeLimitMs + delayMs;
+        // A replay then needs no wait.
+        run.plan = delayed(plan, delayMs, Infinity);
+        run.spec = { ...spec, timeLimitMs: limitMs, plan: run.plan };
+        storeResolvedPlan(run);
+        return delayMs;
+      },
+    }),
     async awaitLateStart(): Promise<number> {
       if (!recovery.isStarting) return 0;
       const plannedMs = limitMs;
