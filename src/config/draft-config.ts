@@ -46,7 +46,8 @@ export const DOCS = 'node_modules/ordeal/docs';
 const SCHEMA = '# yaml-language-server: $schema=./node_modules/ordeal/schemas/config.schema.json\n';
 const END = 'export default defineConfig({ systems: [system] });\n';
 const NO_CLIENT = `    # Without a client, a run checks only that the nodes recover from faults.
-    # Define a client here (${DOCS}/clusters/clients-and-guarantees.md):
+    # Define a client here (${DOCS}/clusters/clients-and-guarantees.md).
+    # The register workload checks linearizability. If reads may be stale, use set instead.
     # client:
     #   http:
     #     register:
@@ -60,12 +61,16 @@ const CLUSTER = `    # These services form a cluster. Remove this setting if the
     # roles: [leader, follower]
     # status: { http: /status, role: $.role }
     # automaticFailover: true # false if only an operator replaces a lost leader
+    # If it has no leader, state that instead:
+    # topology: leaderless
 `;
 
 const NO_GROUP_STATUS = [
   "# If a group has a leader, add a request for each node's role, so that runs test a failover:",
   '# status: { http: /status, role: $.role }',
   '# automaticFailover: true # false if only an operator replaces a lost leader',
+  '# If it has no leader, state that instead:',
+  '# topology: leaderless',
 ];
 
 const RECOVERY = `    # A node that does not serve again within this time is then a violation:

@@ -100,3 +100,14 @@ it('a Compose file with a mistake', async () => {
   );
   expect(existsSync(join(folder, 'ordeal.yaml'))).toBe(false);
 });
+
+it('offers settings for an unknown cluster without a leader, and with stale reads', async () => {
+  const member = { image: 'store', expose: [8080], volumes: ['/data'] };
+  const services = { kv1: member, kv2: member, kv3: member };
+  const folder = folderWith('store', { 'compose.yaml': JSON.stringify({ services }) });
+  const { text } = await draftConfig(folder, askPort);
+  expect(text).toMatch(/register .*linearizability.*stale, use set/);
+  writeFileSync(join(folder, 'ordeal.yaml'), text.replace('# topology:', 'topology:'));
+  const system = (await loadConfig(join(folder, 'ordeal.yaml'))).systems.get('store');
+  expect(system.recovery.topology).toBe('leaderless');
+});
