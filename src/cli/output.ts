@@ -10,6 +10,7 @@ import { safeJsonText, sanitize } from '../base/text.ts';
 import { type Line, plainText } from '../report/line.ts';
 import { wrapLine } from '../report/wrap.ts';
 import { createPainter, type Painter, wantsColor } from './color.ts';
+import { withPagePaths } from './shown-path.ts';
 
 /** What Ordeal needs of `process.stdout` and `process.stderr`. */
 export interface Stream {
@@ -72,8 +73,12 @@ export function createOutput({ stdout, stderr, env }: OutputParts): Output {
   };
 }
 
-/** Wraps a line for a terminal. A terminal without a size reports 0 columns. */
-function fitted(line: Line, { isTTY, columns }: Stream): readonly Line[] {
+/** Locates pages of the manual, and wraps the line. A terminal without a size reports 0 columns. */
+function fitted(original: Line, { isTTY, columns }: Stream): readonly Line[] {
+  const line = original.map((part) => {
+    if (typeof part === 'string') return withPagePaths(part);
+    return part.style === 'command' ? part : { ...part, text: withPagePaths(part.text) };
+  });
   return isTTY === true && columns ? wrapLine(line, Math.max(20, columns)) : [line];
 }
 
