@@ -1,7 +1,7 @@
 // What `ordeal validate` reports for small simulated servers.
 
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
 import { expect, it } from 'vitest';
 import { projectWith } from '../support/project-files.ts';
 import { startOrdeal } from './support/ordeal.ts';
@@ -113,7 +113,7 @@ it.each([
     const plan = JSON.parse(readFileSync(join(folder, directory, 'plan.json'), 'utf8'));
     expect(plan[0].at).toBeGreaterThan((seconds - 1) * 1_000);
     const replay = await startOrdeal(['replay', directory], {}, folder);
-    expect(replay.stdout + replay.stderr).toMatch(/identical/);
+    expect(replay.stdout).toMatch(/^same .* byte for byte/m);
   },
 );
 
@@ -123,4 +123,29 @@ it('does not wait for an operation that gets regular refusals', async () => {
   const { stdout, stderr } = await validate(server, { register: { read, write, cas } });
   expect(stderr).not.toContain('the faults wait');
   expect(stdout).toMatch(/works +fault kill/);
+});
+
+it('explains an unavailable fault in the terminal only if the config requests it', async () => {
+  const http = { register: { read, write } };
+  const folder = project(DURABLE_REGISTERS, http, { nemesis: ['kill', 'upgrade'] });
+  const { stdout } = await ordeal('validate', folder);
+  expect(stdout).toMatch(/left out +other faults +not available here: membership \(/);
+  const [, page] = /refused +fault upgrade .*\n.*\(see (\S+)\)/.exec(stdout);
+  expect(readFileSync(resolve(folder, page), 'utf8')).toContain('versions');
+  const { findings } = JSON.parse((await ordeal('validate --json', folder)).stdout);
+  expect(findings.filter(({ state }) => state === 'refused')).toMatchObject([
+    { what: 'fault membership', hint: expect.stringContaining('(see docs/reference/changes.md)') },
+    { what: 'fault upgrade' },
+  ]);
+});
+
+it.each([
+  ['node_modules/ordeal/docs/reference/business-rules.md', 'node_modules/ordeal/'],
+  ['docs/reference/business-rules.md', ''],
+])('an error names a page by a path that exists, in a project with %s', async (file, prefix) => {
+  const folder = project('', {}, { client: undefined, actions: { order: { post: '/{id}' } } });
+  mkdirSync(dirname(join(folder, file)), { recursive: true });
+  writeFileSync(join(folder, file), '');
+  const { stderr } = await ordeal('validate', folder);
+  expect(stderr).toContain(`see ${prefix}docs/reference/business-rules.md`);
 });

@@ -35,6 +35,7 @@ import { sharedVolumes } from '../../runtime/deployment/volumes.ts';
 import { triedCapabilities } from '../../runtime/disk/capabilities.ts';
 import { type Chosen, chooseParts } from '../../spec/choose-parts.ts';
 import { planRun } from '../../spec/plan-run.ts';
+import { hasCustomNemeses } from '../../system/application-nemeses.ts';
 import { describeMap } from '../../system/cluster-map.ts';
 import { claimsToLead } from '../../system/roles.ts';
 import type { System } from '../../system/system.ts';
@@ -165,9 +166,32 @@ export async function run(
     ? exitCodes.invalid
     : exitCodes.valid;
   if (asked.json) output.json({ exitCode, findings, directory: outcome.directory });
-  else
-    output.result([...validationLines(findings), [], [`Files: ${shownPath(outcome.directory)}`]]);
+  else {
+    const rows = foldRefusals(findings, [...requestedNemeses(system), ...trials.keys()]);
+    output.result([...validationLines(rows), [], [`Files: ${shownPath(outcome.directory)}`]]);
+  }
   return exitCode;
+}
+
+function requestedNemeses(system: System): readonly string[] {
+  const listed = hasCustomNemeses(system) ? (system.usualNemeses ?? []) : [];
+  return [...listed, ...(system.faults ?? []).map(({ name }) => name)];
+}
+
+/** Replaces the rows of the unavailable faults that the config does not request with one row. */
+export function foldRefusals(
+  findings: readonly Finding[],
+  requested: readonly string[],
+): readonly Finding[] {
+  const nameOf = ({ what }: Finding): string => what.replace('fault ', '');
+  const folded = findings.filter(
+    (finding) => finding.state === 'refused' && !requested.includes(nameOf(finding)),
+  );
+  const text = `not available here: ${folded.map(nameOf).join(', ')} (ordeal run --nemesis NAME says why)`;
+  return findings.flatMap((finding): Finding | [] => {
+    if (finding === folded[0]) return { state: 'left out', what: 'other faults', text };
+    return folded.includes(finding) ? [] : finding;
+  });
 }
 
 function startFindings({ spec, results, directory }: RunOutcome, system: System): Finding[] {

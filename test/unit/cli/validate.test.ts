@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import {
   clusterFindings,
   faultFinding,
+  foldRefusals,
   leaderFindings,
   limitFindings,
   topologyFindings,
@@ -102,4 +103,18 @@ it('shows the groups, which are wrong if the run contradicts them', () => {
     { state: 'wrong', text: 'two leaders' },
   ]);
   expect(clusterFindings({ results: { doubts: [] } })).toEqual([]);
+});
+
+it('has one row for the unavailable faults that the config does not request', () => {
+  const obstacle = { reason: 'the reason', remedy: 'the remedy' };
+  const [hold, clock, rounds] = ['hold', 'clock', 'rounds'].map((name) =>
+    faultFinding({ name, obstacle }, []),
+  );
+  const kill = faultFinding({ name: 'kill', obstacle: null }, faults);
+  expect(foldRefusals([kill, hold, clock, rounds], ['clock'])).toEqual([
+    kill,
+    { state: 'left out', what: 'other faults', text: expect.stringContaining(': hold, rounds (') },
+    clock,
+  ]);
+  expect(foldRefusals([kill], [])).toEqual([kill]);
 });

@@ -198,7 +198,9 @@ async function history(
   const opened = await clients.open();
   const ended: unknown[] = [];
   for (const { operation } of story) {
-    const { error: _, ...completion } = { error: null, ...(await opened.invoke(operation)) };
+    const { error, notes, ...completion } = await opened.invoke(operation);
+    // Only a mapping knows the request that got an error.
+    if (notes) expect([error, notes]).toEqual([expect.anything(), { request: expect.any(String) }]);
     ended.push([operation, completion]);
   }
   expect(clients.why).toEqual([]);
