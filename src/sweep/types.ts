@@ -295,7 +295,7 @@ export interface SweepProgress {
   readonly tried: number;
   readonly total: number;
   /** Those of `tried` that have a result. The final result counts the others as left to try. */
-  readonly finished: number;
+  readonly finished?: number;
   readonly violations: number;
   /** What the sweep is doing, in a few words. */
   readonly activity: string;

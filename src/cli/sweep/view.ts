@@ -21,7 +21,6 @@ export function startSweepView(output: Output, clock: Clock = createRealClock())
     points: 0,
     tried: 0,
     total: 0,
-    finished: 0,
     violations: 0,
     activity: 'starting',
   };
@@ -38,7 +37,7 @@ export function startSweepView(output: Output, clock: Clock = createRealClock())
     return { topic, detail: activity };
   };
   const standing = (): Standing => {
-    const { points, tried, total, finished, violations, activity } = latest;
+    const { points, tried, total, finished = 0, violations, activity } = latest;
     const isLog = output.live === null;
     if (total === 0) {
       if (!isLog) return { done: activity, share: 0 };
