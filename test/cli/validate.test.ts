@@ -95,7 +95,7 @@ it.each([
 });
 
 it.each([
-  [404, 12],
+  [404, 45],
   [503, 40],
 ])(
   'waits for reads that get status %i for %i s, in a run that replays',

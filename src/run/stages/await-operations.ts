@@ -3,24 +3,21 @@
 import { nextPoll } from '../../base/clock.ts';
 import { formatDuration } from '../../base/duration.ts';
 import { sentenceList } from '../../base/text.ts';
-import { errorWithRequest, httpStatusOf, isExpectedError } from '../../history/expected-error.ts';
+import { errorWithRequest, isExpectedError } from '../../history/expected-error.ts';
 import { eventsBetween } from '../../history/recorded-history.ts';
 import type { Op } from '../../history/types.ts';
 import type { LiveRun } from '../live-run.ts';
-import { suggestsStart } from '../nodes/refusals.ts';
 import type { PreparedRun } from './prepare.ts';
 import { defaultLimitMs } from './recover.ts';
 
 const LOOK_MS = 100;
 /** The healthy time between the end of the wait and the first fault. */
 const LEAD_MS = 500;
-/** The 4xx statuses that ask the client to try again later. */
-const TEMPORARY = [408, 409, 423, 425, 429];
 
 /**
  * Resolves to the time by which the plan must be delayed. Ends the run if an operation gets neither
- * a success nor a regular refusal for the run's whole length. An error that a slow system may return
- * gets the recovery limit in addition, as it would after the faults.
+ * a success nor a regular refusal for the run's whole length and the recovery limit. No status shortens
+ * the wait, because a server may return 401 or 404 until its users or its database exist.
  */
 export async function awaitOperations(run: PreparedRun, live: LiveRun): Promise<number> {
   const { spec, plan, dependencies } = run;
@@ -29,9 +26,10 @@ export async function awaitOperations(run: PreparedRun, live: LiveRun): Promise<
   const start = cluster.clock.now();
   const elapsedMs = (): number => (cluster.clock.now() - start) / 1e6;
   const dueMs = (plan[0]?.at ?? 0) - LEAD_MS;
-  const shortMs = Math.max(spec.timeLimitMs, system.recovery?.startWithinMs ?? 0);
-  const longMs = shortMs + Math.max(run.recoverWithinMs, defaultLimitMs(live));
-  const limitOf = (op: Op): number => (isRejected(op) ? shortMs : longMs);
+  const limitMs =
+    Math.max(spec.timeLimitMs, system.recovery?.startWithinMs ?? 0) +
+    Math.max(run.recoverWithinMs, defaultLimitMs(live));
+  const limit = formatDuration(limitMs);
   const working = new Set<string>();
   /** For each other operation, its latest error, or else its first invocation. */
   const failing = new Map<string, Op>();
@@ -50,11 +48,9 @@ export async function awaitOperations(run: PreparedRun, live: LiveRun): Promise<
     // Until then, a rare operation may still get its first turn.
     if (elapsedMs() + LOOK_MS >= dueMs) {
       if (failing.size === 0) break;
-      const overdue = [...failing.values()].filter((op) => elapsedMs() >= limitOf(op));
-      if (overdue.length > 0) {
-        const names = sentenceList(overdue.map(({ f }) => `${workload.name}.${f}`));
-        const waited = formatDuration(Math.max(...overdue.map(limitOf)));
-        const text = `${names} did not succeed in ${waited} on the healthy cluster, so no fault was injected`;
+      if (elapsedMs() >= limitMs) {
+        const names = sentenceList([...failing.keys()].map((f) => `${workload.name}.${f}`));
+        const text = `${names} did not succeed in ${limit} on the healthy cluster, so no fault was injected`;
         live.failures.give({ code: 'rehearsal-failed', text });
         break;
       }
@@ -62,7 +58,7 @@ export async function awaitOperations(run: PreparedRun, live: LiveRun): Promise<
         if (op.error === undefined || reported.has(f)) continue;
         reported.add(f);
         observer.warning?.(
-          `the faults wait up to ${formatDuration(limitOf(op))} for ${workload.name}.${f} to succeed: ${errorWithRequest(op)}`,
+          `the faults wait up to ${limit} for ${workload.name}.${f} to succeed: ${errorWithRequest(op)}`,
         );
       }
     }
@@ -73,10 +69,4 @@ export async function awaitOperations(run: PreparedRun, live: LiveRun): Promise<
 
 function isAnswer(op: Op, canBeRefused: boolean): boolean {
   return op.type === 'ok' || op.error?.code === 'not-offered' || isExpectedError(op, canBeRefused);
-}
-
-/** Whether the server says that the request itself is wrong. */
-function isRejected(op: Op): boolean {
-  const status = httpStatusOf(op) ?? 0;
-  return status >= 400 && status < 500 && !TEMPORARY.includes(status) && !suggestsStart(op);
 }
