@@ -18,6 +18,11 @@ export function wasInterrupted(run: Doubted): boolean {
   return has(run, 'interrupted');
 }
 
+/** Whether `validate` ended the main phase, because an operation never succeeded. */
+export function wasEndedByValidate(run: Pick<RunResults, 'doubts' | 'durationsMs'>): boolean {
+  return has(run, 'rehearsal-failed') && run.durationsMs.main !== undefined;
+}
+
 /** Whether the user or a failure of the harness ended the run. */
 export function wasCutShort(run: Doubted): boolean {
   return wasInterrupted(run) || run.doubts.some(({ endedRun }) => endedRun);

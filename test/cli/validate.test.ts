@@ -117,6 +117,20 @@ it.each([
   },
 );
 
+it('blames neither the final reads nor nondeterminism for a run that it ended early', async () => {
+  const saga = {
+    order: { post: '/order', body: '{value}' },
+    look: { get: '/{place}' },
+    outcomes: { get: '/outcomes' },
+  };
+  const folder = project(failing('true', 400), { saga });
+  const { stdout } = await ordeal('validate', folder);
+  expect(stdout).toMatch(/left out +saga\.outcomes +the run ended before/);
+  const [, directory] = /^Files: (.+)/m.exec(stdout);
+  const replay = await startOrdeal(['replay', directory], {}, folder);
+  expect(replay.stdout).toContain('validate ended the stored run before its faults');
+});
+
 it('does not wait for an operation that gets regular refusals', async () => {
   const cas = { post: '/{key}/{from}/{to}', fail: 409 };
   const server = failing("request.method === 'POST'", 409);

@@ -15,6 +15,7 @@ import { type Replayed, replaySimulated } from '../../search/replay.ts';
 import type { SimulateOptions } from '../../search/simulate.ts';
 import { softwareChanges } from '../../search/software-changes.ts';
 import { refuseUnseenMessages } from '../../spec/make-spec.ts';
+import { wasEndedByValidate } from '../../verdict/run-facts.ts';
 import type { CommandContext } from '../command.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
 import type { Output } from '../output.ts';
@@ -132,6 +133,8 @@ async function replaySimulation(
   if (otherBuild !== null) {
     const text = `  the stored run is from Ordeal ${buildText(otherBuild)}: only that build reproduces it exactly`;
     output.result([[text]]);
+  } else if (run.results !== null && wasEndedByValidate(run.results)) {
+    output.result([['  validate ended the stored run before its faults, but a replay continues']]);
   } else if (isOrdinary && changes.length === 0) {
     const text = 'unless the config or its environment variables changed, this is nondeterminism';
     output.result([[`  Node.js and the programs are unchanged: ${text}`]]);

@@ -40,6 +40,7 @@ import { describeMap } from '../../system/cluster-map.ts';
 import { claimsToLead } from '../../system/roles.ts';
 import type { System } from '../../system/system.ts';
 import { describeTopology } from '../../system/topology.ts';
+import { wasEndedByValidate } from '../../verdict/run-facts.ts';
 import { validationFindings } from '../../verdict/validation.ts';
 import type { CommandContext } from '../command.ts';
 import { continueInside } from '../continue-inside.ts';
@@ -144,15 +145,14 @@ export async function run(
     ...clusterFindings(outcome),
     ...topologyFindings(system, outcome),
   ];
-  // A workload without a rehearsal of its own has failed it in the main phase.
   const failed = (): Finding[] =>
-    outcome.results.durationsMs.main === undefined
-      ? unrehearsed
-      : [
-          ...operationFindings(chosen, history),
+    wasEndedByValidate(outcome.results)
+      ? [
+          ...operationFindings(chosen, history, true),
           ...unrehearsed,
           ...wrongFindings(chosen, history, outcome),
-        ];
+        ]
+      : unrehearsed;
   const findings = [
     ...startFindings(outcome, system),
     ...secretNotes(outcome.spec, chosen).map(
@@ -246,12 +246,14 @@ function deploymentFindings(system: System, { spec }: RunOutcome): Finding[] {
   return [...ignored, ...shared];
 }
 
-function operationFindings({ workload }: Chosen, history: History): Finding[] {
+function operationFindings({ workload }: Chosen, history: History, endedEarly = false): Finding[] {
   return Object.entries(workload.operations).flatMap(([f, { optional }]): Finding[] => {
     const of = (type: string) => history.filter((op) => op.f === f && op.type === type);
     const [invoked, ok, fail, info] = [of('invoke'), of('ok'), of('fail'), of('info')];
     if (invoked.length === 0 && optional === true) return [];
     const what = `${workload.name}.${f}`;
+    if (invoked.length === 0 && endedEarly)
+      return [{ state: 'left out', what, text: 'the run ended before this operation was invoked' }];
     const counts = `${ok.length} ok, ${fail.length} failed, ${info.length} indeterminate`;
     if (ok.length > 0) return [{ state: 'works', what, text: counts }];
     if (optional === true && fail.some(({ error }) => error?.code === 'not-offered')) {

@@ -16,7 +16,7 @@ import { runsOrdinaryPrograms } from '../../search/confirm.ts';
 import { replaySimulated } from '../../search/replay.ts';
 import type { SimulateOptions } from '../../search/simulate.ts';
 import { checkPlan } from '../../spec/plan-file.ts';
-import { wasInterrupted } from '../../verdict/run-facts.ts';
+import { wasEndedByValidate, wasInterrupted } from '../../verdict/run-facts.ts';
 import type { Output } from '../output.ts';
 import { shownPath } from '../shown-path.ts';
 
@@ -83,6 +83,12 @@ export async function refuseChanged(
     throw new InputError({
       message: `${shownPath(run.directory)} was interrupted, so it cannot be reproduced exactly`,
       hint: 'run the same seed to its end, for example with a shorter --time-limit',
+    });
+  }
+  if (run.results !== null && wasEndedByValidate(run.results)) {
+    throw new InputError({
+      message: `validate ended ${shownPath(run.directory)} early, so it cannot be reproduced exactly`,
+      hint: 'correct the operation that never succeeded, or store a new run with ordeal run',
     });
   }
   const { comparison, outcome, changes } = await replaySimulated(run, { registry, ...listeners });
