@@ -3,6 +3,7 @@
 import { isRedactionOf } from '../base/secrets/secrets.ts';
 
 const NODE_FIELD = /,"node":"[^"]*"\}$/;
+const REQUEST_NOTE = /,"notes":\{"request":"(?:[^"\\]|\\.)*"\}(?=(?:,"node":"[^"]*")?\}$)/;
 
 /** How a replayed history compares with the stored one. */
 export type Comparison =
@@ -58,7 +59,8 @@ export class HistoryComparer {
 function isSameEvent(stored: string | null, replayed: string | null): boolean {
   if (stored === replayed) return true;
   if (stored === null || replayed === null) return false;
-  // Older releases did not record nodes.
-  const event = NODE_FIELD.test(stored) ? replayed : replayed.replace(NODE_FIELD, '}');
+  // Older releases recorded neither nodes nor the requests of errors.
+  const noted = REQUEST_NOTE.test(stored) ? replayed : replayed.replace(REQUEST_NOTE, '');
+  const event = NODE_FIELD.test(stored) ? noted : noted.replace(NODE_FIELD, '}');
   return stored === event || isRedactionOf(stored, event) || isRedactionOf(event, stored);
 }

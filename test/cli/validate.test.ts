@@ -1,6 +1,6 @@
 // What `ordeal validate` reports for small simulated servers.
 
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { expect, it } from 'vitest';
 import { projectWith } from '../support/project-files.ts';
@@ -129,6 +129,20 @@ it('blames neither the final reads nor nondeterminism for a run that it ended ea
   const [, directory] = /^Files: (.+)/m.exec(stdout);
   const replay = await startOrdeal(['replay', directory], {}, folder);
   expect(replay.stdout).toContain('validate ended the stored run before its faults');
+});
+
+it('replays a run of a release that did not record the requests of errors', async () => {
+  const folder = project(failing("request.method === 'GET'", 500), { register: { read, write } });
+  await ordeal('run --nemesis none --time-limit 1s', folder);
+  const path = join(folder, 'runs/latest/history.jsonl');
+  const [directory, history] = [realpathSync(dirname(path)), readFileSync(path, 'utf8')];
+  const replay = async (pattern: RegExp, replacement: string) => {
+    expect(history).toMatch(pattern);
+    writeFileSync(join(directory, 'history.jsonl'), history.replace(pattern, replacement));
+    return (await startOrdeal(['replay', directory], {}, folder)).stdout;
+  };
+  expect(await replay(/,"notes":\{"request":"[^"]*"\}/g, '')).toMatch(/^same /m);
+  expect(await replay(/"GET \//, '"GET /other/')).toMatch(/^not the same /m);
 });
 
 it('does not wait for an operation that gets regular refusals', async () => {
