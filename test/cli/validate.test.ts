@@ -145,6 +145,18 @@ it('replays a run of a release that did not record the requests of errors', asyn
   expect(await replay(/"GET \//, '"GET /other/')).toMatch(/^not the same /m);
 });
 
+it('shows no variable and no random text in the path of a request', async () => {
+  const get = '/bad/x8Kq2mZp7Lw3/${AREA:-eu}/{key}?pin=${PIN}';
+  const folder = project(failing("request.method === 'GET'", 400), {
+    register: { read: { get }, write },
+  });
+  writeFileSync(join(folder, '.env'), 'PIN=48151623');
+  const { stdout } = await ordeal('run --nemesis none --time-limit 1s', folder);
+  expect(stdout).toMatch(/GET \/bad\/\*{3}\/eu\/k\d+\?pin=\*{3} returned/);
+  const history = readFileSync(join(folder, 'runs/latest/history.jsonl'), 'utf8');
+  expect(history).not.toMatch(/x8Kq2mZp7Lw3|pin=48151623/);
+});
+
 it('does not wait for an operation that gets regular refusals', async () => {
   const cas = { post: '/{key}/{from}/{to}', fail: 409 };
   const server = failing("request.method === 'POST'", 409);

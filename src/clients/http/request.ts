@@ -5,13 +5,14 @@ import { isCredential } from '../../base/secrets/credential-name.ts';
 import { looksGenerated } from '../../base/secrets/looks-generated.ts';
 import type { RequestStep } from '../../config/steps/definition.ts';
 import { targetOf } from '../mapping/http-mapping.ts';
-import { fill, fillText, isOnePlaceholder, type Scope } from '../template.ts';
+import { fill, fillText, isOnePlaceholder, type Scope, VARIABLES } from '../template.ts';
 import { encodeForm, encodeMultipart } from './forms.ts';
 import { escapeJson, fillGraphql, graphqlTemplates, looksLikeGraphql } from './graphql.ts';
 import { readAnswer } from './responses.ts';
 import type { FilledRequest } from './send.ts';
 
 const FORM = 'application/x-www-form-urlencoded';
+const HIDDEN = '***';
 
 /** The `url` of the result is a path. Throws if a value cannot be sent as text. */
 export function fillRequest(request: RequestStep, scope: Scope, folder: string): FilledRequest {
@@ -26,12 +27,21 @@ export function fillRequest(request: RequestStep, scope: Scope, folder: string):
   };
 }
 
-/** The method and path for a report. A query may hold a credential that is not a known secret. */
+/**
+ * The method and path for a report. It hides variables, because a short or numeric secret is not
+ * redacted later, and other text that looks like a credential.
+ */
 export function requestLine(request: RequestStep, scope: Scope): string {
   const { method, path } = targetOf(request);
-  const shown = fillPath(path, scope).replace(/(?<=[?&])([^=&]*)=([^&]*)/g, (pair, name, value) =>
-    isCredential(name) || looksGenerated(value) ? `${name}=***` : pair,
-  );
+  const variables = Object.entries(objectIn(scope[VARIABLES])).map(([name, value]) => [
+    name,
+    value === '' ? '' : HIDDEN,
+  ]);
+  const shown = fillPath(path, { ...scope, [VARIABLES]: Object.fromEntries(variables) })
+    .replace(/(?<=[?&])([^=&]*)=([^&]*)/g, (pair, name, value) =>
+      isCredential(name) || looksGenerated(value) ? `${name}=${HIDDEN}` : pair,
+    )
+    .replace(/[^/?&=]+/g, (part) => (looksGenerated(part) ? HIDDEN : part));
   return `${method} ${shown}`;
 }
 
