@@ -156,7 +156,10 @@ function formerIdsOf(
   return new Map(groups.flatMap(([id, group]) => group.map((each) => [each, id] as const)));
 }
 
-/** The assumption of one occurrence, and the size of the whole loss if that is larger. */
+/**
+ * The assumption of one occurrence, and the size of the whole loss if that is larger. That is a lower
+ * bound, because a stale read or another anomaly may explain further missing writes.
+ */
 function withTotalLoss(
   { assumption, lostCount = 0 }: Occurrence,
   group: readonly Occurrence[],
@@ -164,7 +167,7 @@ function withTotalLoss(
   const total = group.reduce((sum, each) => sum + (each.lostCount ?? 0), 0);
   if (total === lostCount) return assumption;
   const verb = total === 1 ? 'is' : 'are';
-  return `${assumption.replace(/\.$/, '')}. In all, ${count(total, 'acknowledged write')} ${verb} missing.`;
+  return `${assumption.replace(/\.$/, '')}. In all, at least ${count(total, 'acknowledged write')} ${verb} missing.`;
 }
 
 function diagnosisOf(

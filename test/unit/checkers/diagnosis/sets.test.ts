@@ -96,7 +96,7 @@ it.each<[string, Step[], string[]]>([
 
 it.each([
   [['a'], /first on n1 at [^ ]+\.$/],
-  [['a', 'b', 'c'], /s\. In all, 3 acknowledged writes are missing\.$/],
+  [['a', 'b', 'c'], /s\. In all, at least 3 acknowledged writes are missing\.$/],
 ])('counts the acknowledged elements that the keys %j lost', async (keys, summary) => {
   const steps: Step[] = [
     ['add', 1],

@@ -40,7 +40,9 @@ describe('the diagnosis of lists', () => {
     expect(diagnoses).toMatchObject([
       {
         count: 2,
-        summary: expect.stringMatching(/ on\. In all, 3 acknowledged writes are missing\.$/),
+        summary: expect.stringMatching(
+          / on\. In all, at least 3 acknowledged writes are missing\.$/,
+        ),
       },
     ]);
   });
