@@ -146,7 +146,7 @@ it('replays a run of a release that did not record the requests of errors', asyn
 });
 
 it('shows no variable and no random text in the path of a request', async () => {
-  const get = '/bad/x8Kq2mZp7Lw3/${AREA:-eu}/{key}?pin=${PIN}';
+  const get = `/bad/x8Kq2mZp7Lw3/\${AREA:-eu}/{key}?pin=\${PIN}`;
   const folder = project(failing("request.method === 'GET'", 400), {
     register: { read: { get }, write },
   });
