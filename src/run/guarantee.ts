@@ -94,10 +94,6 @@ export function checkedGuarantee(spec: RunSpec): { readonly guarantee?: CheckedG
   return { guarantee: { text: texts.join(', '), ...used } };
 }
 
-export function forbidsStaleReads(guarantee: Guarantee | undefined): boolean {
-  return covers('consistency', guarantee?.consistency, [LINEARIZABLE]);
-}
-
 /** One warning for each guarantee that the run checks in a weaker form, or not at all. */
 export function uncheckedGuarantees(spec: RunSpec, system: System): RunWarning[] {
   const ofClient = (system.unchecked ?? [])

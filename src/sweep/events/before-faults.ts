@@ -3,7 +3,6 @@
 import { InputError } from '../../base/errors.ts';
 import { objectIn } from '../../base/json.ts';
 import type { RunResults } from '../../results/run.ts';
-import { forbidsStaleReads } from '../../run/guarantee.ts';
 import { type Finding, idOf } from '../../verdict/outcome.ts';
 import { readActivity } from '../write-gaps/read-activity.ts';
 import { diagnosisOf } from './symptoms.ts';
@@ -13,12 +12,12 @@ export function precedesFaults(finding: Finding, results: RunResults, directory:
   const { scenarios, faults, checkers, guarantee } = results;
   // A race delays its node before its first fault.
   if (scenarios === undefined || scenarios.some(({ race }) => race)) return false;
+  if (faults.length === 0) return false;
   const first = Math.min(...faults.map(({ injectedAt }) => injectedAt));
   const diagnosis = diagnosisOf(finding, results);
   if (diagnosis?.ops.length) {
-    // If reads may be stale, only the last one proves a loss, and the evidence has the first.
-    const needsLastRead = idOf(finding).includes('lost-write') && !forbidsStaleReads(guarantee);
-    return !needsLastRead && endedBefore(first, diagnosis.ops, directory);
+    // The evidence of a loss ends at the first read without the write, when a node may still have it.
+    return !idOf(finding).includes('lost-write') && endedBefore(first, diagnosis.ops, directory);
   }
   const [anomaly] = Object.entries(checkers).flatMap(([name, result]) =>
     result.verdict === 'invalid'
