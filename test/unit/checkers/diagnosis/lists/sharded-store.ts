@@ -57,6 +57,14 @@ export function shardedHistory(seed: number, bugs: Bugs, steps: number = 300): G
     return { type: 'ok', value };
   }
 
+  function readAll(process: number): void {
+    for (const key of KEYS) {
+      const value: MicroOp[] = [['r', key, null]];
+      record(process, { type: 'invoke', value });
+      record(process, read(value, false));
+    }
+  }
+
   function write(value: MicroOp[], index: number): Result {
     if (random.chance(1, 10)) return { type: random.pick(['fail', 'info']), value };
     if (bugs.losses && random.chance(1, 15)) return { type: 'ok', value };
@@ -86,19 +94,15 @@ export function shardedHistory(seed: number, bugs: Bugs, steps: number = 300): G
     clients[chosen] = advance(clients[chosen]!);
   }
   for (let client of clients) while (client.request ?? client.result) client = advance(client);
-  // One more append to each key shows that no earlier one is merely late.
   const last = CLIENTS * steps * NODES.length;
+  // A transaction without an acknowledgement counts as committed only once a part of it was read.
+  readAll(last + 9);
+  // One more append to each key then shows that no earlier one is merely late.
   for (const key of KEYS) {
     const value: MicroOp[] = [['append', key, ++fresh]];
     lists[key]!.push(fresh);
     for (const type of ['invoke', 'ok'] as const) record(last + 1 + key, { type, value });
   }
-  for (const [at] of NODES.entries()) {
-    for (const key of KEYS) {
-      const value: MicroOp[] = [['r', key, null]];
-      record(last + 10 + at, { type: 'invoke', value });
-      record(last + 10 + at, read(value, false));
-    }
-  }
+  for (const [at] of NODES.entries()) readAll(last + 10 + at);
   return { history, partial };
 }
