@@ -125,7 +125,10 @@ export function explain<State>(
   const part = selectRows(columns, result.rows);
   const conflict = localConflict(result);
   const known = result.rows.indexOf(result.failingRow);
-  const failing = known >= 0 ? known : findFailing(part, model, conflict, bounded);
+  const failing =
+    known >= 0 && !needsLaterResult(part, model, known, bounded)
+      ? known
+      : findFailing(part, model, conflict, bounded);
   const moment = part.return[failing] as number;
   const note = (row: number) => short(noteOf(columns, model, result.rows[row] as number));
   // The conflict comes first, because the time may not suffice for everything.
@@ -152,6 +155,27 @@ export function explain<State>(
       isSmallest: core.isSmallest,
     },
   };
+}
+
+/**
+ * Whether the history is still valid when `row` returns. A search can stop there, because it knows the
+ * result of an update that returns later, such as a set's `add` that turns out to change nothing.
+ */
+function needsLaterResult<State>(
+  part: OperationColumns,
+  model: Model<State>,
+  row: number,
+  limits: CheckOptions,
+): boolean {
+  if (model.shape?.kind === 'register') return false;
+  const { columns, rows } = prefixUntil(part, part.return[row] as number);
+  const hasOpenUpdate = rows.some(
+    (original, at) =>
+      columns.outcome[at] === OUTCOME_INFO &&
+      part.output[original] !== -1 &&
+      model.observes?.(operationOf(columns, at)) !== true,
+  );
+  return hasOpenUpdate && checkSync(columns, model, limits).verdict === 'valid';
 }
 
 /** The conflict as rows of its partition. */

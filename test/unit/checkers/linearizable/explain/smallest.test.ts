@@ -8,6 +8,7 @@ import { contradictionOf, explain } from '../../../../../checkers/linearizable/e
 import { prefixUntil, selectRows } from '../../../../../checkers/linearizable/explain/prefix.ts';
 import type { Model } from '../../../../../checkers/linearizable/model.ts';
 import { casRegister } from '../../../../../checkers/linearizable/models/register.ts';
+import { elementSet } from '../../../../../checkers/linearizable/models/sets.ts';
 import { operationOf } from '../../../../../checkers/linearizable/tables/classes.ts';
 import {
   type OperationColumns,
@@ -97,6 +98,18 @@ describe('the operations that are named', () => {
     ]);
     const { core } = explain(columns, model, checkSync(columns, model));
     expect(core.operations.map(({ row }) => row)).toEqual([0, 2, 5]);
+  });
+
+  it('are found if only the late result of an update makes the history invalid', () => {
+    const columns = columnsOf([
+      { f: 'add', input: 1, output: false, call: 0, returned: 7 },
+      { f: 'remove', input: 1, output: true, call: 1, returned: 2 },
+      { f: 'remove', input: 1, output: false, call: 2, returned: 8 },
+    ]);
+    const model = elementSet({ strict: true });
+    const { core, failing } = explain(columns, model, checkSync(columns, model));
+    expect(failing.row).toBe(0);
+    expect(core.operations.map(({ row }) => row)).toEqual([1]);
   });
 
   it.each(SUBJECTS.map((subject, nth) => ({ name: `${nth} ${subject.model.name}`, subject })))(
