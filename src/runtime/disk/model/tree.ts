@@ -205,7 +205,8 @@ export class Tree {
       if (!data.equals(zeros)) this.write(file, zeros, offset);
       offset += data.length;
     }
-    // Freeing whole blocks is a journalled operation. Zeros in a partial block are ordinary data.
+    for (const edge of [start, end]) this.#zeroPartialBlock(file, edge);
+    // Freeing whole blocks is a journalled operation.
     const blocks = innerPages([start, end]);
     if (blocks === null) return;
     this.writeBack(file, blocks);
