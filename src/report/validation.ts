@@ -7,6 +7,8 @@ export interface Finding {
   readonly state: 'works' | 'left out' | 'refused' | 'wrong';
   /** `start`, `read`, `fault kill`. */
   readonly what: string;
+  /** Set if the state is `refused`: the fault that cannot be injected here. */
+  readonly nemesis?: string;
   readonly text: string;
   /** What to do about it. */
   readonly hint?: string;

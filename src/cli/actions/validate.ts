@@ -183,11 +183,11 @@ export function foldRefusals(
   findings: readonly Finding[],
   requested: readonly string[],
 ): readonly Finding[] {
-  const nameOf = ({ what }: Finding): string => what.replace('fault ', '');
   const folded = findings.filter(
-    (finding) => finding.state === 'refused' && !requested.includes(nameOf(finding)),
+    ({ nemesis }) => nemesis !== undefined && !requested.includes(nemesis),
   );
-  const text = `not available here: ${folded.map(nameOf).join(', ')} (ordeal run --nemesis NAME says why)`;
+  const names = folded.map(({ nemesis }) => nemesis).join(', ');
+  const text = `not available here: ${names} (ordeal run --nemesis NAME says why)`;
   return findings.flatMap((finding): Finding | [] => {
     if (finding === folded[0]) return { state: 'left out', what: 'other faults', text };
     return folded.includes(finding) ? [] : finding;
@@ -286,7 +286,7 @@ export function faultFinding(
 ): Finding {
   const what = `fault ${name}`;
   if (obstacle !== null)
-    return { state: 'refused', what, text: obstacle.reason, hint: obstacle.remedy };
+    return { state: 'refused', what, nemesis: name, text: obstacle.reason, hint: obstacle.remedy };
   const { evidence } = faults.find((fault) => nemesisNameOf(fault) === name) ?? {};
   if (evidence === undefined) return { state: 'wrong', what, text: 'the fault was not injected' };
   if (evidence.missed && kindNamed(name)?.needsHttpCalls && httpLinks.length === 0) {

@@ -75,6 +75,7 @@ it('has that limit also for a nemesis of the config, as earlier releases had', a
 it.each([
   ['pending', /^--resume: the sweep has faults left, but files cannot be swept/],
   ['inconclusive', /^--resume/],
+  ['not-reached', /^--resume/],
   ['passed', null],
   ['skipped', null],
 ])('decides before it resumes a sweep whose fault at a file is %s', async (status, message) => {
