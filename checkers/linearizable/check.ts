@@ -84,7 +84,7 @@ export type LinearizabilityResult =
       readonly reason: string;
       /**
        * Row whose return ends the shortest prefix that is not linearizable; -1 where it is not
-       * known.
+       * known. It can be too early if an update is pending there; `failingRowOf` corrects that.
        */
       readonly failingRow: number;
       readonly statistics: CheckStatistics;

@@ -61,8 +61,7 @@ export function explain<State>(
 
 /**
  * Returns the row whose return ends the shortest non-linearizable prefix; look it up with
- * `operationsAt`. If the result does not include the row, prefixes are checked to find it, each
- * within `limits`.
+ * `operationsAt`. Prefixes may be checked to find or confirm the row, each within `limits`.
  */
 export function failingRowOf<State>(
   history: EventsOrColumns,

@@ -124,11 +124,7 @@ export function explain<State>(
   const bounded = { ...LIMITS, ...limits, allowEmpty: true };
   const part = selectRows(columns, result.rows);
   const conflict = localConflict(result);
-  const known = result.rows.indexOf(result.failingRow);
-  const failing =
-    known >= 0 && !needsLaterResult(part, model, known, bounded)
-      ? known
-      : findFailing(part, model, conflict, bounded);
+  const failing = locateFailing(part, model, result, bounded);
   const moment = part.return[failing] as number;
   const note = (row: number) => short(noteOf(columns, model, result.rows[row] as number));
   // The conflict comes first, because the time may not suffice for everything.
@@ -157,6 +153,18 @@ export function explain<State>(
   };
 }
 
+/** The failing operation, as a row of its partition. */
+function locateFailing<State>(
+  part: OperationColumns,
+  model: Model<State>,
+  result: InvalidResult,
+  limits: CheckOptions,
+): number {
+  const known = result.rows.indexOf(result.failingRow);
+  if (known >= 0 && !needsLaterResult(part, model, known, limits)) return known;
+  return findFailing(part, model, localConflict(result), limits);
+}
+
 /**
  * Whether the history is still valid when `row` returns. A search can stop there, because it knows the
  * result of an update that returns later, such as a set's `add` that turns out to change nothing.
@@ -167,8 +175,8 @@ function needsLaterResult<State>(
   row: number,
   limits: CheckOptions,
 ): boolean {
-  if (model.shape?.kind === 'register') return false;
-  const { columns, rows } = prefixUntil(part, part.return[row] as number);
+  if (model.shape?.kind === 'register' || isPastDeadline(limits)) return false;
+  const { columns, rows } = prefixUntil(part, part.return[row] as number, (each) => each <= row);
   const hasOpenUpdate = rows.some(
     (original, at) =>
       columns.outcome[at] === OUTCOME_INFO &&
@@ -310,11 +318,11 @@ export function failingRowOf<State>(
   result: InvalidResult,
   limits: CheckOptions = {},
 ): number {
-  if (result.failingRow >= 0) return result.failingRow;
+  if (result.failingRow >= 0 && model.shape?.kind === 'register') return result.failingRow;
   const columns = columnsOf(history);
   const bounded = { ...LIMITS, ...limits, allowEmpty: true };
   const part = selectRows(columns, result.rows);
-  return result.rows[findFailing(part, model, localConflict(result), bounded)] as number;
+  return result.rows[locateFailing(part, model, result, bounded)] as number;
 }
 
 /**

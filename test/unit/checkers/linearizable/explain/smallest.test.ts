@@ -4,7 +4,11 @@
 import { describe, expect, it } from 'vitest';
 import { checkSync } from '../../../../../checkers/linearizable/check.ts';
 import { elided, elidedOperation } from '../../../../../checkers/linearizable/explain/elide.ts';
-import { contradictionOf, explain } from '../../../../../checkers/linearizable/explain/explain.ts';
+import {
+  contradictionOf,
+  explain,
+  failingRowOf,
+} from '../../../../../checkers/linearizable/explain/explain.ts';
 import { prefixUntil, selectRows } from '../../../../../checkers/linearizable/explain/prefix.ts';
 import type { Model } from '../../../../../checkers/linearizable/model.ts';
 import { casRegister } from '../../../../../checkers/linearizable/models/register.ts';
@@ -110,6 +114,23 @@ describe('the operations that are named', () => {
     const { core, failing } = explain(columns, model, checkSync(columns, model));
     expect(failing.row).toBe(0);
     expect(core.operations.map(({ row }) => row)).toEqual([1]);
+  });
+
+  it.each([
+    ['later', 2],
+    ['at the same time', 7],
+  ])('end with such an update that returns %s, also without an explanation', (_, returned) => {
+    const columns = columnsOf([
+      { f: 'contains', input: 1, output: true, call: 0, returned },
+      { f: 'add', input: 1, output: false, call: 1, returned: 7 },
+      { f: 'contains', input: 1, output: false, call: 8, returned: 9 },
+    ]);
+    const model = elementSet({ strict: true });
+    const result = checkSync(columns, model);
+    expect(explain(columns, model, result).failing.row).toBe(1);
+    expect(failingRowOf(columns, model, result)).toBe(1);
+    // Without time for a bisection, the search's row is closer than the end of the history.
+    expect(explain(columns, model, result, { deadline: 0, now: () => 1 }).failing.row).toBe(0);
   });
 
   it.each(SUBJECTS.map((subject, nth) => ({ name: `${nth} ${subject.model.name}`, subject })))(
