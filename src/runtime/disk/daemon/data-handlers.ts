@@ -134,7 +134,8 @@ function allocate(volume: Volume, { inodeId, body }: Request): Reply {
   const change = mode & PUNCH_HOLE ? 'metadata' : 'allocation';
   const error = end > FILE_BYTES_MAX ? EFBIG : volume.admit(change, file);
   if (error !== 0) return error;
-  if (mode & ZEROING) volume.tree.punchHole(file, [start, end]);
+  if (mode & PUNCH_HOLE) volume.tree.punchHole(file, [start, end]);
+  else if (mode & ZERO_RANGE) volume.tree.zeroRange(file, [start, end]);
   if (!(mode & PUNCH_HOLE)) volume.tree.preallocate(file, [start, end]);
   if (!(mode & KEEP_SIZE) && end > file.content.size) volume.tree.resize(file, end);
   return 0;

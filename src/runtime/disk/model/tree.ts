@@ -194,10 +194,21 @@ export class Tree {
     this.#changedLayout(file);
   }
 
+  /** ext4 extends a hole that passes the end of the file to the end of the last block. */
   punchHole(file: File, [start, end]: Range): void {
+    const { size } = file.content;
+    const [, blocksEnd] = wholePages([0, size]);
+    if (start >= size) this.changedAttributes(file);
+    else this.zeroRange(file, [start, end > size ? Math.max(end, blocksEnd) : end]);
+  }
+
+  zeroRange(file: File, [start, end]: Range): void {
     const { content } = file;
     this.changedAttributes(file);
-    if (start >= content.size) return;
+    if (start >= content.size) {
+      this.#zeroPartialBlock(file, start);
+      return;
+    }
     this.#changedLayout(file);
     for (let offset = start; offset < Math.min(end, content.size); ) {
       const data = content.read(offset, Math.min(end - offset, PAGE_BYTES - (offset % PAGE_BYTES)));

@@ -51,6 +51,24 @@ describe('on ext4', () => {
     expect(contents()).toMatchObject({ log });
   });
 
+  it.each([
+    ['within a block', 'punchHole', 4100, 4200, 'new'],
+    ['that ends with the file', 'punchHole', 4096, 6000, 'new'],
+    ['of a whole block', 'punchHole', 4096, 8192, '\0\0\0'],
+    ['that passes the end of the file', 'punchHole', 4096, 6001, '\0\0\0'],
+    ['after the end of the file', 'punchHole', 6000, 6100, 'xxx'],
+    ['of zeros after the end of the file', 'zeroRange', 6000, 6100, 'new'],
+    ['of zeros that passes the end of the file', 'zeroRange', 4096, 6001, 'new'],
+  ])('commits a later write only at an edge of a range %s', (_, method, start, end, expected) => {
+    const { tree, durable, write, crash, contents } = createModel();
+    const file = durable('table', 'x'.repeat(6000));
+    tree[method](file, [start, end]);
+    write(file, 'new', 5000);
+    tree.sync(tree.root);
+    crash();
+    expect(contents().table.slice(5000, 5003)).toBe(expected);
+  });
+
   it('may keep an overwrite without an earlier removal', () => {
     const seen = Array.from({ length: 24 }, (_, seed) => {
       const { durable, write, unlink, crash, contents } = createModel();
