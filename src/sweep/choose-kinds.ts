@@ -3,9 +3,15 @@
 import { usesFootprints } from '../../checkers/footprints/reading.ts';
 import { CapabilityError, UsageError } from '../base/errors.ts';
 import { type Lack, missingFor } from '../faults/capabilities.ts';
-import { needsByKind, pointKinds, type StepKind } from '../faults/vocabulary/point.ts';
+import {
+  needsByKind,
+  type PointEffect,
+  pointKinds,
+  type StepKind,
+} from '../faults/vocabulary/point.ts';
 import { hasServers, isStockServer, lacksVolumes } from '../registry/node-kind.ts';
-import type { PointSelection, SweepLevel } from '../run/points/types.ts';
+import { keyOf } from '../run/points/selection.ts';
+import { type PointSelection, type SweepLevel, sweepLevels } from '../run/points/types.ts';
 import type { RunSpec } from '../run/types.ts';
 import type { Capabilities } from '../runtime/types.ts';
 import type { Chosen } from '../spec/choose-parts.ts';
@@ -14,8 +20,8 @@ import { isReplicated, servesFromReplicas } from '../system/replication.ts';
 import type { SweepWarning } from '../verdict/limits.ts';
 import { hasActions, type PlannedEvents, planEvents } from './events/plan-events.ts';
 import { namesOnlyScenarios } from './events/scenario-points.ts';
-import { includesCore } from './required-levels.ts';
-import type { SweepResults } from './types.ts';
+import { includesCore, requiredLevels } from './required-levels.ts';
+import type { SweepResults, SweptPoint } from './types.ts';
 
 const STEP_KINDS: readonly StepKind[] = ['calls', 'files'];
 /** Together, these mean all levels that apply. */
@@ -52,6 +58,8 @@ export interface SweptKinds {
   readonly unavailable?: readonly SweepWarning[] | undefined;
   /** Set if an action has `allOrNothing`, and the runtime can cut the power of its stores. */
   readonly cutsPower?: boolean | undefined;
+  /** Why the stored sweep cannot continue here. It does not apply if that sweep starts again. */
+  readonly resumeRefusal?: CapabilityError | undefined;
   readonly notes: readonly string[];
 }
 
@@ -94,13 +102,13 @@ export function chooseKinds(request: KindRequest): SweptKinds {
     (kinds.includes('files') ? namedLevels : selection.levels)?.includes('files');
   if (lacks[0] && (isRequested || (kinds.length === 0 && !events)))
     throw new CapabilityError(lacks[0]);
-  const blocked = lacks.find(({ kind }) => hasOpenFaults(request.stored, kind));
-  if (blocked) {
-    throw new CapabilityError({
+  const blocked = lacks.find(({ kind }) => hasOpenFaults(request, kind));
+  const resumeRefusal =
+    blocked &&
+    new CapabilityError({
       message: `--resume: the sweep has faults left, but ${blocked.message}`,
       hint: `${blocked.hint}; or start a new sweep, which leaves them out`,
     });
-  }
   if (!includesCore(selection) && points !== undefined && kinds.length > 0) {
     throw new UsageError({
       message: `--level ${selection.levels} does not sweep ${kinds.join(' or ')}`,
@@ -141,6 +149,7 @@ export function chooseKinds(request: KindRequest): SweptKinds {
     kinds,
     events,
     cutsPower: wantsPower && !noPower,
+    resumeRefusal,
     unavailable: [
       ...fuseLimits,
       ...(noPower && noPower !== noFuse ? [withoutPower(noPower.reason)] : []),
@@ -154,11 +163,19 @@ export function chooseKinds(request: KindRequest): SweptKinds {
 }
 
 /** Whether a resumed sweep would try further faults of this kind. */
-function hasOpenFaults(stored: SweepResults | null, kind: StepKind): boolean {
-  const open = ['pending', 'inconclusive', 'not-reached'];
+function hasOpenFaults({ stored, selection }: KindRequest, kind: StepKind): boolean {
+  // Without `--level`, a sweep continues with the optional levels.
+  const wanted = selection.levels ? requiredLevels(selection) : sweepLevels;
+  const isOpen = ({ point, trials, levels }: SweptPoint, effect: PointEffect): boolean => {
+    const status = trials[effect];
+    if (status !== 'pending' && status !== 'not-reached') return status === 'inconclusive';
+    const isSuspect = stored?.resume?.suspects?.includes(keyOf({ point, effect })) === true;
+    return isSuspect || wanted.includes(levels?.[effect] ?? 'core');
+  };
   return (stored?.points ?? []).some(
-    ({ point, trials }) =>
-      point.kind === kind && Object.values(trials).some((status) => open.includes(status)),
+    (swept) =>
+      swept.point.kind === kind &&
+      (Object.keys(swept.trials) as PointEffect[]).some((effect) => isOpen(swept, effect)),
   );
 }
 

@@ -98,7 +98,7 @@ export async function planSweep(
       namedLevels: settings.levels,
     });
   const wanted = choose(assumed);
-  const { kinds, events, unavailable, cutsPower, notes } =
+  const { kinds, events, unavailable, cutsPower, resumeRefusal, notes } =
     usesFuse && mayMount(wanted) && (await refusesMount(runtime))
       ? choose(await runtime.capabilities(nodeKind))
       : wanted;
@@ -106,6 +106,7 @@ export async function planSweep(
   for (const text of opened.notes) observer.warning?.(text);
   if ('successor' in opened)
     return planSweep({ ...request, settings: { ...settings, resume: opened.successor } }, observer);
+  if (opened.stored !== null && resumeRefusal) throw resumeRefusal;
   for (const text of events?.notes ?? []) observer.warning?.(text);
   for (const { code, text } of unavailable ?? [])
     if (code === 'fuse-unavailable') observer.warning?.(text);

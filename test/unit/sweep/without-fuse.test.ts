@@ -1,17 +1,15 @@
 // The plan of a sweep on a host that refuses the FUSE mount.
 
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
 import { faultsIn, stepFaultRecords } from '../../../nemeses/scenario/step-faults.ts';
 import { registryFor } from '../../../src/registry/open.ts';
 import { ABILITIES } from '../../../src/runtime/deployment/abilities.ts';
-import {
-  cannotMount,
-  storageCapabilities,
-  withMountTrials,
-} from '../../../src/runtime/disk/capabilities.ts';
+import { cannotMount, withMountTrials } from '../../../src/runtime/disk/capabilities.ts';
 import { chooseParts } from '../../../src/spec/choose-parts.ts';
-import { chooseKinds } from '../../../src/sweep/choose-kinds.ts';
 import { planSweep } from '../../../src/sweep/plan-sweep.ts';
+import { SWEEP_FILE } from '../../../src/sweep/stored-sweep.ts';
 import { unsweptParts } from '../../../src/sweep/unswept.ts';
 import { limitsClause } from '../../../src/verdict/limits.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -72,26 +70,60 @@ it('has that limit also for a nemesis of the config, as earlier releases had', a
   expect(unsweptParts(planned).map(({ code }) => code)).toEqual(['fuse-unavailable']);
 });
 
+/** Resumes a sweep with one fault at a file, which is in the level `startup`. */
+async function resume(status, { levels, suspects, startsAgain = false } = {}) {
+  const parts = { request: { nodes: 1, seed: 1 } };
+  const { directory, fingerprint } = await plan({}, parts);
+  const point = {
+    id: 'p',
+    kind: 'files',
+    phase: 'start',
+    node: 'n1',
+    operation: 'write',
+    file: 'wal',
+  };
+  const none = {
+    passed: 0,
+    violated: 0,
+    inconclusive: 0,
+    'not-reached': 0,
+    skipped: 0,
+    pending: 0,
+  };
+  const stored = {
+    ...{ verdict: 'unknown', system: 'etcd', runtime: 'process', seed: 1, ending: 'time-limit' },
+    ...{ selection: {}, reasons: [], notes: [], checkers: {}, violations: [], runs: [] },
+    points: [{ point, trials: { kill: status }, levels: { kill: 'startup' } }],
+    counts: { ...none, [status]: 1 },
+    durationMs: 1,
+    resume: { fingerprint, reasons: [], suspects },
+  };
+  writeFileSync(join(directory, SWEEP_FILE), JSON.stringify(stored));
+  // It has no record of the software, so it continues only if changes are accepted.
+  return plan({ resume: directory, levels, acceptChanges: !startsAgain }, parts);
+}
+
 it.each([
-  ['pending', /^--resume: the sweep has faults left, but files cannot be swept/],
-  ['inconclusive', /^--resume/],
-  ['not-reached', /^--resume/],
-  ['passed', null],
-  ['skipped', null],
-])('decides before it resumes a sweep whose fault at a file is %s', async (status, message) => {
-  const { chosen, planned } = await plan({}, { request: { nodes: 1 } });
-  const noFuse = { available: false, reason: 'no FUSE', remedy: 'load FUSE' };
-  const choose = () =>
-    chooseKinds({
-      chosen,
-      spec: planned.spec,
-      capabilities: { ...ALL, ...storageCapabilities(noFuse) },
-      noFuse,
-      stored: { points: [{ point: { kind: 'files' }, trials: { kill: status } }] },
-      selection: {},
-    });
-  if (message === null) expect(choose().kinds).toEqual(['calls']);
-  else expect(choose).toThrow(message);
+  ['pending', {}],
+  ['inconclusive', {}],
+  ['not-reached', {}],
+  ['not-reached', { levels: ['startup'] }],
+  ['inconclusive', { levels: ['core'] }],
+  ['pending', { levels: ['core'], suspects: ['p:kill'] }],
+])('refuses to resume a fault at a file that is %s, with %j', async (status, settings) => {
+  await expect(resume(status, settings)).rejects.toThrow(
+    /^--resume: the sweep has faults left, but files cannot be swept/,
+  );
+});
+
+it.each([
+  ['passed', {}],
+  ['skipped', {}],
+  ['pending', { levels: ['core'] }],
+  ['not-reached', { levels: ['core'] }],
+  ['pending', { startsAgain: true }],
+])('resumes a sweep whose fault at a file is %s, with %j', async (status, settings) => {
+  expect((await resume(status, settings)).kinds).toEqual(['calls']);
 });
 
 it('fails if the trial times out', async () => {
