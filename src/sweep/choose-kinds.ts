@@ -11,7 +11,7 @@ import {
 } from '../faults/vocabulary/point.ts';
 import { hasServers, isStockServer, lacksVolumes } from '../registry/node-kind.ts';
 import { keyOf } from '../run/points/selection.ts';
-import { type PointSelection, type SweepLevel, sweepLevels } from '../run/points/types.ts';
+import type { PointSelection, SweepLevel } from '../run/points/types.ts';
 import type { RunSpec } from '../run/types.ts';
 import type { Capabilities } from '../runtime/types.ts';
 import type { Chosen } from '../spec/choose-parts.ts';
@@ -58,6 +58,8 @@ export interface SweptKinds {
   readonly unavailable?: readonly SweepWarning[] | undefined;
   /** Set if an action has `allOrNothing`, and the runtime can cut the power of its stores. */
   readonly cutsPower?: boolean | undefined;
+  /** The kinds that the host cannot inject. A resumed sweep may have stored such points. */
+  readonly impossibleKinds?: readonly StepKind[] | undefined;
   /** Why the stored sweep cannot continue here. It does not apply if that sweep starts again. */
   readonly resumeRefusal?: CapabilityError | undefined;
   readonly notes: readonly string[];
@@ -149,6 +151,7 @@ export function chooseKinds(request: KindRequest): SweptKinds {
     kinds,
     events,
     cutsPower: wantsPower && !noPower,
+    impossibleKinds: lacks.map(({ kind }) => kind),
     resumeRefusal,
     unavailable: [
       ...fuseLimits,
@@ -162,15 +165,14 @@ export function chooseKinds(request: KindRequest): SweptKinds {
   };
 }
 
-/** Whether a resumed sweep would try further faults of this kind. */
+/** Whether a resumed sweep has to try further faults of this kind. */
 function hasOpenFaults({ stored, selection }: KindRequest, kind: StepKind): boolean {
-  // Without `--level`, a sweep continues with the optional levels.
-  const wanted = selection.levels ? requiredLevels(selection) : sweepLevels;
+  const required = requiredLevels(selection);
   const isOpen = ({ point, trials, levels }: SweptPoint, effect: PointEffect): boolean => {
     const status = trials[effect];
     if (status !== 'pending' && status !== 'not-reached') return status === 'inconclusive';
     const isSuspect = stored?.resume?.suspects?.includes(keyOf({ point, effect })) === true;
-    return isSuspect || wanted.includes(levels?.[effect] ?? 'core');
+    return isSuspect || required.includes(levels?.[effect] ?? 'core');
   };
   return (stored?.points ?? []).some(
     (swept) =>

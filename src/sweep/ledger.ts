@@ -36,6 +36,8 @@ export class Ledger {
   readonly claimed = new Set<string>();
   /** Set if `--only` selects a moment of a gate, which any scenario may be the only one to show. */
   awaitsMoments = false;
+  /** The optional levels skip the stored faults of these kinds, which the host cannot inject. */
+  impossibleKinds: readonly string[] = [];
   /** The suspects before a resume. They are slow, and could use up each time limit. */
   readonly #postponed: ReadonlySet<string>;
   readonly #selection: PointSelection;
@@ -217,6 +219,7 @@ export class Ledger {
   get trials(): readonly Trial[] {
     if (this.#trials !== null) return this.#trials;
     const settings = this.#settings;
+    const required = requiredLevels(this.#selection, settings);
     const representatives = new Set(this.#representatives.values());
     this.#trials = this.#faults.flatMap(({ key, seen, effect }) => {
       const usual =
@@ -227,7 +230,12 @@ export class Ledger {
       if (usual === null) return [];
       const isSporadic = this.#isSporadic({ key, seen, effect }) && !this.#isNamed(seen, effect);
       const level = isSporadic ? 'second-faults' : usual;
-      const isEligible = !this.#hasFailedCause(seen) && this.#isSelected(seen, effect);
+      const isLeftOut =
+        this.impossibleKinds.includes(seen.point.kind) &&
+        !required.includes(level) &&
+        !this.#suspects.has(key);
+      const isEligible =
+        !isLeftOut && !this.#hasFailedCause(seen) && this.#isSelected(seen, effect);
       const isWanted = isEligible && (settings.levels.includes(level) || this.#suspects.has(key));
       const status = this.statusOf(key) ?? (isWanted ? 'pending' : 'skipped');
       return {

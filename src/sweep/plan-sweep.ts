@@ -98,7 +98,7 @@ export async function planSweep(
       namedLevels: settings.levels,
     });
   const wanted = choose(assumed);
-  const { kinds, events, unavailable, cutsPower, resumeRefusal, notes } =
+  const { kinds, events, unavailable, cutsPower, impossibleKinds, resumeRefusal, notes } =
     usesFuse && mayMount(wanted) && (await refusesMount(runtime))
       ? choose(await runtime.capabilities(nodeKind))
       : wanted;
@@ -115,6 +115,7 @@ export async function planSweep(
     ...{ chosen, runtime, signal, planned, kinds, events, unavailable, cutsPower, isApplication },
     ...(workloads.length > 0 && { workloads }),
     ...opened,
+    impossibleKinds,
     prepare: snapshotSource(request, planned),
     execute: executeRun,
     hasFootprints: usesFootprints(system, chosen.workload),

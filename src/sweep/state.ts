@@ -121,6 +121,7 @@ export class SweepState {
       stored?.resume?.provisional,
     );
     this.ledger.awaitsMoments = Boolean(selection.only?.length) && gatesMoments(sweep);
+    this.ledger.impossibleKinds = sweep.impossibleKinds ?? [];
     this.provisional = new ProvisionalPasses(this.ledger);
     this.ledger.configure({
       isApplication: sweep.isApplication,

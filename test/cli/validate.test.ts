@@ -175,7 +175,7 @@ it('explains an unavailable fault in the terminal only if the config requests it
   const { findings } = JSON.parse((await ordeal('validate --json', folder)).stdout);
   expect(findings.filter(({ state }) => state === 'refused')).toMatchObject([
     { what: 'fault membership', hint: expect.stringContaining('(see docs/reference/changes.md)') },
-    { what: 'fault upgrade' },
+    { what: 'fault upgrade', nemesis: 'upgrade' },
   ]);
 });
 

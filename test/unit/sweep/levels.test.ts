@@ -53,6 +53,17 @@ describe('levels', () => {
     });
   });
 
+  it('skip the stored faults that the host cannot inject, unless they are required', async () => {
+    const stored = await sweep({ traits, ...core });
+    const settings = { traits, stored, impossibleKinds: ['calls'] };
+    expect(await sweep(settings)).toMatchObject({ verdict: 'valid', a: 'passed', b: 'skipped' });
+    const required = { selection: { levels: ['equivalent'] }, timeLimitMs: 0 };
+    expect(await sweep({ ...settings, ...required })).toMatchObject({
+      verdict: 'unknown',
+      b: 'pending',
+    });
+  });
+
   it('are a limit if faults are left after their violation', async () => {
     const settings = {
       traits: { ...traits, c: traits.a },

@@ -104,9 +104,8 @@ async function resume(status, { levels, suspects, startsAgain = false } = {}) {
 }
 
 it.each([
-  ['pending', {}],
+  ['pending', { levels: ['startup'] }],
   ['inconclusive', {}],
-  ['not-reached', {}],
   ['not-reached', { levels: ['startup'] }],
   ['inconclusive', { levels: ['core'] }],
   ['pending', { levels: ['core'], suspects: ['p:kill'] }],
@@ -119,11 +118,16 @@ it.each([
 it.each([
   ['passed', {}],
   ['skipped', {}],
+  ['pending', {}],
+  ['not-reached', {}],
   ['pending', { levels: ['core'] }],
   ['not-reached', { levels: ['core'] }],
   ['pending', { startsAgain: true }],
 ])('resumes a sweep whose fault at a file is %s, with %j', async (status, settings) => {
-  expect((await resume(status, settings)).kinds).toEqual(['calls']);
+  expect(await resume(status, settings)).toMatchObject({
+    kinds: ['calls'],
+    impossibleKinds: ['files'],
+  });
 });
 
 it('fails if the trial times out', async () => {
