@@ -67,11 +67,15 @@ export function onlineVerdict(history: History, model: Model<unknown>, limits: O
   return online.finish();
 }
 
-/** Index of the response that ends the shortest failing prefix, or -1 for a legal history. */
+/**
+ * Index of the response at which the search stops, or -1 for a legal history. Like the online check,
+ * the search knows the results of pending operations, so this can precede `failingRowOf`.
+ */
 export function firstViolation(history: History, model: Model<unknown>): number {
   const columns = columnsOfHistory(history);
   const result = checkLinearizableSync(columns, model, { methods: ['breadth-first'] });
   if (result.verdict === 'valid') return -1;
   if (result.verdict === 'unknown') throw new Error('a small history must be decided');
-  return columns.returnLine[failingRowOf(columns, model, result)] as number;
+  const row = result.failingRow >= 0 ? result.failingRow : failingRowOf(columns, model, result);
+  return columns.returnLine[row] as number;
 }
