@@ -430,8 +430,10 @@ export class Steps {
     const leastMs = fullLimit ? timing.withinMs : 0;
     const optionalMs = faults.remaining.length === 0 ? 0 : Math.max(usualMs, leastMs);
     const limitMs = demand === 'optional' ? optionalMs : timing.provenWithinMs + faults.slowMs;
+    const since = live.cluster.clock.now();
     if ((await this.#awaitLeader(limitMs, signal)) || signal.aborted) return;
-    this.#recordNoTakeover(limitMs);
+    // A futile wait ends before its limit.
+    this.#recordNoTakeover(Math.min(limitMs, Math.round((live.cluster.clock.now() - since) / 1e6)));
     // The nodes may have shown during the wait that they hold elections.
     const isRequired = demand !== 'optional' && timing.expectation.source !== 'unpromised';
     const isIsolated = !this.#hasHealed && faults.active.every(({ name }) => name === 'isolate');
