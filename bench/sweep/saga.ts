@@ -1,7 +1,7 @@
 // The level `core` of a checkout saga on a workflow library, in Docker. The project's variable BUG
-// selects a mistake. The correct saga gets a whole sweep, and each mistake one with --bail.
-// Exits with 1 unless that whole sweep ends within five minutes, and at least four mistakes fail with
-// their step, confirmed alone. With names, it runs only those, and each must meet its target.
+// selects a mistake. No sweep has --bail, because it would end at a true finding in the library.
+// Exits with 1 unless the correct saga's sweep ends within five minutes, and at least four mistakes fail
+// with their step, confirmed alone. With names, it runs only those, and each must meet its target.
 // PROJECT needs `npm install`; its `.env` may set NODE_IMAGE and POSTGRES_IMAGE to local images.
 //
 //   npm run build && npx tsx bench/sweep/saga.ts PROJECT [BUG…]
@@ -29,14 +29,7 @@ const [project, ...named] = wordsOf('PROJECT [BUG…]') as readonly [string, ...
 
 /** Resolves to whether the sweep has met its target. */
 async function measure(bug: string): Promise<boolean> {
-  const flags = [
-    '--level',
-    'core',
-    '--seed',
-    '1',
-    '--json',
-    ...(bug === CORRECT ? [] : ['--bail']),
-  ];
+  const flags = ['--level', 'core', '--seed', '1', '--json'];
   const { stdout, stderr, durationMs } = await execa(
     process.execPath,
     [join(root, 'bin/ordeal.mjs'), 'sweep', ...flags],
@@ -51,11 +44,8 @@ async function measure(bug: string): Promise<boolean> {
   console.log(`  ${resolve(project, directory)}`);
   for (const { text, isConfirmed } of violations)
     console.log(`  ${isConfirmed ? 'confirmed' : 'not confirmed'}: ${text}`);
-  const hasMetTarget =
-    bug === CORRECT
-      ? counts.pending === 0
-      : violations.some(({ text, isConfirmed }) => isConfirmed && STEPS[bug]?.test(text));
-  return hasMetTarget && seconds <= SECONDS_MAX;
+  if (bug === CORRECT) return counts.pending === 0 && seconds <= SECONDS_MAX;
+  return violations.some(({ text, isConfirmed }) => isConfirmed && STEPS[bug]?.test(text));
 }
 
 const missed: string[] = [];
