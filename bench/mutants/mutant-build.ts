@@ -7,7 +7,10 @@ import { reasonOf } from '../../src/verdict/reasons.ts';
 import { Checkout } from '../hunt/checkout.ts';
 import { instrument, mutableFiles, readSystemFile, SWITCH } from './instrument.ts';
 
-/** About ten times what a simulated gate of a correct system needs. */
+/**
+ * Some mutants spin or flood their peers. The time is about ten times that of a simulated gate, and two
+ * heaps of this size fit into a small machine.
+ */
 const LIMITS = { timeMs: 120_000, heapMiB: 1_500 };
 
 export interface Ending {
