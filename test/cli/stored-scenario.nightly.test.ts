@@ -24,7 +24,7 @@ it('coverage counts the faults of the scenario', () => {
 });
 
 it.each([
-  ['check', 'nonlinearizable'],
+  ['check', 'stale-read: Reads are stale'],
   ['replay', 'byte for byte'],
   ['explain', 'not determined: the steps of a scenario'],
   ['shrink --attempts 10 --jobs 1', 'fault s1.1'],
