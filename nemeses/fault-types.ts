@@ -74,7 +74,7 @@ export type Fault = {
   | {
       readonly kind: 'kill-at-sync';
       readonly targets: Target | string | readonly string[];
-      readonly params: { readonly unsynced: 'lost' | 'torn' | 'kept' };
+      readonly params: { readonly unsynced: 'lost' | 'torn' | 'kept'; readonly sync?: number };
     }
   | {
       readonly kind: 'disk';

@@ -15,10 +15,10 @@ export function faultsSchemaText(published: string): string {
   const kind: JsonObject = { enum: faultKinds.map(({ name }) => name) };
   const resolved: JsonObject = {
     description: 'The concrete fault, after its targets were resolved.',
-    oneOf: faultKinds.map(({ name, resolvedSchema }) => ({
+    oneOf: faultKinds.map(({ name, resolvedSchema, optionalResolvedSchema }) => ({
       type: 'object',
       required: ['kind', ...Object.keys(resolvedSchema)],
-      properties: { kind: { const: name }, ...resolvedSchema, note },
+      properties: { kind: { const: name }, ...resolvedSchema, ...optionalResolvedSchema, note },
       additionalProperties: false,
     })),
   };

@@ -1,7 +1,7 @@
-// Kills nodes in the middle of a sync: where what was written is lost, torn, or kept though nobody
-// was told. The moment that a real kill hardly ever meets. Counterpart: the crash points of
-// SQLite's and TigerBeetle's tests.
+// Kills nodes in the middle of a sync, which a kill at a random time hardly ever does. The unsynced
+// data is lost, torn or kept. Counterpart: the crash points of SQLite's and TigerBeetle's tests.
 
+import type { JsonObject } from '../../src/base/json.ts';
 import { defineNemesis, type Targeted } from '../../src/faults/vocabulary/nemesis.ts';
 import type { NodeId } from '../../src/node/types.ts';
 import type { Target, UnsyncedFate } from '../../src/runtime/faults.ts';
@@ -28,15 +28,21 @@ const FATES: readonly Weighted<UnsyncedFate>[] = [
 ];
 
 interface KillAtSync extends Targeted {
-  readonly params: { readonly unsynced: UnsyncedFate };
+  readonly params: SyncCrash;
 }
 
-interface ResolvedKillAtSync {
-  readonly nodes: readonly NodeId[];
+interface SyncCrash {
   readonly unsynced: UnsyncedFate;
+  /** Which sync, counted from 1. Default: the next one. */
+  readonly sync?: number;
 }
 
-const fateSchema = { enum: FATES.map(([, fate]) => fate) };
+interface ResolvedKillAtSync extends SyncCrash {
+  readonly nodes: readonly NodeId[];
+}
+
+export const fateSchema: JsonObject = { enum: FATES.map(([, fate]) => fate) };
+export const syncSchema: JsonObject = { type: 'integer', minimum: 1, maximum: 1_000 };
 
 export const killAtSync = defineNemesis<KillAtSync, ResolvedKillAtSync>({
   name: 'kill-at-sync',
@@ -51,19 +57,20 @@ export const killAtSync = defineNemesis<KillAtSync, ResolvedKillAtSync>({
     params: {
       type: 'object',
       required: ['unsynced'],
-      properties: { unsynced: fateSchema },
+      properties: { unsynced: fateSchema, sync: syncSchema },
       additionalProperties: false,
     },
   },
   needs: () => ['kill-at-sync'],
   resolve: ({ targets, params }, view, random) => ({
     ...chooseStorageTargets(targets, view, random),
-    unsynced: params.unsynced,
+    ...params,
   }),
   resolvedSchema: { nodes: nodesSchema, unsynced: fateSchema },
+  optionalResolvedSchema: { sync: syncSchema },
   actors: ({ nodes }) => nodes,
-  asks: ({ nodes, unsynced }) => ({
-    nodes: nodes.map((node) => ({ node, status: 'doomed', unsynced })),
+  asks: ({ nodes, unsynced, sync }) => ({
+    nodes: nodes.map((node) => ({ node, status: 'doomed', unsynced, ...(sync && { sync }) })),
   }),
   healed: 'first',
   evidence: ({ nodes, unsynced }, { cluster, mechanism }) =>
@@ -79,6 +86,7 @@ export const killAtSync = defineNemesis<KillAtSync, ResolvedKillAtSync>({
       otherwise: 'the targets that kept running',
     },
   ],
-  text: ({ nodes, unsynced }) => `${nodesText(nodes)} (unsynced data is ${unsynced})`,
+  text: ({ nodes, unsynced, sync = 1 }) =>
+    `${nodesText(nodes)} (${sync > 1 ? `in sync ${sync}; ` : ''}unsynced data is ${unsynced})`,
   aimed: (fields, { nodes }) => aimedAt(fields, nodes),
 });

@@ -7,6 +7,7 @@ import type {
   StepFault,
   TriggerFault,
 } from '../../src/faults/vocabulary/scenario.ts';
+import { churn } from './churn/entry.ts';
 import { consensusRules } from './consensus-rules.ts';
 import {
   ANY,
@@ -359,6 +360,7 @@ export const scenarios: readonly Scenario[] = [
   ...operations,
   ...consensusRules,
   ...fixedPrimary,
+  churn,
 ];
 
 /** The scenarios that need a gateway, or a group besides the main one. */

@@ -1,7 +1,12 @@
 // The shorter variants of a scenario that shrinking tries.
 
-import type { ScenarioParams, ScenarioStep } from '../../src/faults/vocabulary/scenario.ts';
+import {
+  hasRounds,
+  type ScenarioParams,
+  type ScenarioStep,
+} from '../../src/faults/vocabulary/scenario.ts';
 import { halves } from '../parts/narrowing.ts';
+import { fewerRounds, partsOfRound } from './churn/fewer-rounds.ts';
 import { hasFault } from './race.ts';
 
 type Steps = readonly ScenarioStep[];
@@ -9,8 +14,9 @@ type Steps = readonly ScenarioStep[];
 /** The shortest first. They have no `name`, because they differ from the catalog's scenario. */
 export function fewerSteps({ name, ...params }: ScenarioParams): readonly ScenarioParams[] {
   const { trigger, ...untriggered } = params;
-  const variants: ScenarioParams[] = shorter(params.steps)
-    .map(withoutIdleHeals)
+  const variants: ScenarioParams[] = (
+    hasRounds(params) ? fewerRounds(params.steps) : shorter(params.steps).map(withoutIdleHeals)
+  )
     .filter((steps) => (params.race ? steps.some((step) => 'race' in step) : hasFault(steps)))
     .map((steps) => ({ ...params, steps }));
   variants.push(...smallerRaces(params));
@@ -42,7 +48,11 @@ function smallerRaces({ race, ...params }: ScenarioParams): readonly ScenarioPar
 /** A trigger counts as a step, and so do the operation and each function of a race. */
 export function stepCount({ steps, trigger, race }: ScenarioParams): number {
   const raced = (race?.functions?.length ?? 0) + Number(race?.operation !== undefined);
-  return steps.length + raced + (trigger ? 1 + (trigger.steps?.length ?? 0) : 0);
+  const length = steps.reduce(
+    (sum, step) => sum + ('round' in step ? partsOfRound(step.round) : 1),
+    0,
+  );
+  return length + raced + (trigger ? 1 + (trigger.steps?.length ?? 0) : 0);
 }
 
 /** A heal or a recovery is never removed alone: a correct system could fail the steps after it. */

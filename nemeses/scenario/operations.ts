@@ -5,6 +5,8 @@ import {
   FIXED,
   failover,
   instant,
+  lag,
+  possibleFailover,
   reads,
   recovery,
   type Scenario,
@@ -59,6 +61,21 @@ export const operations: readonly Scenario[] = [
     clause: 'the clock of a follower jumps ahead, and then back',
     steps: [{ inject: 'clock-ahead', on: 'follower' }, { await: 'time' }, { heal: 'all' }, writes],
     leaders: [...WITH_LEADER, ...FIXED],
+  },
+  {
+    // A sweep replaces the name with that of the config's nemesis.
+    name: 'transfer-during-lag',
+    clause:
+      'the leadership is transferred while a minority lags, and the new leader is isolated as it returns',
+    steps: [
+      ...lag,
+      { transfer: 'transfer' },
+      { inject: 'isolate', on: 'successor' },
+      { heal: 'minority' },
+      ...possibleFailover,
+    ],
+    votersMin: 3,
+    leaders: WITH_LEADER,
   },
   {
     name: 'rolling-upgrade',

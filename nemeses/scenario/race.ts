@@ -6,6 +6,7 @@ import type { ScenarioParams, ScenarioStep } from '../../src/faults/vocabulary/s
 import type { NodeId } from '../../src/node/types.ts';
 import type { FaultFields } from '../../src/runtime/faults.ts';
 import { delayFunctions } from '../delay-functions/delay-functions.ts';
+import { faultsIn } from './step-faults.ts';
 
 /** Long enough for a local request, and far below the usual election timeouts. */
 const DELAY_MS = 20;
@@ -39,7 +40,11 @@ export function onlyObserves({ race, steps }: ScenarioParams = { steps: [] }): b
 }
 
 export function hasFault(steps: readonly ScenarioStep[]): boolean {
-  return steps.some((step) => 'inject' in step || 'promote' in step);
+  return steps.some((step) =>
+    'round' in step
+      ? faultsIn({ steps: [step] }).length > 0 || step.round.transfer !== undefined
+      : ['inject', 'promote', 'transfer'].some((kind) => kind in step),
+  );
 }
 
 export function raceProblems({ race, steps, trigger }: ScenarioParams): readonly FieldProblem[] {

@@ -2,6 +2,7 @@
 // recorded as an ordinary one.
 
 import { assert } from '../../src/base/errors.ts';
+import type { ChurnRound } from '../../src/faults/vocabulary/churn.ts';
 import { defineNemesis, type FieldProblem } from '../../src/faults/vocabulary/nemesis.ts';
 import {
   type ScenarioParams,
@@ -27,11 +28,13 @@ const AWAIT_FIELDS: Readonly<Record<string, readonly StepCondition[]>> = {
 
 /** The further fields of each kind of step. */
 const FIELDS: Readonly<Record<string, readonly string[]>> = {
-  inject: ['on', 'from', 'failovers', 'inTurn'],
+  inject: ['on', 'from', 'failovers', 'inTurn', 'sync', 'unsynced'],
   heal: ['only'],
   await: Object.keys(AWAIT_FIELDS),
   promote: [],
   race: [],
+  transfer: [],
+  round: [],
 };
 
 export const scenario = defineNemesis<{ readonly params: ScenarioParams }, object>({
@@ -50,7 +53,7 @@ export const scenario = defineNemesis<{ readonly params: ScenarioParams }, objec
     ),
   ],
   unbearable: ({ params }, nodes, tolerance) =>
-    faultsIn(params)
+    [...new Set(faultsIn(params))]
       .filter(
         (name) =>
           stepFaultRecords[name].nemesis.unbearable?.(unaimedFields(name), nodes, tolerance).length,
@@ -60,7 +63,7 @@ export const scenario = defineNemesis<{ readonly params: ScenarioParams }, objec
         message: `${name} needs a system that tolerates it; see \`disks\` in its config`,
       })),
   needs: ({ params }) => [
-    ...faultsIn(params).flatMap((name) =>
+    ...[...new Set(faultsIn(params))].flatMap((name) =>
       stepFaultRecords[name].nemesis.needs(unaimedFields(name)),
     ),
     ...(watchesFiles(params) ? (['file-faults'] as const) : []),
@@ -90,6 +93,8 @@ function stepProblems(
   if (kind === undefined) return [{ field, message: `needs one of ${kinds.join(', ')}` }];
   if (kind === 'inject' && !('on' in step))
     return [{ field: `${field}/on`, message: 'is required' }];
+  if ('round' in step && Object.keys(step).length === 1)
+    return roundProblems(step.round, `${field}/round`);
   return Object.entries(step).flatMap(([name, value]) => {
     const path = `${field}/${name}`;
     if (name !== kind && !FIELDS[kind]?.includes(name))
@@ -103,7 +108,25 @@ function stepProblems(
   });
 }
 
-function appliesTo(field: string, { nemesis, hasPeers, hasLength }: StepFaultRecord): boolean {
+function roundProblems(round: ChurnRound, field: string): readonly FieldProblem[] {
+  const { followerCrashes = [], voterCrash, leave } = round;
+  const faults = [
+    ...followerCrashes.map((each, index) => [`followerCrashes/${index}`, each] as const),
+    ['voterCrash', voterCrash] as const,
+    ['leave', leave] as const,
+  ];
+  return faults.flatMap(([path, fault]) =>
+    Object.keys(fault ?? {}).flatMap((name) =>
+      fault === undefined || appliesTo(name, stepFaultRecords[fault.inject])
+        ? []
+        : { field: `${field}/${path}/${name}`, message: `does not apply to ${fault.inject}` },
+    ),
+  );
+}
+
+function appliesTo(field: string, record: StepFaultRecord): boolean {
+  const { nemesis, hasPeers, hasLength, awaitsCrash } = record;
+  if (field === 'sync' || field === 'unsynced') return awaitsCrash === true;
   if (field === 'from') return hasPeers === true;
   if (field === 'failovers') return hasLength === true;
   return field !== 'inTurn' || nemesis.procedure === undefined;

@@ -1,6 +1,7 @@
 // The JSON Schema of a scenario's `params`.
 
 import type { JsonObject } from '../../src/base/json.ts';
+import { roundAbsences, roundCrashes, roundOpenings } from '../../src/faults/vocabulary/churn.ts';
 import {
   castRoles,
   eventRoles,
@@ -9,10 +10,36 @@ import {
   triggerFaults,
 } from '../../src/faults/vocabulary/scenario.ts';
 import { DELAY_MS_MAX } from '../delay-functions/delay-functions.ts';
+import { fateSchema, syncSchema } from '../kill-at-sync/kill-at-sync.ts';
 import { nameSchema, objectSchema } from '../parts/schemas.ts';
 
 const role = { enum: castRoles };
 const fault = { enum: stepFaults };
+const failovers = { type: 'number', minimum: 0, maximum: 100 };
+const flag = { type: 'boolean' };
+const syncCrash = { sync: syncSchema, unsynced: fateSchema };
+const crash = objectSchema({ inject: { enum: roundCrashes } }, syncCrash);
+
+const round = objectSchema(
+  {},
+  {
+    turn: { type: 'integer', minimum: 0 },
+    after: { enum: roundOpenings },
+    followerCrashes: { type: 'array', items: crash, minItems: 1 },
+    stall: objectSchema({ on: { enum: ['leaving', 'staying'] }, failovers }, {}),
+    transfer: nameSchema,
+    voterCrash: crash,
+    leave: objectSchema(
+      { inject: { enum: roundAbsences }, on: { enum: ['leader-side', 'minority'] } },
+      { ...syncCrash, returns: flag },
+    ),
+    slowSyncs: failovers,
+    lossy: flag,
+    writes: { type: 'integer', minimum: 1 },
+    hold: failovers,
+    progress: flag,
+  },
+);
 
 export const eventSchema: JsonObject = {
   type: 'string',
@@ -30,7 +57,8 @@ const step = objectSchema(
     heal: role,
     only: fault,
     await: { enum: stepConditions },
-    failovers: { type: 'number', minimum: 0, maximum: 100 },
+    failovers,
+    ...syncCrash,
     restart: { type: 'boolean' },
     idle: { type: 'boolean' },
     impatient: { type: 'boolean' },
@@ -40,6 +68,8 @@ const step = objectSchema(
     inTurn: { type: 'boolean' },
     promote: role,
     race: role,
+    transfer: nameSchema,
+    round,
   },
 );
 
@@ -72,6 +102,7 @@ export const scenarioSchema: JsonObject = objectSchema(
     race: raceSchema,
     failoverMs: { type: 'integer', minimum: 1 },
     settleMs: { type: 'integer', minimum: 0 },
+    churnMs: { type: 'integer', minimum: 1 },
     turn: { type: 'integer', minimum: 0 },
     ignoreRoles: { type: 'boolean' },
     watchFiles: { type: 'boolean' },

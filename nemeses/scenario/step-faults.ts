@@ -1,5 +1,6 @@
 // The ordinary fault for each `inject` step of a scenario.
 
+import type { ChurnRound, SyncCrash } from '../../src/faults/vocabulary/churn.ts';
 import type { Nemesis } from '../../src/faults/vocabulary/nemesis.ts';
 import type { ScenarioParams, StepFault } from '../../src/faults/vocabulary/scenario.ts';
 import type { NodeId } from '../../src/node/types.ts';
@@ -8,6 +9,7 @@ import { clock } from '../clock/clock.ts';
 import { disk } from '../disk/disk.ts';
 import type { DiskTrouble } from '../disk/trouble.ts';
 import { kill } from '../kill.ts';
+import { killAtSync } from '../kill-at-sync/kill-at-sync.ts';
 import { membership } from '../membership/membership.ts';
 import { packet } from '../packet/packet.ts';
 import { cutBetween, cutOneWay } from '../partition/grudges.ts';
@@ -21,7 +23,7 @@ type Nodes = readonly NodeId[];
 
 export interface StepFaultRecord {
   readonly nemesis: Nemesis;
-  fields(nodes: Nodes, peers: Nodes, lengthMs?: number): FaultFields;
+  fields(nodes: Nodes, peers: Nodes, lengthMs?: number, crash?: SyncCrash): FaultFields;
   /** It acts on the links to `peers`. */
   readonly hasPeers?: true;
   /** It slows something down by `lengthMs`. */
@@ -38,10 +40,16 @@ export interface StepFaultRecord {
   readonly needsOwnCluster?: true;
   /** It removes a node's data, and with it the evidence of any earlier scenario on that cluster. */
   readonly discardsCopy?: true;
+  /** It only arms its targets, which crash later. */
+  readonly awaitsCrash?: true;
+  /** Only churn injects it, and does without it if necessary. A config permits it with this other fault. */
+  readonly variantOf?: StepFault;
 }
 
 /** Longer than any lease or election timeout. */
 const CLOCK_JUMP_MS = 600_000;
+/** Most exchanges of a few messages then lose one, but a connection still makes progress. */
+const LOSS_PERCENT = 25;
 
 function cut(links: (nodes: Nodes, peers: Nodes) => readonly Link[]): StepFaultRecord {
   return {
@@ -124,6 +132,33 @@ export const stepFaultRecords: Readonly<Record<StepFault, StepFaultRecord>> = {
     ...besideService,
     mayPreventFailover: true,
   },
+  'crash-in-sync': {
+    nemesis: killAtSync,
+    fields: (nodes, _peers, _lengthMs, { sync, unsynced = 'lost' } = {}) => ({
+      targets: { select: 'nodes', nodes },
+      params: { unsynced, ...(sync !== undefined && { sync }) },
+    }),
+    disables: true,
+    stops: true,
+    needsStorage: true,
+    awaitsCrash: true,
+    variantOf: 'power',
+  },
+  'lose-packets': {
+    nemesis: packet,
+    fields: (nodes, peers) => ({
+      targets: { select: 'nodes', nodes },
+      params: {
+        direction: 'out',
+        peers: { select: 'nodes', nodes: peers },
+        effect: { type: 'loss', percent: LOSS_PERCENT },
+      },
+    }),
+    hasPeers: true,
+    disables: false,
+    mayPreventFailover: true,
+    variantOf: 'delay',
+  },
 };
 
 export function isStall({ trouble }: ResolvedFault): boolean {
@@ -133,12 +168,34 @@ export function isStall({ trouble }: ResolvedFault): boolean {
 /** The faults that a scenario may inject, in order. */
 export function faultsIn({ steps, trigger }: ScenarioParams): readonly StepFault[] {
   return [...steps, ...(trigger ? [trigger, ...(trigger.steps ?? [])] : [])].flatMap(
-    (step): StepFault | [] => {
+    (step): StepFault | readonly StepFault[] => {
       if ('inject' in step) return step.inject;
+      if ('round' in step) return faultsOfRound(step.round);
       if ('promote' in step) return 'isolate';
       return 'await' in step && step.restart ? 'kill' : [];
     },
   );
+}
+
+function faultsOfRound(round: ChurnRound): readonly StepFault[] {
+  const { followerCrashes = [], stall, voterCrash, leave, slowSyncs, lossy } = round;
+  const faults: readonly (StepFault | false | undefined)[] = [
+    ...followerCrashes.map(({ inject }) => inject),
+    stall && 'stall-disk',
+    voterCrash?.inject,
+    leave?.inject,
+    slowSyncs !== undefined && 'stall-disk',
+    lossy && 'lose-packets',
+  ];
+  return faults.flatMap((name) => name || []);
+}
+
+/** The custom nemeses that a scenario may run. */
+export function transfersIn({ steps, trigger }: ScenarioParams): readonly string[] {
+  return [...steps, ...(trigger?.steps ?? [])].flatMap((step) => {
+    if ('round' in step) return step.round.transfer ?? [];
+    return 'transfer' in step ? step.transfer : [];
+  });
 }
 
 /** The fields of a fault whose targets are not known yet. */

@@ -2,6 +2,7 @@
 // `leader-isolated@dcs`, `leader-isolated@shard:n4` and `gateway-restarts@haproxy`.
 
 import type { NodeId } from '../../src/node/types.ts';
+import { CHURN, isChurn } from './churn/entry.ts';
 import type { Scenario } from './entry.ts';
 
 const SHARD = 'shard:';
@@ -26,8 +27,9 @@ export function joinName(base: string, target: string | undefined): string {
 
 export function findScenario(catalog: readonly Scenario[], name: string): Scenario | undefined {
   const { base, target } = splitName(name);
-  const scenario = catalog.find((each) => each.name === base);
-  if (scenario === undefined || target === undefined) return scenario;
+  const scenario = catalog.find((each) => each.name === (isChurn(base) ? CHURN : base));
+  if (scenario === undefined || scenario.name === name) return scenario;
+  if (target === undefined) return { ...scenario, name };
   if (scenario.restarts === 'gateway') return { ...scenario, name, gateway: target };
   const group = target.startsWith(SHARD) ? target.slice(SHARD.length) : target;
   return { ...scenario, name, group };

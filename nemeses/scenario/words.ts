@@ -42,6 +42,8 @@ export const INJECTIONS: Readonly<Record<StepFault, (nodes: string, peers: strin
   'stall-disk': (nodes) => `Delay each sync of ${nodes}`,
   delay: (nodes, peers) => `Delay the packets from ${nodes} to ${peers}`,
   upgrade: () => 'Restart the nodes one by one in the next version',
+  'crash-in-sync': (nodes) => `Cut the power of ${nodes} during a sync`,
+  'lose-packets': (nodes, peers) => `Drop some of the packets from ${nodes} to ${peers}`,
 };
 
 const SUBJECTS: Readonly<Record<EventRole, readonly [withRoles: string, without: string]>> = {

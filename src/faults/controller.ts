@@ -218,8 +218,17 @@ export class FaultController {
     for (const text of failures) log.doubt(fault, `could not be injected: ${text}`);
   }
 
-  /** Heals one fault, if it is active. */
-  heal(id: string): Promise<void> {
+  /** If this fault still waits for an occasion, such as a sync, it takes effect without one. */
+  force(id: string): Promise<void> {
+    const { active, turns } = this.#parts;
+    const carried = active.get(id);
+    if (carried === undefined) return Promise.resolve();
+    return turns.begin((turn) => turn.step(carried.places, () => carried.measurement.force()));
+  }
+
+  /** Heals one fault, if it is active. Unless it `mayMiss`, it first gets some time to show an effect. */
+  heal(id: string, mayMiss = false): Promise<void> {
+    if (mayMiss) return this.#parts.turns.begin((turn) => this.#healer.heal(id, false, turn));
     return this.#healer.healSoon(id);
   }
 

@@ -21,6 +21,7 @@ import type { Asks } from './vocabulary/asks.ts';
 import {
   checksRestart,
   clockOf,
+  crashOf,
   delaysOf,
   diskOf,
   linksOf,
@@ -30,7 +31,6 @@ import {
   runsOutOfMemory,
   statusOf,
   traceRuleOf,
-  unsyncedOf,
   type WantedStatus,
 } from './wanted.ts';
 
@@ -263,7 +263,8 @@ export class Disturbance {
       if (after === 'paused') await this.#processes.pause(node);
       else if (before === 'paused') await this.#processes.resume(node);
       if (after === 'doomed' && !this.#healthOf(node).isDoomed) {
-        await abilityOf(this.#cluster, 'disks').killAtSync?.(node, unsyncedOf(node, asks));
+        const { unsynced, sync = 1 } = crashOf(node, asks);
+        await abilityOf(this.#cluster, 'disks').killAtSync?.(node, unsynced, sync - 1);
         this.#healthOf(node).noteDoom();
       }
     }

@@ -26,13 +26,13 @@ export function statusOf(node: NodeId, all: readonly Asks[]): WantedStatus {
   return asked.includes('doomed') ? 'doomed' : 'running';
 }
 
-/**
- * What is to become of what a doomed node is syncing when it dies: as the first who asked for it
- * said.
- */
-export function unsyncedOf(node: NodeId, all: readonly Asks[]): UnsyncedFate {
-  for (const ask of asksOf(node, all, 'nodes')) if (ask.status === 'doomed') return ask.unsynced;
-  return 'lost';
+/** How a doomed node crashes. If several faults request that, the first one decides. */
+export function crashOf(
+  node: NodeId,
+  all: readonly Asks[],
+): { readonly unsynced: UnsyncedFate; readonly sync?: number } {
+  for (const ask of asksOf(node, all, 'nodes')) if (ask.status === 'doomed') return ask;
+  return { unsynced: 'lost' };
 }
 
 export function runsOutOfMemory(node: NodeId, all: readonly Asks[]): boolean {

@@ -68,6 +68,8 @@ function scenarioText(fault: PlannedFault, record: ScenarioRecord | undefined): 
   if (record.outcome === 'unfinished') return `${label} (ended early)`;
   if (record.reason !== undefined) return `${label} (${record.reason})`;
   if (record.unmet !== undefined) return `${label} (not reached)`;
+  if (record.churn !== undefined)
+    return `${label} (${count(record.churn.rounds, 'round')}, ${count(record.churn.elections, 'election')})`;
   const remarks = [
     ...(trigger && record.there ? [`triggered by "${trigger.event}" on ${record.there}`] : []),
     ...(record.lacksFailover ? ['no new leader served'] : []),

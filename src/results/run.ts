@@ -134,6 +134,8 @@ export interface RunWarning {
     | 'detectors-shortened'
     | 'detectors-kept'
     | 'fixed-primary'
+    | 'majority-stalled'
+    | 'unexplained-election'
     | 'power-loss-partial'
     | 'rate-too-low'
     | 'setting-unused'

@@ -5,6 +5,7 @@ import { onlyObserves } from '../../nemeses/scenario/race.ts';
 import { isStall } from '../../nemeses/scenario/step-faults.ts';
 import type { FaultRecord } from '../faults/fault-record.ts';
 import { notCarriedOut } from '../faults/punctuality.ts';
+import { hasRounds } from '../faults/vocabulary/scenario.ts';
 import type { Op } from '../history/types.ts';
 import type { Doubt } from '../results/run.ts';
 import type { FaultPlan } from '../runtime/faults.ts';
@@ -22,6 +23,13 @@ export function doubtFaults(
   if (plan === null) return [];
   const unavailable = new Set(unavailableFaults(faults));
   const hasScenarios = plan.some(scenarioOf);
+  const churns = plan.filter((fault) => hasRounds(scenarioOf(fault) ?? { steps: [] }));
+  // A simulated disk reports no miss, because the stalls of other plans wait for their node.
+  const hasMissed = ({ id, resolved, evidence }: FaultRecord): boolean =>
+    evidence.missed === true ||
+    (!evidence.effective &&
+      isStall(resolved) &&
+      churns.some((each) => id.startsWith(`${each.id}.`)));
   const missOf = (fault: FaultRecord): Miss => {
     const nemesis = kindNamed(fault.kind);
     return {
@@ -37,12 +45,13 @@ export function doubtFaults(
     plan: plan.map((fault) => ({
       ...fault,
       isScenario: scenarioOf(fault) !== undefined,
+      isChurn: churns.includes(fault),
       isAtPoint: pointOf(fault) !== undefined,
       onlyObserves: onlyObserves(scenarioOf(fault)),
     })),
     faults: faults.map((fault) => ({
       ...fault,
-      miss: fault.evidence.missed ? missOf(fault) : null,
+      miss: hasMissed(fault) ? missOf(fault) : null,
     })),
     notInjected: notCarriedOut(plan, faults).length,
     isGenerated,

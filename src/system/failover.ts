@@ -123,6 +123,16 @@ function isMajorityEnough(group: Group, { isDeclared, bystanders }: ClusterMap):
   return !isShard && electedBy === undefined && (isDeclared || bystanders.length === 0);
 }
 
+/**
+ * Whether the group is meant to recover by itself if a minority fails before the last one has rejoined.
+ * A bundled system tolerates any sequence of faults.
+ */
+export function recoversFromOverlaps(system: System, group: Group, map: ClusterMap): boolean {
+  if (system.recovery === undefined) return true;
+  const needsAll = system.progressCore === 'all' || system.afterOutage !== undefined;
+  return !needsAll && !declaresFixedPrimary(system, group) && isMajorityEnough(group, map);
+}
+
 /** Whether the config says that no other node takes over. The primaries of shards are not its subject. */
 export function declaresFixedPrimary({ recovery }: System, group: Group): boolean {
   if (group.isShard || group.topology === 'sharded') return false;

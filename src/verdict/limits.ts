@@ -133,6 +133,8 @@ export const limitLabels: Readonly<Record<LimitCode, Label | null>> = {
   'tracer-failed': { general: 'delayed functions' },
   'detectors-kept': null,
   'fixed-primary': null,
+  'majority-stalled': null,
+  'unexplained-election': null,
   'retries-exhausted': null,
   'start-abandoned': null,
   'node-restarted': null,

@@ -1,6 +1,7 @@
 // What a plan of the right shape can still be wrong in.
 
 import { nemeses, nemesisOf, OWN, pointOf, scenarioOf } from '../../../nemeses/index.ts';
+import { transfersIn } from '../../../nemeses/scenario/step-faults.ts';
 import type { NodeId } from '../../node/types.ts';
 import { isFunctionNamed } from '../../runtime/abilities/function-names.ts';
 import type { FaultPlan, PlannedFault, Target } from '../../runtime/faults.ts';
@@ -132,10 +133,17 @@ function scenarioProblems(
   const unsupported = ['moment', 'endsWhen']
     .filter((field) => field in fault)
     .map((field) => ({ field, message: 'does not apply to a scenario; use its steps or trigger' }));
-  const operation = params.race?.operation;
-  if (operation !== undefined && operations?.includes(operation) === false) {
+  const named = [
+    ['params/race/operation', params.race?.operation] as const,
+    ...[...new Set(transfersIn(params))].map((name) => ['params/steps', name] as const),
+  ];
+  for (const [field, operation] of named) {
+    if (operation === undefined || operations?.includes(operation) !== false) continue;
     const message = `is neither a maintenance command nor a custom nemesis without heal: ${operation} (${validValues(operations)})`;
-    unsupported.push({ field: 'params/race/operation', message });
+    unsupported.push({
+      field,
+      message: field === 'params/steps' ? `has a transfer that ${message}` : message,
+    });
   }
   const [source, name] = splitEvent(params.trigger?.event ?? '');
   if (source !== 'moment' || moments?.includes(name) !== false) return unsupported;

@@ -38,8 +38,14 @@ export type NodeAsk =
   | { readonly node: NodeId; readonly status: 'down'; readonly outOfMemory: true }
   /** It is killed. If it then cannot start, the restart check reports a violation. */
   | { readonly node: NodeId; readonly status: 'down'; readonly mustRestart: true }
-  /** It runs up to its next sync, and is down from then on. */
-  | { readonly node: NodeId; readonly status: 'doomed'; readonly unsynced: UnsyncedFate };
+  /** It runs until it crashes in a sync, and is down from then on. */
+  | {
+      readonly node: NodeId;
+      readonly status: 'doomed';
+      readonly unsynced: UnsyncedFate;
+      /** Which sync, counted from 1. Default: the next one. */
+      readonly sync?: number;
+    };
 
 export type LinkAsk = Pick<LinkState, 'from' | 'to'> & Partial<LinkState>;
 

@@ -146,6 +146,8 @@ export interface NemesisRecord<Fields extends FaultFields, Resolved extends obje
   ): Resolved & { readonly note?: string };
   /** JSON Schemas of the fields of what it comes down to, by name. All of them are required. */
   readonly resolvedSchema: JsonObject;
+  /** The same for the fields that a record may lack. */
+  readonly optionalResolvedSchema?: JsonObject;
   /** The nodes without which it can show no effect: for links those that send. */
   actors(resolved: Resolved): readonly NodeId[];
   /** The HTTP error statuses that it sends after the callee did the work. */

@@ -2,6 +2,7 @@
 // time in failovers, so that it fits any cluster.
 
 import type { NodeId } from '../../node/types.ts';
+import type { ChurnRecord, ChurnRound, SyncCrash } from './churn.ts';
 import type { RaceParams, RaceRecord } from './race.ts';
 
 /**
@@ -45,6 +46,8 @@ export const stepFaults = [
   'stall-disk',
   'delay',
   'upgrade',
+  'crash-in-sync',
+  'lose-packets',
 ] as const;
 export type StepFault = (typeof stepFaults)[number];
 
@@ -61,7 +64,7 @@ export const stepConditions = [
 export type StepCondition = (typeof stepConditions)[number];
 
 /** Consecutive injections begin together. */
-export interface InjectStep {
+export interface InjectStep extends SyncCrash {
   readonly inject: StepFault;
   readonly on: CastRole;
   /** The other side of a partition or a delay. Default: all other nodes except the gateways. */
@@ -106,7 +109,24 @@ export interface RaceStep {
   readonly race: CastRole;
 }
 
-export type ScenarioStep = InjectStep | HealStep | AwaitStep | PromoteStep | RaceStep;
+/** Runs this one-shot custom nemesis on the current leader, which then hands over its role. */
+export interface TransferStep {
+  readonly transfer: string;
+}
+
+/** Its roles are assigned anew. Its faults last until the next round, or a `heal` of `all`. */
+export interface RoundStep {
+  readonly round: ChurnRound;
+}
+
+export type ScenarioStep =
+  | InjectStep
+  | HealStep
+  | AwaitStep
+  | PromoteStep
+  | RaceStep
+  | TransferStep
+  | RoundStep;
 
 /**
  * A node's role at an event. A `lagging-follower` has had a fault in this scenario. Without a leader,
@@ -144,6 +164,8 @@ export interface ScenarioParams {
   readonly failoverMs?: number;
   /** A wait before the plan's first scenario, in which the members of a new cluster become voters. */
   readonly settleMs?: number;
+  /** No round begins later than this after the first. */
+  readonly churnMs?: number;
   /** Rotates the followers or, without a leader, all nodes. */
   readonly turn?: number;
   /** The nodes take turns even if one of them leads. One scenario sets it for all of its group. */
@@ -176,7 +198,8 @@ export type Premise =
   | 'reads'
   | 'snapshot'
   | 'promotion'
-  | 'repair';
+  | 'repair'
+  | 'transfer';
 
 export interface UnmetPremise {
   readonly premise: Premise;
@@ -217,7 +240,8 @@ export interface ScenarioRecord {
   /** The event which proved that a lagging node installed a snapshot. */
   readonly install?: { readonly node: NodeId; readonly event: string };
   readonly race?: RaceRecord;
-  /** Empty if it has a trigger. */
+  readonly churn?: ChurnRecord;
+  /** Empty if it has a trigger or rounds. */
   readonly events: readonly Sighting[];
   /** Set if there were too many different events to record all. */
   readonly hasMoreEvents?: true;
@@ -228,6 +252,10 @@ export type EventSource = 'becomes' | 'moment' | 'logs' | 'file';
 export function splitEvent(event: string): readonly [source: EventSource, text: string] {
   const space = event.indexOf(' ');
   return [event.slice(0, space) as EventSource, event.slice(space + 1)];
+}
+
+export function hasRounds({ steps }: Pick<ScenarioParams, 'steps'>): boolean {
+  return steps.some((step) => 'round' in step);
 }
 
 export function watchesFiles({ watchFiles, trigger, race }: ScenarioParams): boolean {

@@ -1,4 +1,5 @@
 // The steps of a scenario as instructions that a person can follow.
+import { roundText } from '../../../nemeses/scenario/churn/words.ts';
 import { raceText } from '../../../nemeses/scenario/race-words.ts';
 import { eventText, INJECTIONS, partText, subjectText } from '../../../nemeses/scenario/words.ts';
 import type { EventPoint } from '../../faults/vocabulary/point.ts';
@@ -92,6 +93,9 @@ function stepText(step: ScenarioStep, hasRoles: boolean, race: RaceParams): stri
   if ('await' in step) return waitText(step, hasRoles);
   if ('race' in step) return raceStepText(race, nodes(step.race));
   if ('promote' in step) return `Use partitions to try to get ${nodes(step.promote)} elected`;
+  if ('transfer' in step)
+    return `Run \`${step.transfer}\` on the leader, and wait for its successor`;
+  if ('round' in step) return roundText(step.round, hasRoles);
   if ('inject' in step) {
     const text = injectionText(step.inject, nodes(step.on), step.from && nodes(step.from));
     if (step.inTurn) return `${text}, one at a time, and heal each one before the next`;

@@ -41,6 +41,7 @@ import type { ScenarioRun } from './scenario-run.ts';
 import { Scope } from './scope.ts';
 import { SnapshotWatch } from './snapshot-watch.ts';
 import type { StepParts } from './steps.ts';
+import { Transfers } from './transfers.ts';
 import { Waits } from './waits.ts';
 
 /** A deposed leader needs some time to notice. */
@@ -174,7 +175,11 @@ async function perform(
   const race =
     params.race && new Race(fault.id, params, params.race, { ...context, waits, deadline, signal });
   const [name, mayMiss] = [params.name ?? fault.id, fault.mayMiss === true];
-  const parts = { run, live, name, scope, cast, faults, waits, timing, snapshots, race };
+  const transfers = new Transfers({ id: fault.id, run, live, log: controller.log, waits, signal });
+  const parts = {
+    ...{ run, live, name, scope, cast, faults, waits, timing, snapshots },
+    ...{ controller, transfers, race, churnMs: params.churnMs },
+  };
   const execution = new Execution(params, parts, feed);
   if (fault === run.plan[0]) await waits.writes(WARM_UP.writes, WARM_UP.limitMs, signal);
   await execution.run(signal);
@@ -213,10 +218,11 @@ async function perform(
     ...(unmet && { unmet }),
     ...(snapshots.install && { install: snapshots.install }),
     ...(race && { race: race.record }),
+    ...(steps.rounds.record && { churn: steps.rounds.record }),
     events: sightings.all,
     ...(sightings.isTruncated && { hasMoreEvents: true }),
   };
-  return [record, record.outcome === 'unfinished' || hasMissedFailover];
+  return [record, record.outcome === 'unfinished' || hasMissedFailover || run.liveness !== null];
 }
 
 function outcomeOf(

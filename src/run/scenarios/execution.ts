@@ -4,6 +4,7 @@ import { stepFaultRecords } from '../../../nemeses/scenario/step-faults.ts';
 import { OVER, sleep } from '../../base/clock.ts';
 import { containsOrMatches } from '../../base/patterns.ts';
 import {
+  hasRounds,
   type ScenarioParams,
   type ScenarioTrigger,
   splitEvent,
@@ -26,6 +27,7 @@ export class Execution {
   readonly #parts: StepParts;
   readonly #feed: EventFeed;
   readonly #startedAt: number;
+  readonly #hasRounds: boolean;
   /** Aborted when the trigger fires, or the steps end. */
   readonly #armed = new AbortController();
   #injecting: Promise<void> | null = null;
@@ -34,6 +36,7 @@ export class Execution {
     this.#params = params;
     this.#parts = parts;
     this.#feed = feed;
+    this.#hasRounds = hasRounds(params);
     this.#startedAt = parts.live.cluster.clock.now();
     this.steps = new Steps(parts);
   }
@@ -79,7 +82,10 @@ export class Execution {
       live.cluster.clock.now(),
       scope.hasLeader ? faults.leader : null,
     );
+    if (this.#hasRounds) this.steps.rounds.elections.observe(node, event);
     if (trigger === undefined) {
+      // The roles change in each round, so no sweep could reach such an event again.
+      if (this.#hasRounds) return;
       const afterMs = Math.round((live.cluster.clock.now() - this.#startedAt) / 1e6);
       this.sightings.add({ event, role, afterMs, hasLeader: leader !== null });
       return;

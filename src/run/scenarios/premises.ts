@@ -64,6 +64,8 @@ function reasonFor(
         : `no snapshot was seen to be installed on the lagging node; ${SHORT_LOG}; if the node logs an install, declare that line as the moment ${INSTALL_MOMENT} (see "Snapshots" in docs/clusters/scenarios.md)`;
     case 'repair':
       return 'a snapshot replaced the log of the returning node before it could repair it; keep a longer log, such as 50 entries';
+    case 'transfer':
+      return 'the leadership did not move to another node; check the nemesis that has `deposesLeader`';
     case 'promotion':
       return 'the node did not win an election, so clients may not have read its data; try again, and give all nodes the same election priority';
   }

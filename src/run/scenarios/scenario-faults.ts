@@ -1,8 +1,10 @@
 // The active faults of one scenario, which the controller injects and heals.
 
 import { stepFaultRecords, unaimedFields } from '../../../nemeses/scenario/step-faults.ts';
+import { sleep } from '../../base/clock.ts';
 import { allEnded } from '../../faults/control/pacing.ts';
 import type { FaultController } from '../../faults/controller.ts';
+import type { SyncCrash } from '../../faults/vocabulary/churn.ts';
 import type { CastRole, StepFault } from '../../faults/vocabulary/scenario.ts';
 import type { NodeId } from '../../node/types.ts';
 import { disturbsClocks } from '../../runtime/clocks/wrong-clocks.ts';
@@ -11,7 +13,12 @@ import type { LiveRun } from '../live-run.ts';
 import type { Cast } from './cast.ts';
 import type { Scope } from './scope.ts';
 
-export interface ScenarioFault {
+/** Under a burst of load, a node syncs several times in this time. Then its power is cut without a sync. */
+const SYNC_WAIT_MS = 300;
+/** The next step must follow the crash closely, before the peers have given up on the node. */
+const CRASH_POLL_MS = 10;
+
+export interface ScenarioFault extends SyncCrash {
   readonly name: StepFault;
   readonly nodes: readonly NodeId[];
   /** The role by which a step can heal it. */
@@ -20,6 +27,8 @@ export interface ScenarioFault {
   readonly peers?: readonly NodeId[] | undefined;
   /** For a fault that slows something down. */
   readonly lengthMs?: number;
+  /** It was generated at random, so its scenario does not depend on its effect. */
+  readonly mayMiss?: boolean;
   /** The event that has just triggered it, and its node. */
   readonly trigger?: { readonly event: string; readonly there: NodeId };
 }
@@ -38,6 +47,7 @@ export class ScenarioFaults {
   readonly #active = new Map<string, ScenarioFault>();
   #omission: string | undefined;
   readonly #ids: string[] = [];
+  readonly #requiredIds: string[] = [];
   #procedures = 0;
   #hasChangedCluster = false;
   /** The number of the run's exits at the first fault that may prevent a failover. */
@@ -127,7 +137,7 @@ export class ScenarioFaults {
   get miss(): string | undefined {
     if (this.#omission !== undefined) return this.#omission;
     return this.#controller.records.find(
-      ({ id, evidence }) => this.#ids.includes(id) && evidence.missed,
+      ({ id, evidence }) => this.#requiredIds.includes(id) && evidence.missed,
     )?.evidence.summary;
   }
 
@@ -135,7 +145,18 @@ export class ScenarioFaults {
   async inject(fault: ScenarioFault): Promise<void> {
     const { cluster, roster, signals, failures, topology } = this.#live;
     const { name, nodes, on, trigger, lengthMs } = fault;
-    const { nemesis, fields, disables, mayPreventFailover = false } = stepFaultRecords[name];
+    const {
+      nemesis,
+      fields,
+      disables,
+      awaitsCrash,
+      mayPreventFailover = false,
+    } = stepFaultRecords[name];
+    // Each node crashes at another time, and has its own evidence.
+    if (awaitsCrash && nodes.length > 1) {
+      await allEnded(nodes.map((node) => this.inject({ ...fault, nodes: [node] })));
+      return;
+    }
     const others = roster.active.filter((node) => !topology.attachedGateways.includes(node));
     const peers = (fault.peers ?? others).filter((node) => !nodes.includes(node));
     if (nodes.length === 0 || (peers.length === 0 && nemesis.nodesMin !== undefined)) {
@@ -152,13 +173,14 @@ export class ScenarioFaults {
       await allEnded(nodes.map((node) => prepare(node)));
     const id = `${this.#id}.${this.#ids.length + 1}`;
     this.#ids.push(id);
+    if (!fault.mayMiss) this.#requiredIds.push(id);
     const at = Math.floor(cluster.clock.now() / 1e6);
     const planned = {
       id,
       kind: nemesis.name,
       at,
       until: at + 1,
-      ...fields(nodes, peers, lengthMs),
+      ...fields(nodes, peers, lengthMs, fault),
     };
     if (mayPreventFailover)
       this.#earlierExits = Math.min(this.#earlierExits, this.#live.exits.all.length);
@@ -170,7 +192,9 @@ export class ScenarioFaults {
       this.#active.set(id, fault);
       this.hasLostQuorum ||= !this.hasQuorum;
       const moment = trigger && { moment: trigger.event };
-      return this.#controller.inject({ ...planned, ...moment }, signals.work, trigger?.there);
+      await this.#controller.inject({ ...planned, ...moment }, signals.work, trigger?.there);
+      if (awaitsCrash) await this.#awaitCrash(id, nodes[0] as NodeId);
+      return;
     }
     this.#procedures++;
     this.#hasChangedCluster ||= mayPreventFailover;
@@ -180,10 +204,25 @@ export class ScenarioFaults {
       .finally(() => this.#procedures--);
   }
 
+  async #awaitCrash(id: string, node: NodeId): Promise<void> {
+    const { cluster, signals } = this.#live;
+    const end = cluster.clock.now() + SYNC_WAIT_MS * 1e6;
+    while ((await cluster.nodeState(node)).status !== 'down') {
+      if (cluster.clock.now() >= end || signals.work.aborted) return this.#controller.force(id);
+      await sleep(cluster.clock, CRASH_POLL_MS);
+    }
+  }
+
   async heal(matches: (fault: ScenarioFault) => boolean): Promise<void> {
     const ids = [...this.#active].flatMap(([id, fault]) => (matches(fault) ? id : []));
     const lateMs = Math.max(0, ...this.active.filter(matches).map((each) => this.#lateMs(each)));
-    await allEnded(ids.map((id) => this.#controller.heal(id).then(() => this.#active.delete(id))));
+    const heal = async (id: string): Promise<void> => {
+      const { name, mayMiss = false } = this.#active.get(id) as ScenarioFault;
+      // A stalled node may be down, and would not sync however long its round waited.
+      await this.#controller.heal(id, mayMiss && name === 'stall-disk');
+      this.#active.delete(id);
+    };
+    await allEnded(ids.map(heal));
     if (lateMs > 0)
       this.#slowUntil = Math.max(this.#slowUntil, this.#live.cluster.clock.now() + lateMs * 1e6);
   }

@@ -18,6 +18,8 @@ export function activityOf(step: ScenarioStep, cast: Cast): string {
   if ('await' in step) return WAITS[step.await];
   if ('heal' in step) return 'healing the faults';
   if ('race' in step) return 'holding threads';
+  if ('round' in step) return 'injecting random rounds of faults';
+  if ('transfer' in step) return 'transferring the leadership';
   if ('promote' in step) return `making ${cast.nodesOf(step.promote).join(', ')} the leader`;
   const nodes = cast.nodesOf(step.on).join(', ');
   return `injecting ${step.inject} on ${nodes}${step.inTurn ? ' in turn' : ''}`;

@@ -3,6 +3,7 @@
 import { stepFaultRecords } from '../../../nemeses/scenario/step-faults.ts';
 import { OVER, sleep } from '../../base/clock.ts';
 import { allEnded } from '../../faults/control/pacing.ts';
+import type { FaultController } from '../../faults/controller.ts';
 import type {
   AwaitStep,
   HealStep,
@@ -19,12 +20,14 @@ import type { LiveRun } from '../live-run.ts';
 import type { PreparedRun } from '../stages/prepare.ts';
 import { leaderServingAlone, PROMOTION_MS } from '../topology/rejoin.ts';
 import type { Cast } from './cast.ts';
+import { Rounds } from './churn/rounds.ts';
 import { type FailoverTiming, USUAL_FAILOVERS } from './failover-timing.ts';
 import type { Race } from './race/race.ts';
 import type { ScenarioFault, ScenarioFaults } from './scenario-faults.ts';
 import type { Scope } from './scope.ts';
 import type { SnapshotWatch } from './snapshot-watch.ts';
 import { activityOf } from './step-activity.ts';
+import type { Transfers } from './transfers.ts';
 import type { Waits } from './waits.ts';
 
 /** Enough to read or change every key that is in use. */
@@ -57,7 +60,11 @@ export interface StepParts {
   readonly faults: ScenarioFaults;
   readonly waits: Waits;
   readonly timing: FailoverTiming;
+  readonly controller: FaultController;
+  readonly transfers: Transfers;
   readonly race?: Race | undefined;
+  /** See `ScenarioParams.churnMs`. */
+  readonly churnMs?: number | undefined;
 }
 
 export class Steps {
@@ -69,6 +76,7 @@ export class Steps {
   hasMissedFailover = false;
   /** Set if the first leader's peers were given time to become voters. */
   settleMs: number | undefined;
+  readonly rounds: Rounds;
   readonly #parts: StepParts;
   /** In the order of the steps. */
   readonly #unmet = new Set<Premise>();
@@ -84,6 +92,11 @@ export class Steps {
 
   constructor(parts: StepParts) {
     this.#parts = parts;
+    this.rounds = new Rounds(parts, async (signal) => {
+      await this.perform([], signal);
+      if (this.#isSettling) await parts.timing.settle(signal);
+      return this.obstacle === null && !signal.aborted;
+    });
   }
 
   /** The premises that did not occur. A single node has no peer that could go on without it. */
@@ -147,7 +160,20 @@ export class Steps {
     if ('race' in step) return this.#race(cast.nodesOf(step.race));
     if ('promote' in step) return this.#promote(cast.nodesOf(step.promote)[0], signal);
     if ('heal' in step) return this.#heal(step);
+    if ('round' in step) return this.rounds.perform(step.round, signal);
+    if ('transfer' in step) return this.#transfer(step.transfer, signal);
     return step.inTurn ? this.#injectInTurn(step, signal) : this.#inject(step);
+  }
+
+  /** Waits until another node leads, which is a premise. */
+  async #transfer(name: string, signal: AbortSignal): Promise<void> {
+    const { cast, faults, waits, timing, transfers } = this.#parts;
+    const { leader } = faults;
+    const hasMoved = (): boolean => ![null, leader].includes(faults.electedLeader);
+    const isAccepted = leader !== null && (await transfers.start(name, leader));
+    if (await waits.election(isAccepted ? timing.patienceMs : 0, signal, hasMoved))
+      cast.noteLeader(faults.electedLeader as NodeId);
+    else this.#unmet.add('transfer');
   }
 
   async #injectInTurn(step: InjectStep, signal: AbortSignal): Promise<void> {
@@ -182,7 +208,7 @@ export class Steps {
   }
 
   #inject(
-    { inject: name, on, from, failovers }: InjectStep,
+    { inject: name, on, from, failovers, inTurn: _, ...crash }: InjectStep,
     nodes = this.#parts.cast.nodesOf(on),
   ): Promise<void> {
     const { scope, cast, faults, snapshots, race, timing } = this.#parts;
@@ -197,7 +223,7 @@ export class Steps {
     const { stops } = stepFaultRecords[name];
     if (stops) snapshots.noteStopped(nodes);
     const inject = (): Promise<void> =>
-      faults.inject({ name, on, nodes, lengthMs, peers: from && cast.nodesOf(from) });
+      faults.inject({ ...crash, name, on, nodes, lengthMs, peers: from && cast.nodesOf(from) });
     return race?.isOpen && stops && on === 'all' ? race.endWith(inject) : inject();
   }
 
@@ -375,8 +401,9 @@ export class Steps {
   }
 
   async #awaitRecovery(signal: AbortSignal): Promise<void> {
-    const { live, faults, waits, snapshots } = this.#parts;
+    const { live, faults, waits, snapshots, transfers } = this.#parts;
     const { clock } = live.cluster;
+    if (!transfers.isIdle) await transfers.ended();
     // The recovery limit begins when the last delayed sync or message is over.
     const lateMs = faults.slowMs;
     if (lateMs > 0) await live.recovery?.postponeDuring(() => sleep(clock, lateMs, signal));

@@ -151,6 +151,14 @@ export class Waits {
     });
   }
 
+  /** No operation begins during this time. */
+  async idle(lengthMs: number, signal: AbortSignal): Promise<void> {
+    const { clients, cluster } = this.#live;
+    if (this.#mayChangeLoad) hook(clients, 'hold', () => true);
+    await sleep(cluster.clock, lengthMs, signal);
+    this.resumeLoad();
+  }
+
   resumeLoad(): void {
     const { clients } = this.#live;
     clients.hold = undefined;
@@ -161,23 +169,32 @@ export class Waits {
     this.#usualTimeoutMs = undefined;
   }
 
-  /** Raises the rate until `resumeLoad`. An application's actions keep theirs. */
-  async burst(signal: AbortSignal): Promise<void> {
-    const { clients, cluster } = this.#live;
-    if (clients.hold !== undefined || this.#run.work.probes !== undefined) return;
+  /** Raises the rate until `resumeLoad`. False for an application's actions, which keep theirs. */
+  hurry(): boolean {
+    const { clients } = this.#live;
+    if (clients.hold !== undefined || this.#run.work.probes !== undefined) return false;
     clients.speed = BURST.speed;
-    await sleep(cluster.clock, BURST.lengthMs, signal);
+    return true;
+  }
+
+  /** Like `hurry`, and waits until several operations are in progress. */
+  async burst(signal: AbortSignal): Promise<void> {
+    if (this.hurry()) await sleep(this.#live.cluster.clock, BURST.lengthMs, signal);
   }
 
   /** Waits until an available node has won the latest election. It polls far more often than the monitor. */
-  async election(limitMs: number, signal: AbortSignal): Promise<void> {
+  election(
+    limitMs: number,
+    signal: AbortSignal,
+    isOver = (): boolean => this.#faults.electedLeader !== null,
+  ): Promise<boolean> {
     const { monitor, failures } = this.#live;
     const holds = (): boolean => {
-      if (this.#faults.electedLeader !== null) return true;
+      if (isOver()) return true;
       monitor.poll().catch((error) => failures.fail(error));
       return false;
     };
-    await this.until(holds, limitMs, signal);
+    return this.until(holds, limitMs, signal);
   }
 
   /** Waits for new reads on available nodes. In a workload without reads, any operation counts. */

@@ -177,7 +177,8 @@ async function livenessPhase(
   rest: Generator,
 ): Promise<void> {
   const { spec, dependencies, work, capabilities, random, phases } = run;
-  if (!asksForLiveness(spec) || live.signals.work.aborted) return;
+  // A round of churn may already have shown a lack of progress.
+  if (!asksForLiveness(spec) || live.signals.work.aborted || run.liveness !== null) return;
   // An application has no core that could serve without the rest, so its result is known.
   if (dependencies.system.recovery?.isApplication && live.recovery?.failure) return;
   // A cluster that never served may be misconfigured, which is not a lack of progress.

@@ -21,11 +21,11 @@ export interface Disks {
    */
   diskStatistics(node: NodeId, probe: boolean): Promise<DiskStatistics>;
   /**
-   * Kills a node during its next sync (`kill-at-sync`), and lets what was not synced be kept, lost,
-   * or torn at any place. Resolves once that is arranged; `nodeState` tells when it has happened.
-   * `restart` calls it off.
+   * Kills a node during a sync (`kill-at-sync`), after `skipped` others have begun. Its unsynced data
+   * is kept, lost or torn. Resolves once the crash is armed; `nodeState` shows when it has happened.
+   * `restart` cancels it.
    */
-  killAtSync?(node: NodeId, unsynced: UnsyncedFate): Promise<void>;
+  killAtSync?(node: NodeId, unsynced: UnsyncedFate, skipped?: number): Promise<void>;
   /**
    * Kills a node, unless it is down already, and discards what it had not synced (`power-loss`).
    * The node stays down until `restart`. With `isSilent`, replies in flight still reach their

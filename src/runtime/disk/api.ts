@@ -38,7 +38,7 @@ export interface DiskApi {
   /** Delays syncs until their callers are killed. `cutPower` must follow. */
   holdSyncs(paths: Paths): Promise<void>;
   /** The next sync starts `holdSyncs` and sends a notice. With `keepsData`, it takes effect first. */
-  arm(paths: Paths, node: string, keepsData: boolean): Promise<void>;
+  arm(paths: Paths, node: string, keepsData: boolean, skipped?: number): Promise<void>;
   disarm(paths: Paths): Promise<void>;
   /** Sends a notice before each change that the processes beside this agent make to a volume. */
   watch(path: string, node: string, agentPid: number, ignoresRoutine?: boolean): Promise<void>;

@@ -83,9 +83,9 @@ export class ServerDisks {
       damageDisk: (id, damage) => this.#damage(id, damage),
       diskStatistics: (id) => this.#statistics(id),
       cutPower: (id, fate) => this.#cutPower(id, fate),
-      killAtSync: (id, fate) => {
+      killAtSync: (id, fate, skipped = 0) => {
         this.#member(id).armed = fate === 'torn' ? 'torn' : 'lost';
-        return client.call('arm', this.#exclusive(id), id, fate === 'kept');
+        return client.call('arm', this.#exclusive(id), id, fate === 'kept', skipped);
       },
     };
   }

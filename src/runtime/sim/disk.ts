@@ -55,6 +55,7 @@ export class SimDisk {
   #lostUpTo = 0;
   #state: DiskState = {};
   #crashNextSync: UnsyncedFate | null = null;
+  #skippedSyncs = 0;
   /** Counts orders to crash, and their being called off. */
   #orders = 0;
   readonly #counts = { syncs: 0, slowed: 0, failed: 0, lied: 0, lostChanges: 0 };
@@ -106,9 +107,10 @@ export class SimDisk {
     this.#state = state;
   }
 
-  /** The node will crash during its next sync, with this fate of its data, or (null) will not. */
-  armCrash(fate: UnsyncedFate | null): void {
+  /** Arms a crash for the sync that follows `skipped` others. Null cancels it. */
+  armCrash(fate: UnsyncedFate | null, skipped = 0): void {
     this.#crashNextSync = fate;
+    this.#skippedSyncs = skipped;
     this.#orders++;
   }
 
@@ -157,8 +159,9 @@ export class SimDisk {
     }
     const slowedMs = this.#state.syncDelayMs ?? 0;
     delayNs += Math.round(slowedMs * 1e6);
-    const order = this.#crashNextSync === null ? null : this.#orders;
-    const crash = this.#drawCrash();
+    const isDue = this.#crashNextSync !== null && this.#skippedSyncs-- <= 0;
+    const order = isDue ? this.#orders : null;
+    const crash = this.#drawCrash(isDue);
     const error = this.#refusal();
     const outcome = error !== null ? 'fail' : this.#lies() ? 'lie' : 'keep';
     this.#counts.syncs++;
@@ -168,9 +171,9 @@ export class SimDisk {
     return { delayNs, outcome, error, crash, order, from: this.#first, upTo: this.written };
   }
 
-  #drawCrash(): UnsyncedFate | null {
-    const asked = this.#crashNextSync;
-    this.#crashNextSync = null;
+  #drawCrash(isDue: boolean): UnsyncedFate | null {
+    const asked = isDue ? this.#crashNextSync : null;
+    if (isDue) this.#crashNextSync = null;
     const happens = this.#happens(this.#profile.crashSyncPpm);
     if (asked !== null || !happens) return asked;
     if (!this.#syncs.chance(1, 2)) return 'kept';

@@ -219,11 +219,11 @@ export class SimNode {
     if (!asked) void this.start();
   }
 
-  /** The node is killed during its next sync. */
-  killAtSync(unsynced: UnsyncedFate): void {
+  /** The node is killed during a sync, after `skipped` others. */
+  killAtSync(unsynced: UnsyncedFate, skipped = 0): void {
     if (this.life === null) return;
     this.#askedToCrash = true;
-    this.disk.armCrash(unsynced);
+    this.disk.armCrash(unsynced, skipped);
   }
 
   #disarm(): void {

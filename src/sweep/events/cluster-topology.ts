@@ -23,6 +23,7 @@ import { includesCore } from '../required-levels.ts';
 import type { SweepState } from '../state.ts';
 import type { ClusterFacts } from './cluster-facts.ts';
 import { fitsGroup, isLeaderless, mainGroup, otherGroupOf, targetOf } from './cluster-groups.ts';
+import { withChurnRuns } from './plan-churn.ts';
 import type { PlannedEvents } from './plan-events.ts';
 import { namesOnlyScenarios, needsOwnCluster } from './scenario-points.ts';
 
@@ -71,7 +72,8 @@ export function adoptTopology(
   if (names.length > 0) state.warnings.note(tooSmallGroup(group, names));
   const fitting = suited.filter((scenario) => !omitted.includes(scenario));
   const replaced = state.sweep.selection.only?.length ? [] : fitting.map((each) => each.replaces);
-  return fitting.map(({ name }) => name).filter((name) => !replaced.includes(name));
+  const kept = fitting.map(({ name }) => name).filter((name) => !replaced.includes(name));
+  return withChurnRuns(kept, state.sweep);
 }
 
 /** The first cluster measures its failover long before its run reports any fact. */
@@ -175,10 +177,11 @@ function scenariosOfGroup(
   return fitting.filter((scenario) => basic.includes(scenario) || (isCore && isFurther(scenario)));
 }
 
-/** The load causes snapshots only there, and the config's disks, clocks and members describe that group. */
+/** The load causes snapshots only there, and the config's disks, clocks and members describe that group. Churn is too long to repeat. */
 function needsMainGroup({ name, steps }: Scenario): boolean {
   return (
     needsOwnCluster({ scenario: name }) ||
+    steps.some((step) => 'round' in step || 'transfer' in step) ||
     steps.some((step) => 'await' in step && step.await === 'snapshot')
   );
 }

@@ -2,6 +2,7 @@
 
 import { SCENARIO } from '../../../nemeses/index.ts';
 import { scenarioNamed, stepsAfterEvent } from '../../../nemeses/scenario/catalog.ts';
+import { isChurn } from '../../../nemeses/scenario/churn/entry.ts';
 import { faultsIn, stepFaultRecords } from '../../../nemeses/scenario/step-faults.ts';
 import { needsOf } from '../../faults/capabilities.ts';
 import type { Need } from '../../faults/vocabulary/nemesis.ts';
@@ -21,6 +22,7 @@ import type { SweepState } from '../state.ts';
 import type { FinishedRun, RunOptions } from '../sweep-runs.ts';
 import type { SweepRun } from '../types.ts';
 import { hasLeaderIn } from './cluster-groups.ts';
+import { checksAfterChurn, churnParams } from './plan-churn.ts';
 import { type PlannedEvents, plannedScenario, withPossiblePromotions } from './plan-events.ts';
 import { RUN_LENGTH, scenarioPoint, totalLength } from './scenario-points.ts';
 
@@ -160,6 +162,7 @@ function specOf(
   const spec: Partial<RunSpec> = {
     ...{ plan, timeLimitMs, rate: events.rate, options: events.options },
     ...(writesOnce && { shape: { writeOnce: true } }),
+    ...(tasks.every(({ point }) => isChurn(point.scenario)) && checksAfterChurn(state.sweep)),
   };
   if (!tasks.some(({ point }) => point.race)) return spec;
   if (system.singleKeyWorkloads?.includes(workload.name)) return spec;
@@ -196,7 +199,7 @@ function paramsOf(task: EventTask, { sweep, cluster, ledger }: SweepState): Scen
   // File operations are events to learn. A node that is about to be killed must not perform another one.
   const usesFileEvents = trigger
     ? stepFaultRecords[trigger.inject].stops
-    : includesCore(sweep.selection);
+    : includesCore(sweep.selection) && !isChurn(name);
   const needsFiles = race ? surveysFiles : awaitsSnapshot || usesFileEvents;
   return {
     name,
@@ -208,7 +211,7 @@ function paramsOf(task: EventTask, { sweep, cluster, ledger }: SweepState): Scen
     ...(failoverMs !== undefined && { failoverMs }),
     ...(settleMs !== undefined && { settleMs }),
     ...(events.watchesFiles && needsFiles && { watchFiles: true }),
-    steps,
+    ...(isChurn(name) ? churnParams(name, sweep, cluster) : { steps }),
     ...(trigger && { trigger }),
     ...(race && { race }),
   };

@@ -1,5 +1,6 @@
 // Adds the events and races that a sweep has learned, and notes what its scenarios did not reach.
 
+import { isChurn } from '../../../nemeses/scenario/churn/entry.ts';
 import { type Sighting, splitEvent } from '../../faults/vocabulary/scenario.ts';
 import { momentKey, momentOfGate, momentOfSweep } from '../../verdict/untested/moments.ts';
 import { unseenEvents } from '../../verdict/untested/points.ts';
@@ -7,6 +8,7 @@ import { includesCore } from '../required-levels.ts';
 import type { SweepState } from '../state.ts';
 import { gatesMoments, learnMoments } from './gate-moments.ts';
 import { learnEvents } from './learn-events.ts';
+import { withFurtherChurn } from './plan-churn.ts';
 import { namesOnlyScenarios } from './scenario-points.ts';
 
 export function learnFromScenarios(state: SweepState): void {
@@ -25,7 +27,10 @@ export function learnFromScenarios(state: SweepState): void {
   const faults = sweep.events.faults.filter((name) => !(storesNothing && name === 'power'));
   const settings = { faults, hasLeader };
   const points = isGate ? learnMoments(sweep, cluster, settings) : learnEvents(sightings, settings);
-  ledger.add({ points, tried: {} });
+  const hasChurn =
+    !isGate &&
+    ledger.points.some(({ point }) => point.kind === 'events' && isChurn(point.scenario));
+  ledger.add({ points: hasChurn ? withFurtherChurn(points, sweep, cluster) : points, tried: {} });
   // A resumed sweep tries these scenarios again, and then has to learn their events.
   const mayGrow = scenarios.some(({ status }) =>
     ['inconclusive', 'skipped', 'not-reached'].includes(status),

@@ -2,10 +2,13 @@
 
 import { OBSERVE_PROGRESS } from '../../../checkers/rules/rule.ts';
 import { besideMain, type Scenario, scenarios, suits } from '../../../nemeses/scenario/catalog.ts';
+import { canChurn } from '../../../nemeses/scenario/churn/draw-rounds.ts';
+import { CHURN, churnWith } from '../../../nemeses/scenario/churn/entry.ts';
 import { FIXED, type LeaderKind, WITH_LEADER } from '../../../nemeses/scenario/entry.ts';
 import {
   faultsIn,
   stepFaultRecords,
+  transfersIn,
   unaimedFields,
 } from '../../../nemeses/scenario/step-faults.ts';
 import { findScenario, hasTarget } from '../../../nemeses/scenario/targets.ts';
@@ -44,6 +47,8 @@ export interface PlannedEvents {
   /** Set if the sweep includes the level `races`. */
   readonly races?: PlannedRaces | undefined;
   readonly faults: readonly StepFault[];
+  /** The custom nemesis that transfers the leadership. */
+  readonly transfer?: string | undefined;
   readonly watchesFiles: boolean;
   readonly rate: RunSpec['rate'];
   /** The system's options in scenarios. */
@@ -72,11 +77,12 @@ export function planEvents(
   const withoutFuse = new Set<string>();
   const faults = stepFaults.filter((name) => {
     if (!isDeclared(name, chosen, spec)) return false;
-    const { nemesis } = stepFaultRecords[name];
+    const { nemesis, variantOf } = stepFaultRecords[name];
     const [lack] = nemesis
       .needs(unaimedFields(name))
       .flatMap((need) => missingFor(need, capabilities) ?? []);
     const exclusion = exclusionOf(name, chosen);
+    if (variantOf !== undefined) return (exclusion ?? lack) === undefined;
     if (exclusion === undefined && lack === noFuse) {
       refuseIfNamed(nemesis.name, chosen, lack);
       withoutFuse.add(nemesis.name);
@@ -99,8 +105,14 @@ export function planEvents(
   const mayRestart = faults.includes('kill') && hasServers(system);
   const isFixed = kind !== 'none' && declaresFixedPrimary(system, main);
   const hasFixed = map.groups.some((group) => declaresFixedPrimary(system, group));
+  const transfer = transferOf(chosen);
   const adapt = (catalog: readonly Scenario[]): readonly Scenario[] =>
     catalog
+      .flatMap((scenario) => {
+        if (scenario.name === CHURN) return canChurn(faults) ? churnWith(faults) : [];
+        if (transfersIn(scenario).length === 0) return scenario;
+        return transfer === undefined ? [] : withTransfer(scenario, transfer);
+      })
       .map((scenario) =>
         mayRestart ? scenario : { ...scenario, steps: scenario.steps.map(withoutRestart) },
       )
@@ -131,6 +143,12 @@ export function planEvents(
   const performed = races && levels.length === 1 ? races.transitions : certain;
   refuseUnused(chosen, performed, [...notes], races);
   const isDefaultRate = suppliedLoad(chosen).rate === undefined && hasServers(chosen.system);
+  if (
+    withoutFuse.has('power') &&
+    faults.includes('kill') &&
+    possible.some(({ name }) => name === CHURN)
+  )
+    notes.add('without FUSE, churn kills nodes instead of crashing them during their syncs');
   const defaults = scenarioDefaults(chosen, spec);
   if (Object.keys(defaults).length > 0)
     notes.add(`the scenarios run with --option ${systemOptionsText(defaults)}`);
@@ -144,6 +162,7 @@ export function planEvents(
     races,
     options: { ...defaults, ...spec.options },
     faults,
+    transfer,
     watchesFiles: missingFor('file-faults', capabilities) === null,
     rate: isDefaultRate ? RATE : spec.rate,
     notes: [...notes],
@@ -178,6 +197,21 @@ function scenarioDefaults({ system }: Chosen, { options }: RunSpec): RunSpec['op
   return systemOptionsFrom(Object.fromEntries(entries), system);
 }
 
+/** A one-shot custom nemesis with `deposesLeader`. */
+function transferOf({ system, request }: Chosen): string | undefined {
+  const selected = request.nemesis ?? system.usualNemeses;
+  return system.faults?.find(
+    ({ name, deposesLeader, heal }) => deposesLeader && !heal && (selected?.includes(name) ?? true),
+  )?.name;
+}
+
+function withTransfer(scenario: Scenario, transfer: string): Scenario {
+  return {
+    ...scenario,
+    steps: scenario.steps.map((step) => ('transfer' in step ? { transfer } : step)),
+  };
+}
+
 function withoutRestart(step: ScenarioStep): ScenarioStep {
   return 'await' in step && step.restart ? { await: step.await } : step;
 }
@@ -204,12 +238,13 @@ function isDeclared(name: StepFault, { system }: Chosen, spec: RunSpec): boolean
 
 function exclusionOf(fault: StepFault, chosen: Chosen): string | undefined {
   const { system, request, options } = chosen;
-  const { nemesis, discardsCopy } = stepFaultRecords[fault];
+  const { nemesis, discardsCopy, variantOf } = stepFaultRecords[fault];
   const { name, includes = [], procedure } = nemesis;
   if (request.nemesis !== undefined)
     return request.nemesis.includes(name) ? undefined : '--nemesis does not list it';
   if (borne([name], system, options).length === 0)
     return 'the system assumes that such faults do not occur';
+  if (variantOf !== undefined) return exclusionOf(variantOf, chosen);
   // A declared tolerance is a request in itself.
   if ((procedure ?? discardsCopy) !== undefined) return undefined;
   const isIn = (list: readonly string[] = []): boolean =>
@@ -228,7 +263,7 @@ function refuseUnused(
   races: PlannedRaces | undefined,
 ): void {
   const used = possible.flatMap(faultsIn).map((name) => stepFaultRecords[name].nemesis.name);
-  used.push(...(races?.operations ?? []));
+  used.push(...(races?.operations ?? []), ...possible.flatMap(transfersIn));
   const unused = request.nemesis?.find((name) => !used.includes(name));
   if (request.nemesis === undefined || (unused === undefined && possible.length > 0)) return;
   throw new UsageError({

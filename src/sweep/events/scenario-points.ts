@@ -1,6 +1,7 @@
 // The points that stand for whole scenarios.
 
 import { besideMain, scenarioNamed, scenarios } from '../../../nemeses/scenario/catalog.ts';
+import { isChurn } from '../../../nemeses/scenario/churn/entry.ts';
 import { faultsIn, stepFaultRecords } from '../../../nemeses/scenario/step-faults.ts';
 import { splitName } from '../../../nemeses/scenario/targets.ts';
 import { USUAL_FAILOVER_MS } from '../../faults/plan/rehearsal.ts';
@@ -39,6 +40,7 @@ export function faultsOfScenario({ scenario }: Pick<EventPoint, 'scenario'>): re
 /** Roughly, the number of waits in a trial of this point. */
 export function lengthOf({ phase, scenario }: EventPoint): number {
   if (phase !== 'scenario') return LENGTHS.event;
+  if (isChurn(scenario)) return RUN_LENGTH.usual;
   return (scenarioNamed(scenario)?.steps ?? []).reduce(
     (sum, step) =>
       sum +
@@ -58,6 +60,10 @@ const DURATIONS = { promotion: 2.5, turns: 3, operations: 0.2, recovery: 0.7, re
 /** Roughly, the time of a trial in failovers. Unlike `lengthOf`, it counts how long each wait is. */
 export function durationOf(point: EventPoint, failoverMs = USUAL_FAILOVER_MS): number {
   if (point.phase !== 'scenario') return lengthOf(point);
+  if (isChurn(point.scenario))
+    return (
+      churnMsOf(failoverMs) / Math.max(1_000, failoverMs) + DURATIONS.recovery + DURATIONS.restart
+    );
   const faults = faultsOfScenario(point);
   const records = faults.map((name) => stepFaultRecords[name]);
   const outlastsHealing = records.some(({ hasLength }) => hasLength) && !faults.includes('power');
@@ -67,6 +73,11 @@ export function durationOf(point: EventPoint, failoverMs = USUAL_FAILOVER_MS): n
       (records.some(({ stops }) => stops) ? DURATIONS.restart : 0) +
       (outlastsHealing ? DURATIONS.slow : 0),
   );
+}
+
+/** The length of one run of churn. A cluster with a slow failover gets a few rounds too. */
+export function churnMsOf(failoverMs: number): number {
+  return Math.max(25_000, 6 * failoverMs);
 }
 
 function durationOfStep(step: ScenarioStep, failoverMs: number): number {
@@ -109,6 +120,8 @@ export function namesOnlyScenarios(only: readonly string[] = []): boolean {
   ]);
   return (
     only.length > 0 &&
-    only.every((text) => known.includes(splitName(text).base.replace(/:scenario$/, '')))
+    only.every(
+      (text) => isChurn(text) || known.includes(splitName(text).base.replace(/:scenario$/, '')),
+    )
   );
 }

@@ -1,6 +1,7 @@
 // Decides how many turns a scenario takes, and keeps track of them.
 
 import { scenarioNamed, suits } from '../../../nemeses/scenario/catalog.ts';
+import { isChurn } from '../../../nemeses/scenario/churn/entry.ts';
 import { hasTarget } from '../../../nemeses/scenario/targets.ts';
 import type { ScenarioRecord } from '../../faults/vocabulary/scenario.ts';
 import { keyOf } from '../../run/points/selection.ts';
@@ -22,6 +23,8 @@ export function turnsOf(state: SweepState, name: string): number {
 
 /** If any voter could be the leader, each takes a turn. */
 function turnsOfTargets({ cluster, sweep }: SweepState, name: string): number {
+  // Its rounds target every node, and show no events.
+  if (isChurn(name)) return 1;
   const scenario = scenarioNamed(name);
   const group = otherGroupOf(cluster?.map, name) ?? mainGroup(cluster?.map, sweep.planned.spec);
   const turns = hasLeaderIn(cluster, name) ? 1 : votersOf(group).length;

@@ -22,6 +22,8 @@ export interface Miss {
 
 interface Planned extends PlannedFault {
   readonly isScenario: boolean;
+  /** A scenario whose faults are random. */
+  readonly isChurn: boolean;
   readonly isAtPoint: boolean;
   /** A scenario without any fault. */
   readonly onlyObserves: boolean;
@@ -79,6 +81,8 @@ function mayMiss({ id, kind }: FaultRecord, miss: Miss, facts: FaultFacts): bool
   const { plan, faults, isGenerated } = facts;
   if (miss.isUnavailableDefault || plan.some((each) => each.optional && each.id === id))
     return true;
+  // A round cannot know whether a node will sync. Its crash then was a kill.
+  if (plan.some((each) => each.isChurn && id.startsWith(`${each.id}.`))) return true;
   // A generated plan cannot know what a disk will hold.
   const isOptional =
     isGenerated ||

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Asks } from '../../../src/faults/vocabulary/asks.ts';
-import { clockOf, diskOf, linksOf, statusOf, unsyncedOf } from '../../../src/faults/wanted.ts';
+import { clockOf, crashOf, diskOf, linksOf, statusOf } from '../../../src/faults/wanted.ts';
 
 const down = (node: string): Asks => ({ nodes: [{ node, status: 'down' }] });
 const paused: Asks = {
@@ -29,8 +29,8 @@ describe('a node', () => {
   });
 
   it('that is doomed dies as the first who asked for it said', () => {
-    expect(unsyncedOf('n1', [down('n1'), doomed('torn'), doomed('lost')])).toBe('torn');
-    expect(unsyncedOf('n2', [doomed('torn')])).toBe('lost');
+    expect(crashOf('n1', [down('n1'), doomed('torn'), doomed('lost')]).unsynced).toBe('torn');
+    expect(crashOf('n2', [doomed('torn')]).unsynced).toBe('lost');
   });
 });
 

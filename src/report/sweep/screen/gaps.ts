@@ -24,6 +24,7 @@ const PREMISES: Readonly<Record<Premise, readonly [cause: string, remedy: string
   reads: ['the other nodes served no read', MORE_TIME],
   snapshot: ['no snapshot install', 'see "Snapshots" in docs/clusters/scenarios.md'],
   repair: ['a snapshot replaced the log', 'keep a longer log, such as 50 entries'],
+  transfer: ['the leadership did not move', 'check the nemesis with `deposesLeader`'],
   promotion: ['the node was not elected', 'retry, with equal election priorities'],
 };
 

@@ -123,9 +123,11 @@ export class DiskService implements DiskApi {
     for (const volume of this.#select(paths)) volume.power = 'failing';
   }
 
-  async arm(paths: Paths, node: string, keepsData: boolean): Promise<void> {
+  async arm(paths: Paths, node: string, keepsData: boolean, skipped = 0): Promise<void> {
+    let left = skipped;
     for (const volume of this.#select(paths)) {
       volume.onSync = (inode: Inode, scope: SyncScope): void => {
+        if (left-- > 0) return;
         void this.disarm(paths);
         void this.holdSyncs(paths);
         if (keepsData) volume.tree.sync(inode, scope);

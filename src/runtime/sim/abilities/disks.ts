@@ -24,8 +24,8 @@ export function createSimDisks(nodeOf: NodeOf, spareDisks: readonly NodeId[]): S
       if (isSilent === true) nodeOf(id).resetConnectionsLater(`${id} lost power`);
       nodeOf(id).kill(`${id} lost power`, unsynced);
     },
-    async killAtSync(id, unsynced) {
-      nodeOf(id).killAtSync(unsynced);
+    async killAtSync(id, unsynced, skipped) {
+      nodeOf(id).killAtSync(unsynced, skipped);
     },
   };
 }

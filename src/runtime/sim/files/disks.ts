@@ -51,7 +51,7 @@ export class SimServerDisks {
       damageDisk: async (id, damage) => this.#damage(id, damage),
       diskStatistics: async (id) => this.#disk(id).statistics(),
       cutPower: async (id, fate) => this.#disk(id).cutPower(fate, `${id} lost power`),
-      killAtSync: async (id, fate) => this.#disk(id).arm(fate),
+      killAtSync: async (id, fate, skipped) => this.#disk(id).arm(fate, skipped),
     };
   }
 

@@ -76,6 +76,7 @@ export class NodeDisk {
   hasTriedToWrite = false;
   /** What a crash during its next sync does; null if none was requested. */
   #armed: { readonly fate: UnsyncedFate; readonly volumes: readonly FaultyVolume[] } | null = null;
+  #skippedSyncs = 0;
   readonly #options: NodeDiskOptions;
   readonly #containers = new Map<string, { definition: string; layers: StoreTable }>();
   readonly #syncs: Random;
@@ -136,8 +137,9 @@ export class NodeDisk {
     for (const volume of this.#faulted) volume.setState(state);
   }
 
-  /** Requests a crash during the next sync, or cancels it. */
-  arm(fate: UnsyncedFate | null): void {
+  /** Arms a crash for the sync that follows `skipped` others. Null cancels it. */
+  arm(fate: UnsyncedFate | null, skipped = 0): void {
+    this.#skippedSyncs = skipped;
     this.#armed = fate === null ? null : { fate, volumes: this.#exclusive() };
   }
 
@@ -158,7 +160,7 @@ export class NodeDisk {
     let delayNs = drawLatencyNs(syncLatency, this.#syncs);
     if (this.#happens(slowSyncPpm)) delayNs += drawLatencyNs(slowSyncLatency, this.#syncs);
     const slowedNs = durationNs(volume.beginSync(inode));
-    const wasArmed = this.#armed?.volumes.includes(volume) === true;
+    const wasArmed = this.#armed?.volumes.includes(volume) === true && this.#skippedSyncs-- <= 0;
     if (!wasArmed) delayNs += slowedNs;
     const beforeNs = Math.round(delayNs * this.#syncs.float());
     return {

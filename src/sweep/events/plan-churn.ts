@@ -1,0 +1,91 @@
+// Decides how much churn a sweep has, and generates the rounds of each run.
+
+import { drawRounds } from '../../../nemeses/scenario/churn/draw-rounds.ts';
+import { CHURN, churnName, isChurn } from '../../../nemeses/scenario/churn/entry.ts';
+import { createRandom } from '../../base/random.ts';
+import type { ScenarioParams } from '../../faults/vocabulary/scenario.ts';
+import type { SeenPoint } from '../../results/explored.ts';
+import { coreOf } from '../../run/parts.ts';
+import type { RunSpec } from '../../run/types.ts';
+import { plainMap } from '../../system/cluster-map.ts';
+import { declaresFixedPrimary, recoversFromOverlaps } from '../../system/failover.ts';
+import { nodeNames } from '../../system/node-names.ts';
+import { canFailOver } from '../../system/quorum.ts';
+import type { PlannedSweep } from '../plan-sweep.ts';
+import type { ClusterFacts } from './cluster-facts.ts';
+import { mainGroup } from './cluster-groups.ts';
+import type { PlannedEvents } from './plan-events.ts';
+import { churnMsOf, scenarioPoint } from './scenario-points.ts';
+
+/**
+ * How often a gate runs churn. Three runs take about a fifth of the time of its other scenarios. A bundled
+ * system simulates one in a tenth of a second.
+ */
+const RUNS = { usual: 3, bundled: Number(process.env['RUNS'] ?? 12) };
+/** More than a real cluster performs in the time of one run. */
+const ROUNDS = 40;
+/** Beyond `core`, one run of churn follows this many faults at events, which take three times as long. */
+const EVENTS_PER_RUN = 9;
+
+/** Replaces churn by its runs. `--only` may name any of them. */
+export function withChurnRuns(names: readonly string[], sweep: PlannedSweep): readonly string[] {
+  const usual = Array.from({ length: runsOf(sweep) }, (_, index) => churnName(index + 1));
+  const named = (sweep.selection.only ?? []).filter((text) => text !== CHURN && isChurn(text));
+  return names.flatMap((name) => (name === CHURN ? [...new Set([...usual, ...named])] : name));
+}
+
+function runsOf({ chosen }: PlannedSweep): number {
+  return chosen.system.recovery === undefined ? RUNS.bundled : RUNS.usual;
+}
+
+/** Puts further runs of churn among the events. Like most of those, they belong to `more-events`. */
+export function withFurtherChurn(
+  points: readonly SeenPoint[],
+  sweep: PlannedSweep,
+  { hasLeader }: ClusterFacts,
+): readonly SeenPoint[] {
+  let [faults, runs] = [EVENTS_PER_RUN, runsOf(sweep)];
+  const further = (): SeenPoint => ({
+    point: scenarioPoint(churnName(++runs), hasLeader),
+    effects: ['scenario'],
+    classes: {},
+  });
+  const mixed = [further()];
+  for (const seen of points) {
+    mixed.push(seen);
+    faults -= seen.effects.length - Object.keys(seen.classes ?? {}).length;
+    for (; faults <= 0; faults += EVENTS_PER_RUN) mixed.push(further());
+  }
+  return mixed;
+}
+
+/** The same seed and name give the same rounds, so that a confirmation repeats them. */
+export function churnParams(
+  name: string,
+  sweep: PlannedSweep,
+  cluster: ClusterFacts | undefined,
+): Pick<ScenarioParams, 'steps' | 'churnMs'> {
+  const { faults, transfer } = sweep.events as PlannedEvents;
+  const { system, request } = sweep.chosen;
+  const { spec } = sweep.planned;
+  const { map = plainMap(nodeNames(spec)), hasLeader = true, failoverMs = 0 } = cluster ?? {};
+  const group = mainGroup(map, spec);
+  const failsOver = canFailOver(group, map) && !declaresFixedPrimary(system, group);
+  const needsAll = system.progressCore !== undefined && coreOf(system, spec) === 'all';
+  const rounds = drawRounds(createRandom(spec.seed).fork(name), ROUNDS, {
+    faults: cluster?.storesNothing ? faults.filter((each) => each !== 'crash-in-sync') : faults,
+    transfer: hasLeader && failsOver ? transfer : undefined,
+    mayOverlap: recoversFromOverlaps(system, group, map),
+    hasElections: hasLeader && failsOver,
+    checksProgress: failsOver && !needsAll && request.liveness !== 'none',
+  });
+  return { steps: rounds.map((round) => ({ round })), churnMs: churnMsOf(failoverMs) };
+}
+
+/** A bundled system has no recovery test, so these checks show that each of its nodes still serves. */
+export function checksAfterChurn({ chosen, runtime }: PlannedSweep): Partial<RunSpec> {
+  const { system, request } = chosen;
+  if (system.recovery !== undefined || runtime.name !== 'sim' || request.liveness === 'none')
+    return {};
+  return { liveness: 'core', ...(system.hunts?.reads && { nodeReads: true }) };
+}

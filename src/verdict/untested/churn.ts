@@ -1,0 +1,21 @@
+// What churn has observed, although the config does not promise otherwise.
+
+import type { LivenessAttempt } from '../../../checkers/liveness.ts';
+import { formatDuration, formatElapsed } from '../../base/duration.ts';
+import type { NodeId } from '../../node/types.ts';
+import type { RunWarning } from '../../results/run.ts';
+
+export function stalledMajority(
+  { core, broken }: Pick<LivenessAttempt, 'core' | 'broken'>,
+  waitedMs: number,
+): RunWarning {
+  const others = Object.entries(broken).map(([node, how]) => `${node} ${how}`);
+  const text = `no write succeeded within ${formatDuration(waitedMs)}, although ${core.join(' ')} had no faults (${others.join(', ')}); set \`progress: majority\` to require one`;
+  return { code: 'majority-stalled', text };
+}
+
+/** `atMs` is the time in its run. */
+export function unexplainedElection(before: NodeId, after: NodeId, atMs: number): RunWarning {
+  const text = `${after} replaced ${before} as the leader in an idle cluster without faults, by ${formatElapsed(atMs)}; check the heartbeats, the election timeout and the host's load`;
+  return { code: 'unexplained-election', text };
+}
