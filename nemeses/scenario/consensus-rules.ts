@@ -14,7 +14,7 @@ import {
   WITH_LEADER,
 } from './entry.ts';
 
-/** An election needs a few syncs in a row, which must still fit into its timeout. */
+/** An election needs a few syncs in a row. While they do not fit into its timeout, the run halves this. */
 const BRIEF_STALL_FAILOVERS = 0.15;
 const withLeader = { votersMin: 3, leaders: WITH_LEADER } as const;
 

@@ -168,11 +168,16 @@ export class FaultController {
    * A fault may have shown no effect by its planned end, because others held all its nodes down: it
    * stays on, and is looked at again whenever something else has been done.
    */
-  async #act({ type, fault }: Action, turn: Turn, there: NodeId | null): Promise<void> {
+  async #act(
+    { type, fault }: Action,
+    turn: Turn,
+    there: NodeId | null,
+    isUrgent?: boolean,
+  ): Promise<void> {
     const { id } = fault;
     if (type === 'inject') {
       const injecting = this.#injector
-        .inject(fault, turn, there)
+        .inject(fault, turn, there, isUrgent)
         .finally(() => this.#injecting.delete(id));
       this.#injecting.set(id, injecting);
       await injecting;
@@ -194,18 +199,22 @@ export class FaultController {
   /**
    * Injects a fault now, in place of `run`; it stays active until `heal`. A procedure instead runs
    * to its end, or until the signal. `there` is the node of an event that has just triggered it.
+   * An urgent fault records the roles of the last poll, instead of waiting for the next.
    */
   async inject(
     fault: PlannedFault,
     signal: AbortSignal,
     there: NodeId | null = null,
+    isUrgent?: boolean,
   ): Promise<void> {
     const { nemesisOf, turns, active, own, log, cluster } = this.#parts;
     if (nemesisOf(fault.kind).procedure !== undefined) {
       this.#procedures.enqueue(fault, signal);
       return this.#procedures.idle();
     }
-    await turns.begin((turn) => this.#act({ type: 'inject', at: fault.at, fault }, turn, there));
+    await turns.begin((turn) =>
+      this.#act({ type: 'inject', at: fault.at, fault }, turn, there, isUrgent),
+    );
     // A plan does not wait for the hooks of custom faults, but a test must.
     const hooks = active.get(fault.id)?.asks.own;
     if (hooks === undefined) return;

@@ -31,10 +31,15 @@ export class Injector {
   }
 
   /** `there` is the node on which the fault's trigger fired; null if it has no trigger. */
-  async inject(fault: PlannedFault, turn: Turn, there: NodeId | null): Promise<void> {
+  async inject(
+    fault: PlannedFault,
+    turn: Turn,
+    there: NodeId | null,
+    isUrgent?: boolean,
+  ): Promise<void> {
     const { nemesisOf, random, cluster, roster } = this.#parts;
     const nemesis = nemesisOf(fault.kind);
-    const view = await viewOf(this.#parts, there);
+    const view = await viewOf(this.#parts, there, isUrgent);
     const fields = nemesis.resolve(fault, view, random.fork(fault.id));
     const resolved = { kind: fault.kind, ...fields, ...noteAt(fault, there, fields.note) };
     const beats = nemesis.rhythm?.(resolved)?.beats ?? [];

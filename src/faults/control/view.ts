@@ -6,12 +6,16 @@ import { changesNodes } from '../plan/changes.ts';
 import type { ClusterView } from '../vocabulary/cluster-view.ts';
 import type { ControllerParts } from './parts.ts';
 
-/** `there` is the node on which a trigger has just fired; the nodes are then not polled. */
-export async function viewOf(parts: ControllerParts, there: NodeId | null): Promise<ClusterView> {
+/** `there` is the node on which a trigger has just fired. An urgent fault does not wait for a poll. */
+export async function viewOf(
+  parts: ControllerParts,
+  there: NodeId | null,
+  isUrgent = there !== null,
+): Promise<ClusterView> {
   const { cluster, survey, disturbance, roster, access, plan } = parts;
   const versions = access?.system.versions;
   const [nodes, running] = [disturbance.worthHitting(), disturbance.running()];
-  const surveyed = await survey(there === null);
+  const surveyed = await survey(!isUrgent);
   const group = parts.group?.();
   const observed = {
     nodes,

@@ -29,6 +29,8 @@ export interface ScenarioFault extends SyncCrash {
   readonly lengthMs?: number;
   /** It was generated at random, so its scenario does not depend on its effect. */
   readonly mayMiss?: boolean;
+  /** It must not wait for a poll of the roles. */
+  readonly isUrgent?: boolean;
   /** The event that has just triggered it, and its node. */
   readonly trigger?: { readonly event: string; readonly there: NodeId };
 }
@@ -192,7 +194,12 @@ export class ScenarioFaults {
       this.#active.set(id, fault);
       this.hasLostQuorum ||= !this.hasQuorum;
       const moment = trigger && { moment: trigger.event };
-      await this.#controller.inject({ ...planned, ...moment }, signals.work, trigger?.there);
+      await this.#controller.inject(
+        { ...planned, ...moment },
+        signals.work,
+        trigger?.there,
+        fault.isUrgent,
+      );
       if (awaitsCrash) await this.#awaitCrash(id, nodes[0] as NodeId);
       return;
     }

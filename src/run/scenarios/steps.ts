@@ -46,6 +46,8 @@ const PROMOTION = {
   /** An upper limit, with room for split votes. The wait ends as soon as a leader serves. */
   electionFailovers: 4,
 };
+/** A shorter stall ends before Ordeal can react. Each length gets the time of a slow election. */
+const STALL = { minimumMs: 10, failovers: 1.5 };
 /** A leader retries an unreachable follower with a backoff, which is up to 10 s in hashicorp/raft. */
 const INSTALL_MS = 12_000;
 
@@ -264,11 +266,31 @@ export class Steps {
   /** Unlike a failover, it needs no write, so the next step can precede the leader's first commit. */
   async #awaitElection(signal: AbortSignal): Promise<void> {
     const { cast, faults, waits, timing } = this.#parts;
+    if (faults.hasQuorum) await this.#shortenStalls(signal);
     await waits.election(faults.hasQuorum ? timing.patienceMs : 0, signal);
     const { electedLeader } = faults;
     if (electedLeader === null) this.#unmet.add('failover');
     // If the first leader is elected again, `successor` still names the one in between.
     else if (!cast.nodesOf('leader').includes(electedLeader)) cast.noteLeader(electedLeader);
+  }
+
+  /** An election needs an unknown number of syncs in a row, so a stall is halved until one succeeds. */
+  async #shortenStalls(signal: AbortSignal): Promise<void> {
+    const { faults, waits, timing } = this.#parts;
+    const isTooLong = ({ name, lengthMs = 0 }: ScenarioFault): boolean =>
+      name === 'stall-disk' && lengthMs > STALL.minimumMs && lengthMs < timing.of(1);
+    for (;;) {
+      const stalls = faults.active.filter(isTooLong);
+      if (stalls.length === 0 || (await waits.election(timing.of(STALL.failovers), signal))) return;
+      if (signal.aborted || waits.isFutile()) return;
+      for (const stall of stalls)
+        await faults.inject({
+          ...stall,
+          lengthMs: Math.ceil((stall.lengthMs as number) / 2),
+          mayMiss: true,
+        });
+      await faults.heal((fault) => stalls.includes(fault));
+    }
   }
 
   /** A recovery in which the returning leader corrects its log, and gets no snapshot. */

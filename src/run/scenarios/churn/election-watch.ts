@@ -4,8 +4,8 @@
 import { splitEvent } from '../../../faults/vocabulary/scenario.ts';
 import type { NodeId } from '../../../node/types.ts';
 
-/** A line that two winners have logged may be chance, such as the loss of the same peer. */
-const ELECTIONS_MIN = 3;
+/** One election may include a rare line, for which the later rounds would wait in vain. */
+const ELECTIONS_MIN = 2;
 /** Bounds the memory for a verbose log. */
 const EVENTS_MAX = 500;
 
@@ -18,9 +18,9 @@ export class ElectionWatch {
   #candidates: readonly string[] = [];
   #elections = 0;
 
-  /** The last candidate, because the earlier ones belong to the campaign. */
+  /** The first candidate, because the later ones may follow the new leader's first commit. */
   get event(): string | undefined {
-    return this.#elections >= ELECTIONS_MIN ? this.#candidates.at(-1) : undefined;
+    return this.#elections >= ELECTIONS_MIN ? this.#candidates[0] : undefined;
   }
 
   /** Call it just before the leader leaves. */

@@ -199,6 +199,8 @@ export class Rounds {
     const fault = {
       name,
       mayMiss: true,
+      // Only the minority that leaves is described by its role.
+      isUrgent: !('on' in fields),
       ...(sync && { sync }),
       ...(unsynced && { unsynced }),
       ...(lengthMs && { lengthMs }),
