@@ -14,6 +14,7 @@ export class Leadership {
   #leaders: readonly NodeId[] = [];
   #lastElected: NodeId | null = null;
   #failovers = 0;
+  #elections = 0;
 
   /** The nodes that claimed to lead in the latest poll. */
   get leaders(): readonly NodeId[] {
@@ -28,6 +29,11 @@ export class Leadership {
   /** Null if no node has ever led. */
   get failovers(): number | null {
     return this.#lastElected === null ? null : this.#failovers;
+  }
+
+  /** The new claims so far. Unlike `failovers`, it includes a leader that is elected again. */
+  get elections(): number {
+    return this.#elections;
   }
 
   /** Returns the nodes whose claims are new. */
@@ -46,6 +52,7 @@ export class Leadership {
       leaders.push(node);
     }
     this.#leaders = leaders;
+    this.#elections += elected.length;
     const successor = elected.find((node) => node !== this.#lastElected);
     if (successor !== undefined) {
       if (this.#lastElected !== null) this.#failovers++;

@@ -231,7 +231,7 @@ function roughnessOf(request: RunSettings, runtime: RuntimeName): Roughness {
   });
 }
 
-function openSettings(chosen: Chosen): readonly DrawnSetting[] {
+export function openSettings(chosen: Chosen): readonly DrawnSetting[] {
   const { request, system, bugs, finding } = chosen;
   // A planted bug or a finding runs with the settings that are known to show it.
   if (bugs.length > 0 || finding !== null) return [];

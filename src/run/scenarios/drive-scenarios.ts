@@ -182,8 +182,11 @@ async function perform(
   };
   const execution = new Execution(params, parts, feed);
   if (fault === run.plan[0]) await waits.writes(WARM_UP.writes, WARM_UP.limitMs, signal);
-  await execution.run(signal);
   const { steps, sightings } = execution;
+  // Otherwise the first scenario would be blamed for a node that has never served.
+  if (fault === run.plan[0] && !(await steps.servesOnEachNode()))
+    steps.obstacle = { code: 'no-recovery', text: 'a node served no read before any fault' };
+  await execution.run(signal);
   // A sweep checks that each operation succeeds in one of its scenarios.
   if (race && !fault.mayMiss && steps.obstacle === null) {
     await race.retryOperation();

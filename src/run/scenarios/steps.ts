@@ -17,6 +17,7 @@ import type { Doubt } from '../../results/run.ts';
 import { demandOf, type PastSteps } from '../../system/failover.ts';
 import { reasonOfMiss } from '../../verdict/audit/failover.ts';
 import type { LiveRun } from '../live-run.ts';
+import { readFromEachNode } from '../stages/node-reads.ts';
 import type { PreparedRun } from '../stages/prepare.ts';
 import { leaderServingAlone, PROMOTION_MS } from '../topology/rejoin.ts';
 import type { Cast } from './cast.ts';
@@ -434,8 +435,19 @@ export class Steps {
     this.#awaitsInstall = false;
     await waits.until(() => snapshots.install !== undefined, limitMs, signal);
     if (this.#isRacing) await this.#parts.race?.finish();
-    if ((await waits.recovery(signal)) || signal.aborted) return;
+    if (((await waits.recovery(signal)) && (await this.servesOnEachNode())) || signal.aborted)
+      return;
     this.obstacle = { code: 'no-recovery', text: 'the cluster did not serve again' };
+  }
+
+  /** For a bundled system. The recovery test of a user's system includes each node. */
+  async servesOnEachNode(): Promise<boolean> {
+    const { run, live, controller } = this.#parts;
+    if (live.recovery !== null || run.nodeReads?.verdict === 'invalid')
+      return live.recovery !== null;
+    run.nodeReads =
+      (await readFromEachNode(run, live, controller.undamaged())) ?? run.nodeReads ?? null;
+    return run.nodeReads?.verdict !== 'invalid';
   }
 
   /** One slow request holds up an idle load, so only the full load can show that a failover is missing. */

@@ -113,7 +113,7 @@ export async function drive(run: PreparedRun, live: LiveRun): Promise<void> {
     if (live.nodes !== null) await checkEachNode(run, live, faults, live.nodes);
     if (live.replicas !== null) await live.replicas.atEnd();
     await confirmWrites(run, live);
-    if (run.spec.nodeReads && run.nodeReads?.verdict !== 'invalid')
+    if (run.spec.nodeReads && run.spec.liveness === 'core' && run.nodeReads?.verdict !== 'invalid')
       run.nodeReads = await readFromEachNode(run, live, faults.undamaged());
     if (asksForLiveness(run.spec) && !run.isUnready)
       await awaitRest(live, run.invariants, faults.undamaged());

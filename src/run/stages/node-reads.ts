@@ -21,7 +21,7 @@ export async function readFromEachNode(
   undamaged: readonly NodeId[],
 ): Promise<CheckResult | null> {
   const reads = dependencies.system.hunts?.reads;
-  if (spec.liveness !== 'core' || reads === undefined) return null;
+  if (reads === undefined) return null;
   if (!roster.active.every((node) => undamaged.includes(node))) return null;
   const options = nodeOptionsOf(dependencies.system, spec);
   const results = await Promise.all(

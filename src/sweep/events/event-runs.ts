@@ -21,8 +21,9 @@ import { includesCore } from '../required-levels.ts';
 import type { SweepState } from '../state.ts';
 import type { FinishedRun, RunOptions } from '../sweep-runs.ts';
 import type { SweepRun } from '../types.ts';
+import { plannedWorkload } from '../workloads.ts';
 import { hasLeaderIn } from './cluster-groups.ts';
-import { checksAfterChurn, churnParams } from './plan-churn.ts';
+import { churnParams, simulatedChurn } from './plan-churn.ts';
 import { type PlannedEvents, plannedScenario, withPossiblePromotions } from './plan-events.ts';
 import { RUN_LENGTH, scenarioPoint, totalLength } from './scenario-points.ts';
 
@@ -162,8 +163,16 @@ function specOf(
   const spec: Partial<RunSpec> = {
     ...{ plan, timeLimitMs, rate: events.rate, options: events.options },
     ...(writesOnce && { shape: { writeOnce: true } }),
-    ...(tasks.every(({ point }) => isChurn(point.scenario)) && checksAfterChurn(state.sweep)),
   };
+  const [first] = tasks;
+  if (state.sweep.runtime.name === 'sim' && first && isChurn(first.point.scenario)) {
+    const { chosen, planned } = plannedWorkload(state.sweep, first.workload);
+    const sweep = { ...state.sweep, chosen };
+    return {
+      ...spec,
+      ...simulatedChurn(first.point.scenario, sweep, { ...planned.spec, ...spec }),
+    };
+  }
   if (!tasks.some(({ point }) => point.race)) return spec;
   if (system.singleKeyWorkloads?.includes(workload.name)) return spec;
   const { operationsPerKeyMax = RACE_OPERATIONS_PER_KEY } = request;

@@ -244,7 +244,13 @@ function exclusionOf(fault: StepFault, chosen: Chosen): string | undefined {
     return request.nemesis.includes(name) ? undefined : '--nemesis does not list it';
   if (borne([name], system, options).length === 0)
     return 'the system assumes that such faults do not occur';
-  if (variantOf !== undefined) return exclusionOf(variantOf, chosen);
+  if (variantOf !== undefined) {
+    // Listing `kill` permits a power loss, but not one that tears writes.
+    const names = [name, stepFaultRecords[variantOf].nemesis.name];
+    const isListed =
+      !hasCustomNemeses(system) || names.some((each) => system.usualNemeses?.includes(each));
+    return isListed ? exclusionOf(variantOf, chosen) : "it is not among the config's nemeses";
+  }
   // A declared tolerance is a request in itself.
   if ((procedure ?? discardsCopy) !== undefined) return undefined;
   const isIn = (list: readonly string[] = []): boolean =>

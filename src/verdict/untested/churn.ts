@@ -15,7 +15,7 @@ export function stalledMajority(
 }
 
 /** `atMs` is the time in its run. */
-export function unexplainedElection(before: NodeId, after: NodeId, atMs: number): RunWarning {
-  const text = `${after} replaced ${before} as the leader in an idle cluster without faults, by ${formatElapsed(atMs)}; check the heartbeats, the election timeout and the host's load`;
+export function unexplainedElection(winner: NodeId, atMs: number): RunWarning {
+  const text = `${winner} was elected in an idle cluster without faults, just before ${formatElapsed(atMs)}; check the heartbeats, the election timeout and the host's load`;
   return { code: 'unexplained-election', text };
 }

@@ -8,6 +8,8 @@ import type { NodeId } from '../../../node/types.ts';
 const ELECTIONS_MIN = 2;
 /** Bounds the memory for a verbose log. */
 const EVENTS_MAX = 500;
+/** A winner's earlier lines belong to its campaign, and its later ones may follow its first commit. */
+const VICTORY = /\b(won|elected|leader|leading)\b/i;
 
 export class ElectionWatch {
   /** The node on which the learned event has last occurred since `begin`. */
@@ -18,9 +20,9 @@ export class ElectionWatch {
   #candidates: readonly string[] = [];
   #elections = 0;
 
-  /** The first candidate, because the later ones may follow the new leader's first commit. */
   get event(): string | undefined {
-    return this.#elections >= ELECTIONS_MIN ? this.#candidates[0] : undefined;
+    if (this.#elections < ELECTIONS_MIN) return undefined;
+    return this.#candidates.find((each) => VICTORY.test(each)) ?? this.#candidates.at(-1);
   }
 
   /** Call it just before the leader leaves. */

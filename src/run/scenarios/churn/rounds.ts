@@ -97,13 +97,14 @@ export class Rounds {
   }
 
   async #idle(signal: AbortSignal): Promise<void> {
-    const { run, live, scope, faults, waits, timing } = this.#parts;
+    const { run, live, scope, waits, timing } = this.#parts;
+    const { leadership } = live.reactions;
     await waits.idle(timing.of(WAITS.idle.settling), signal);
-    const before = faults.electedLeader;
+    const before = leadership.elections;
     await waits.idle(timing.of(WAITS.idle.watched), signal);
-    const after = faults.electedLeader;
-    if (scope.hasLeader && before !== null && after !== null && after !== before)
-      warn(run, unexplainedElection(before, after, live.cluster.clock.now() / 1e6));
+    const { elections, lastElected } = leadership;
+    if (scope.hasLeader && lastElected !== null && elections > before)
+      warn(run, unexplainedElection(lastElected, live.cluster.clock.now() / 1e6));
   }
 
   #cast({ turn = 0, leave }: ChurnRound): RoundCast {

@@ -1,0 +1,170 @@
+// Rounds of churn on the bundled systems.
+
+import { expect, it } from 'vitest';
+import { drawRounds } from '../../nemeses/scenario/churn/draw-rounds.ts';
+import { fewerSteps } from '../../nemeses/scenario/fewer-steps.ts';
+import { scenario } from '../../nemeses/scenario/scenario.ts';
+import { faultsIn } from '../../nemeses/scenario/step-faults.ts';
+import { createRandom } from '../../src/base/random.ts';
+import { stepFaults } from '../../src/faults/vocabulary/scenario.ts';
+import { bundled } from '../../src/registry/registry.ts';
+import { ElectionWatch } from '../../src/run/scenarios/churn/election-watch.ts';
+import { simulate } from '../../src/search/simulate.ts';
+import { runSpec } from '../support/run-spec.ts';
+
+const everything = {
+  faults: stepFaults,
+  mayOverlap: true,
+  hasElections: true,
+  checksProgress: true,
+};
+const stepsOf = (rounds) => rounds.map((round) => ({ round }));
+const draw = (count, scope = {}) => drawRounds(createRandom(1), count, { ...everything, ...scope });
+
+async function churn(rounds, { change = (system) => system, churnMs, ...parts } = {}) {
+  const params = { steps: stepsOf(rounds), failoverMs: 400, ...(churnMs && { churnMs }) };
+  const plan = [{ id: 's1', kind: 'scenario', at: 0, until: 600_000, params }];
+  const systems = new Map([['raft-kv', change(bundled.systems.get('raft-kv'))]]);
+  const spec = runSpec({ nodes: 3, rate: 20, timeLimitMs: 600_000, plan, ...parts });
+  return (await simulate(spec, { registry: { ...bundled, systems } })).results;
+}
+
+/** Its nodes drop the messages that `isLost` selects. */
+const losing = (isLost) => (system) => ({
+  ...system,
+  implementation: {
+    ...system.implementation,
+    create(env) {
+      const node = system.implementation.create(env);
+      return new Proxy(node, {
+        get: (_, name) =>
+          name === 'receive'
+            ? (message) => isLost(message, env) || node.receive(message)
+            : node[name]?.bind(node),
+      });
+    },
+  },
+});
+
+it('records each fault of random rounds, and follows the elections', async () => {
+  const { verdict, faults, scenarios } = await churn(draw(12));
+  expect(verdict).toBe('valid');
+  expect(scenarios).toMatchObject([{ outcome: 'performed', churn: { rounds: 12 }, events: [] }]);
+  expect(scenarios[0].churn.elections).toBeGreaterThan(6);
+  expect(scenarios[0].churn.electionEvent).toMatch(/leader/);
+  const kinds = faults.filter(({ evidence }) => evidence.effective).map(({ kind }) => kind);
+  expect(kinds).toEqual(expect.arrayContaining(['kill-at-sync', 'partition', 'disk']));
+});
+
+it('begins no round after `churnMs`', async () => {
+  const rounds = Array(10).fill({ leave: { inject: 'pause', on: 'minority' }, hold: 1 });
+  expect((await churn(rounds, { churnMs: 2_500 })).scenarios[0].churn.rounds).toBe(3);
+});
+
+it('crashes a node later for a later sync', async () => {
+  const lengthOf = async (sync) => {
+    const { faults } = await churn([{ followerCrashes: [{ inject: 'crash-in-sync', sync }] }]);
+    expect(faults[0].evidence.summary).not.toContain('no sync came');
+    return faults[0].healedAt - faults[0].injectedAt;
+  };
+  expect(await lengthOf(6)).toBeGreaterThan(await lengthOf(1));
+});
+
+it('kills a node whose sync does not come, and says so', async () => {
+  const { faults } = await churn([{ followerCrashes: [{ inject: 'crash-in-sync', sync: 1_000 }] }]);
+  expect(faults[0].evidence.summary).toContain('no sync came');
+});
+
+const lasting = [{ leave: { inject: 'isolate', on: 'minority' }, hold: 1.5, progress: true }];
+/** It serves nothing from the first round on, for longer than any limit. */
+const stalling = (system) => ({
+  ...system,
+  openClient: async (context) => {
+    const client = await system.openClient(context);
+    const isOutage = () => context.clock.now() > 4e9 && context.clock.now() < 200e9;
+    return {
+      close: () => client.close(),
+      invoke: async (op) =>
+        isOutage() ? { type: 'fail', error: { code: 'unavailable', text: '' } } : client.invoke(op),
+    };
+  },
+});
+
+it('counts a majority that serves beside a faulty minority', async () => {
+  expect((await churn(lasting)).scenarios[0].churn.served).toBe(1);
+});
+
+it('reports a majority that does not serve, and ends the rounds', async () => {
+  const { verdict, checkers, scenarios } = await churn([...lasting, ...lasting], {
+    change: stalling,
+  });
+  expect([verdict, scenarios[0].churn]).toMatchObject(['invalid', { rounds: 1, served: 0 }]);
+  expect(checkers.liveness.anomalies[0].summary).toMatch(/had no faults \(n\d cut off\)/);
+});
+
+it('only warns of that without the promise', async () => {
+  const change = (system) => ({ ...stalling(system), progressCore: undefined });
+  const { checkers, warnings } = await churn(lasting, { change });
+  expect(checkers.liveness).toBeUndefined();
+  expect(warnings.map(({ code }) => code)).toContain('majority-stalled');
+});
+
+it('reports an election in an idle cluster without faults', async () => {
+  const idle = Array(3).fill({ after: 'idle' });
+  const rounds = [...idle, { leave: { inject: 'pause', on: 'minority' }, hold: 1 }];
+  const codesOf = async (parts) =>
+    ((await churn(rounds, parts)).warnings ?? []).map(({ code }) => code);
+  const change = losing(
+    ({ body }, { clock }) =>
+      body.type === 'raft_heartbeat' && clock.monotonic() > 4_500 && clock.monotonic() < 6_000,
+  );
+  expect(await codesOf({ change, workload: 'append' })).toContain('unexplained-election');
+  expect(await codesOf({})).not.toContain('unexplained-election');
+});
+
+it('generates only the faults that a system tolerates', () => {
+  const faults = ['isolate', 'kill'];
+  expect(new Set(faultsIn({ steps: stepsOf(draw(200, { faults })) }))).toEqual(new Set(faults));
+  expect(draw(200, { checksProgress: false }).some(({ progress }) => progress)).toBe(false);
+});
+
+it('gives a cluster that cannot recover from overlaps one minority at a time', () => {
+  for (const { after, voterCrash, followerCrashes, leave } of draw(200, { mayOverlap: false })) {
+    expect(['recovery', 'idle']).toContain(after);
+    expect([voterCrash, followerCrashes && leave]).toEqual([undefined, undefined]);
+  }
+});
+
+it('shrinks to the part of a round that a failure needs, and keeps its recovery', () => {
+  const culprit = { after: 'recovery', voterCrash: { inject: 'kill' } };
+  const rounds = draw(40, { faults: ['pause'] }).with(27, { ...culprit, lossy: true });
+  const fails = (params) => faultsIn(params).includes('kill');
+  let params = { steps: stepsOf(rounds) };
+  for (let next = params; next !== undefined; next = fewerSteps(params).find(fails)) params = next;
+  expect(params.steps).toEqual([{ round: culprit }]);
+});
+
+it('refuses the fields of a crash on another fault', () => {
+  const round = { leave: { inject: 'pause', on: 'minority', sync: 2 } };
+  expect(scenario.problems({ params: { steps: [{ round }] } }, [])).toEqual([
+    { field: 'params/steps/0/round/leave/sync', message: 'does not apply to pause' },
+  ]);
+});
+
+it('learns the line that only the winner of each election logs', () => {
+  const watch = new ElectionWatch();
+  for (const [winner, other, rare] of [
+    ['n1', 'n2', 'logs leader of old'],
+    ['n2', 'n1', 'logs slow'],
+  ]) {
+    expect(watch.event).toBeUndefined();
+    watch.begin();
+    for (const node of [winner, other]) watch.observe(node, 'logs lost leader');
+    for (const event of ['logs campaigning', rare, 'logs became leader', 'logs replicating'])
+      watch.observe(winner, event);
+    watch.confirm(winner);
+  }
+  watch.begin();
+  watch.observe('n3', 'logs became leader');
+  expect([watch.event, watch.winner]).toEqual(['logs became leader', 'n3']);
+});
