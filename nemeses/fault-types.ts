@@ -158,7 +158,7 @@ export type Fault = {
   | {
       readonly kind: 'membership';
       readonly targets?: Target | string | readonly string[];
-      readonly params: { readonly change: 'add' | 'remove' | 'replace' };
+      readonly params: { readonly change: 'add' | 'remove' | 'replace' | 'rejoin' };
     }
   | {
       readonly kind: 'upgrade';

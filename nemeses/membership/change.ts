@@ -1,5 +1,6 @@
 // Carries out one membership change: announce, start and promote the new node, then remove and stop
-// the old one. The roster holds every possible configuration until the system confirms one.
+// the old one. A `rejoin` does both to one node, in the opposite order, and deletes its data in
+// between. The roster holds every possible configuration until the system confirms one.
 
 import { assert, messageOf } from '../../src/base/errors.ts';
 import type { ProcedureContext } from '../../src/faults/vocabulary/procedure.ts';
@@ -7,11 +8,12 @@ import type { NodeId } from '../../src/node/types.ts';
 import type { Evidence } from '../../src/runtime/faults.ts';
 import type { Members, Membership } from '../../src/system/changes.ts';
 import { type Call, Hooks } from './hooks.ts';
-import type { Change } from './series.ts';
+import { rejoinObstacle } from './rejoin-obstacle.ts';
+import { type Change, needsSpare } from './series.ts';
 
 export interface ResolvedChange {
   readonly change: Change;
-  /** The removed and the added node. */
+  /** The removed and the added node, which are the same in a `rejoin`. */
   readonly nodes: readonly NodeId[];
   readonly added: NodeId | null;
   readonly removed: NodeId | null;
@@ -20,6 +22,14 @@ export interface ResolvedChange {
 interface Parts extends ProcedureContext {
   readonly membership: Membership;
   readonly hooks: Hooks;
+}
+
+/** The measurements of a `rejoin`. Each is null until its step is done. */
+interface Rejoined {
+  /** The voters that the system reported after the removal. */
+  between: NodeId[] | null;
+  /** Describes the deleted data. */
+  deleted: string | null;
 }
 
 /** The nodes that can be removed, as far as that is known without waiting for the system. */
@@ -45,18 +55,20 @@ export async function changeMembership(
   const parts = { ...context, membership, hooks };
   const { roster } = context;
   let before: readonly NodeId[] | null = null;
+  const rejoined: Rejoined = { between: null, deleted: null };
   const evidence = (effective: boolean, summary: string): Evidence => {
     const after = hooks.last?.members.voters;
     const measurements = {
       before: before && [...before],
       after: after === undefined ? null : [...after],
+      ...(change === 'rejoin' && rejoined),
       reportedBy: hooks.last?.node ?? null,
       calls: hooks.calls,
     };
     return { effective, summary, mechanism: 'membership hooks', measurements };
   };
   const missed = (summary: string): Evidence => ({ ...evidence(false, summary), missed: true });
-  if (change !== 'remove' && added === null) return missed('no spare node is left');
+  if (needsSpare(change) && added === null) return missed('no spare node is left');
   try {
     const contact = await hooks.carryOut({
       goal: `a settled membership of ${roster.members.join(' ')}`,
@@ -75,12 +87,20 @@ export async function changeMembership(
     if (change === 'remove' && voters.length <= Math.max(1, membership.minimum)) {
       return missed(`the cluster is at its minimum size of ${voters.length}`);
     }
+    const returning = change === 'rejoin' ? removed : null;
+    const obstacle = returning && (await rejoinObstacle(returning, voters, context));
+    if (obstacle) return missed(obstacle);
     if (!context.isUnderLoad()) return missed('the main phase ended before it could begin');
-    const replaced = membership.replace === undefined ? undefined : (removed ?? undefined);
-    if (added !== null) await add(added, replaced, contact, parts);
-    if (removed !== null && roster.active.includes(removed)) await remove(removed, parts);
+    if (returning !== null) await rejoin(returning, rejoined, parts);
+    else {
+      const replaced = membership.replace === undefined ? undefined : (removed ?? undefined);
+      if (added !== null) await add(added, replaced, contact, parts);
+      if (removed !== null && roster.active.includes(removed)) await remove(removed, parts);
+    }
     const after = hooks.last?.members.voters ?? [];
-    const summary = `voters ${before.join(' ')} → ${after.join(' ')}`;
+    const stages = [before, rejoined.between, after].flatMap((each) => each?.join(' ') ?? []);
+    const loss = returning === null ? '' : `; ${returning} returned without ${rejoined.deleted}`;
+    const summary = `voters ${stages.join(' → ')}${loss}`;
     if (!hooks.changedUnderLoad) return missed(`${summary}, but only after the main phase`);
     return evidence(
       true,
@@ -91,7 +111,20 @@ export async function changeMembership(
   }
 }
 
-/** `old` leaves in the same change, if it is given. */
+async function rejoin(node: NodeId, measured: Rejoined, parts: Parts): Promise<void> {
+  const { hooks, nodes } = parts;
+  await remove(node, parts);
+  assert(hooks.last !== null, 'the system has reported the removal');
+  const { members, node: contact } = hooks.last;
+  measured.between = [...members.voters];
+  measured.deleted = await nodes.replaceDisk(node);
+  // Its data may be elsewhere, and a correct system need not accept a new member with old data.
+  if (measured.deleted === null)
+    throw new Error(`${node} was removed, but had no data to delete in a volume of its own`);
+  await add(node, undefined, contact, parts);
+}
+
+/** If `old` is set, it leaves in the same change. */
 async function add(
   node: NodeId,
   old: NodeId | undefined,

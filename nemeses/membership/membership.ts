@@ -7,13 +7,20 @@ import { nodesSchema, targetSchema } from '../parts/schemas.ts';
 import { chooseTargets } from '../parts/targets.ts';
 import { pickWeighted } from '../parts/weights.ts';
 import { changeMembership, knownVoters, type ResolvedChange } from './change.ts';
-import { arrangeSeries, CHANGES, type MembershipFault, seriesProblem } from './series.ts';
+import {
+  ALL_CHANGES,
+  arrangeSeries,
+  CHANGES,
+  type MembershipFault,
+  needsSpare,
+  seriesProblem,
+} from './series.ts';
 
 const ANY: Target = { select: 'one' };
 const SINGLE: readonly Target['select'][] = ['one', 'leader', 'follower', 'role', 'named'];
 
 const nodeOrNull = { type: ['string', 'null'] };
-const changeSchema = { enum: CHANGES.map(([, change]) => change) };
+const changeSchema = { enum: ALL_CHANGES };
 
 export const membership = defineProcedure<MembershipFault, ResolvedChange>({
   name: 'membership',
@@ -36,16 +43,17 @@ export const membership = defineProcedure<MembershipFault, ResolvedChange>({
     if (select === 'nodes' ? targets.nodes.length === 1 : SINGLE.includes(select)) return [];
     return [{ field: 'targets', message: 'must select a single node; use one fault for each' }];
   },
-  needs: () => ['kill'],
+  needs: ({ params }) =>
+    params.change === 'rejoin' ? ['kill', 'wipe-disks', 'disk-faults'] : ['kill'],
   resolve({ targets = ANY, params: { change } }, view, random) {
-    const added = change === 'remove' ? null : (view.nextSpare ?? null);
+    const spare = needsSpare(change) ? (view.nextSpare ?? null) : null;
     const { nodes, ...note } =
       change === 'add' ? { nodes: [] } : chooseTargets(targets, view, random);
     const [removed = null] = random.shuffle(nodes);
     return {
       change,
-      nodes: [removed, added].filter((node) => node !== null),
-      added,
+      nodes: [removed, spare].filter((node) => node !== null),
+      added: change === 'rejoin' ? removed : spare,
       removed,
       ...note,
     };
@@ -58,7 +66,7 @@ export const membership = defineProcedure<MembershipFault, ResolvedChange>({
   },
   actors: ({ nodes }) => nodes,
   procedure: {
-    obstacle({ system, nodes }) {
+    obstacle({ system, nodes }, faults) {
       if (system.membership === undefined) {
         return {
           reason: `needs membership hooks, and ${system.name} has none`,
@@ -66,6 +74,7 @@ export const membership = defineProcedure<MembershipFault, ResolvedChange>({
             'add `membership` to the system (see docs/reference/changes.md), or use another nemesis',
         };
       }
+      if (faults?.every(({ params }) => params.change === 'rejoin')) return null;
       const { minimum } = system.membership;
       if (nodes.length > minimum || system.membership.spares(nodes).length > 0) return null;
       return {
@@ -80,7 +89,7 @@ export const membership = defineProcedure<MembershipFault, ResolvedChange>({
     },
     arrange: arrangeSeries,
     problem: seriesProblem,
-    spares: (faults) => faults.filter(({ params }) => params.change !== 'remove').length,
+    spares: (faults) => faults.filter(({ params }) => needsSpare(params.change)).length,
     candidates: knownVoters,
     run: changeMembership,
   },
@@ -91,6 +100,13 @@ export const membership = defineProcedure<MembershipFault, ResolvedChange>({
       threshold:
         'they differ by exactly the requested change, which began to show during the main phase, and a new node responds',
       otherwise: '`unfinished 30 s after healing: the system did not report the removal of n2`',
+    },
+    {
+      fault: 'membership (rejoin)',
+      measured: ['voters', 'storage'],
+      threshold:
+        'the node left the voters, its data was deleted, and it is a voter again and responds',
+      otherwise: '`n2 has no data directory or volume`',
     },
   ],
   text: ({ change, nodes }) => `${change} ${nodes.join(' with ')}`.trim(),

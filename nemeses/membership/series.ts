@@ -10,7 +10,11 @@ import type {
 import type { Target } from '../../src/runtime/faults.ts';
 import { pickWeighted, type Weighted } from '../parts/weights.ts';
 
-export type Change = 'add' | 'remove' | 'replace';
+/** `rejoin` removes a member, deletes its data, and adds it again under the same name. */
+export const ALL_CHANGES = ['add', 'remove', 'replace', 'rejoin'] as const;
+export type Change = (typeof ALL_CHANGES)[number];
+/** A `rejoin` needs a file system that can be wiped, so only scenarios and written plans have one. */
+type GeneratedChange = Exclude<Change, 'rejoin'>;
 
 export interface MembershipFault {
   /** The node that leaves. Default: any one. */
@@ -18,17 +22,21 @@ export interface MembershipFault {
   readonly params: { readonly change: Change };
 }
 
-export const CHANGES: readonly Weighted<Change>[] = [
+export const CHANGES: readonly Weighted<GeneratedChange>[] = [
   [1, 'add'],
   [2, 'remove'],
   [2, 'replace'],
 ];
 
 const TARGETS: readonly Target[] = [{ select: 'leader' }, { select: 'one' }];
-const GROWTH: Readonly<Record<Change, number>> = { add: 1, remove: -1, replace: 0 };
+const GROWTH: Readonly<Record<Change, number>> = { add: 1, remove: -1, replace: 0, rejoin: 0 };
 const GROWTH_MAX = 2;
 /** Every spare is prepared before the run starts, which takes time and memory. */
 const SPARES_MAX = 8;
+
+export function needsSpare(change: Change): boolean {
+  return change === 'add' || change === 'replace';
+}
 
 export function arrangeSeries(
   faults: Series<MembershipFault>,
@@ -39,7 +47,7 @@ export function arrangeSeries(
   let size = nodes.length;
   const changes: MembershipFault[] = [];
   while (changes.length < faults.length) {
-    const isPossible: Readonly<Record<Change, boolean>> = {
+    const isPossible: Readonly<Record<GeneratedChange, boolean>> = {
       add: spares > 0 && size < nodes.length + GROWTH_MAX,
       remove: size > Math.max(1, membership.minimum),
       replace: spares > 0,
@@ -48,7 +56,7 @@ export function arrangeSeries(
     if (possible.length === 0) break;
     const change = pickWeighted(random, possible);
     size += GROWTH[change];
-    if (change !== 'remove') spares--;
+    if (needsSpare(change)) spares--;
     const params = { change };
     changes.push(change === 'add' ? { params } : { targets: random.pick(TARGETS), params });
   }
@@ -76,17 +84,28 @@ export function seriesProblem(
       const message = `would leave ${count(size, 'voter')}, but ${name} needs at least ${minimum}`;
       return { fault, field, message, remedy: 'add a node first, use "replace", or raise --nodes' };
     }
+    if (change === 'rejoin' && membership?.rejoin !== true) {
+      const message = `reuses the name of a removed member, which ${name} does not declare`;
+      const remedy = 'set membership.rejoin to true if the system supports this, or use "replace"';
+      return { fault, field, message, remedy };
+    }
+    if (change === 'rejoin' && size < 2) {
+      const message = 'would delete the data of the only member';
+      return { fault, field, message, remedy: 'add a node first, or raise --nodes' };
+    }
     const [leaving] = fault.targets?.select === 'nodes' ? fault.targets.nodes : [];
-    if (change !== 'add' && leaving !== undefined && !possibleMembers.delete(leaving)) {
+    if (change !== 'add' && leaving !== undefined && !possibleMembers.has(leaving)) {
       const message = `names ${leaving}, which is not a member at that time`;
       const remedy = `valid values: ${[...possibleMembers].join(', ')}`;
       return { fault, field: 'targets/nodes', message, remedy };
     }
-    if (change === 'remove') continue;
+    if (leaving !== undefined && (change === 'remove' || change === 'replace'))
+      possibleMembers.delete(leaving);
+    if (!needsSpare(change)) continue;
     const spare = spares[joined++];
     if (spare === undefined) {
       const message = `needs ${count(joined, 'spare node')}, but ${name} has ${spares.length}`;
-      const remedy = 'a node joins only once: add fewer nodes, or declare more spares';
+      const remedy = 'a spare joins only once: add fewer nodes, or declare more spares';
       return { fault, field, message, remedy };
     }
     possibleMembers.add(spare);

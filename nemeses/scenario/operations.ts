@@ -15,6 +15,8 @@ import {
   writes,
 } from './entry.ts';
 
+export const REJOIN = 'member-returns-empty';
+
 export const operations: readonly Scenario[] = [
   {
     name: 'leader-stops',
@@ -76,6 +78,23 @@ export const operations: readonly Scenario[] = [
     ],
     votersMin: 3,
     leaders: WITH_LEADER,
+  },
+  {
+    // A new leader would reset its replication progress, so the first one must need the node first.
+    name: REJOIN,
+    clause: 'a follower is removed, and joins again under its old name with an empty disk',
+    steps: [
+      writes,
+      { inject: 'rejoin-node', on: 'follower' },
+      ...recovery,
+      { inject: 'isolate', on: 'outside-quorum' },
+      writes,
+      // The same leader may serve. Unlike `writes`, this step enforces a guarantee of progress.
+      { await: 'failover' },
+      ...recovery,
+      { promote: 'follower' },
+    ],
+    leaders: [...ANY, ...FIXED],
   },
   {
     name: 'rolling-upgrade',

@@ -40,6 +40,8 @@ export interface StepFaultRecord {
   readonly needsOwnCluster?: true;
   /** It removes a node's data, and with it the evidence of any earlier scenario on that cluster. */
   readonly discardsCopy?: true;
+  /** A config declares it apart from its nemesis, whose other faults do not depend on it. */
+  readonly isOptIn?: true;
   /** It only arms its targets, which crash later. */
   readonly awaitsCrash?: true;
   /** Only churn injects it, and does without it if necessary. A config permits it with this other fault. */
@@ -96,6 +98,13 @@ export const stepFaultRecords: Readonly<Record<StepFault, StepFaultRecord>> = {
     ...besideService,
     discardsCopy: true,
     mayPreventFailover: true,
+  },
+  'rejoin-node': {
+    ...aimed(membership, { change: 'rejoin' }),
+    ...besideService,
+    discardsCopy: true,
+    mayPreventFailover: true,
+    isOptIn: true,
   },
   stop: { ...aimed(restart), stops: true },
   'stall-disk': {

@@ -38,6 +38,8 @@ export const INJECTIONS: Readonly<Record<StepFault, (nodes: string, peers: strin
   wipe: (nodes) => `Kill ${nodes}, and wipe the disk`,
   'add-node': () => 'Add a node to the cluster',
   'remove-node': (nodes) => `Remove ${nodes} from the cluster`,
+  'rejoin-node': (nodes) =>
+    `Remove ${nodes} from the cluster, wipe the disk, and add the node again`,
   stop: (nodes) => `Stop ${nodes} gracefully`,
   'stall-disk': (nodes) => `Delay each sync of ${nodes}`,
   delay: (nodes, peers) => `Delay the packets from ${nodes} to ${peers}`,

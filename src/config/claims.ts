@@ -53,7 +53,7 @@ const rows: Readonly<Record<Field, Row>> = {
   liveness: GUARANTEE,
   usualNemeses: NEMESIS,
   nemeses: NEMESIS,
-  membership: NEMESIS,
+  membership: `${NEMESIS}; so is \`rejoin\` in a gate without its scenario`,
   versions: NEMESIS,
   clock: NEMESIS,
   disks: 'a storage fault that missed the data is a reason or a gap',

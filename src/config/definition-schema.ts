@@ -140,6 +140,7 @@ const membership: JsonObject = {
       replace: callable,
       env: callable,
       minimum: positive,
+      rejoin: boolean,
       spares: uniqueNames,
     },
   ),

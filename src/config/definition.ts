@@ -302,7 +302,7 @@ export interface OutageLinks extends HookLinks {
   runToExit(node: NodeId, changes: StartOverride): Promise<string>;
 }
 
-/** The hooks that change a cluster's members. A new member has a new name and an empty disk. */
+/** The hooks that change a cluster's members. A node always joins with an empty disk. */
 export interface MembershipDefinition {
   /**
    * Returns the committed membership; a plain list names the voters. Throw rather than return a
@@ -323,8 +323,13 @@ export interface MembershipDefinition {
   /** The fewest voters that a change may leave. Default: 3, or `nodes` if that is fewer. */
   readonly minimum?: number;
   /**
+   * Whether a removed member may join again under its old name and address, after its data was
+   * deleted. The gate then tests this. Default: false.
+   */
+  readonly rejoin?: boolean;
+  /**
    * The nodes that may join, in order. Default: `n4`, `n5` … after three nodes. With Compose, this
-   * is required, and names services that are not started at first.
+   * names services that are not started at first, and is required unless `rejoin` is set.
    */
   readonly spares?: readonly string[];
   /** Servers only: returns additional environment variables for a node that joins. */

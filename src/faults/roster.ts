@@ -15,14 +15,20 @@ export class Roster {
   /** Nodes outside the membership, such as an application's; null until the system reports it. */
   bystanders: readonly NodeId[] | null = null;
   readonly #retired = new Set<NodeId>();
+  /** All nodes that were ever active, in the order of their first admission. */
+  readonly #known: Set<NodeId>;
 
   constructor(initial: readonly NodeId[]) {
     this.active = initial;
     this.configurations = [initial];
+    this.#known = new Set(initial);
   }
 
+  /** A node that returns gets its old position, by which clients are assigned to nodes. */
   admit(node: NodeId): void {
-    this.active = [...this.active, node];
+    this.#known.add(node);
+    this.#retired.delete(node);
+    this.active = [...this.#known].filter((one) => !this.#retired.has(one));
   }
 
   retire(node: NodeId): void {

@@ -18,10 +18,12 @@ export interface Members {
  */
 export type MemberHook = (access: NodeAccess, node: NodeId, signal: AbortSignal) => Promise<void>;
 
-/** A node joins at most once, so a new member always has a new name and an empty disk. */
+/** A node always joins with an empty disk. Unless `rejoin` is set, it also has a new name. */
 export interface Membership {
   /** The fewest voters that a change may leave. */
   readonly minimum: number;
+  /** Whether a removed member may join again under its old name, after its data was deleted. */
+  readonly rejoin?: boolean;
   /** All nodes that could join these initial ones, in order. A run prepares as many as it needs. */
   spares(nodes: readonly NodeId[]): readonly NodeId[];
   /** The committed membership. It should reject rather than return a stale one. */

@@ -116,7 +116,8 @@ const etcd = defineSystem({
   // A known bug: a member that is shutting down serves a read from its closed database (etcd#14256).
   panics: { allow: ['nil pointer dereference \\(tx\\.go:'] },
   invariants: [equalHashes],
-  membership,
+  // etcd documents this as the way to replace a member whose disk has failed.
+  membership: { ...membership, rejoin: true },
   maintenance: maintenanceCommands({ facts, driver }).map(({ workloads, ...command }) => ({
     ...command,
     ...(workloads && { workloads: workloads.filter((name) => name !== 'append') }),

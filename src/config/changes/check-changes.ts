@@ -31,11 +31,11 @@ export function checkChanges(file: FoundFile, system: SystemDefinition): void {
 
 function checkMembership({ membership, node }: SystemDefinition, problem: Problem): void {
   if (membership === undefined) return;
-  if ('compose' in node && membership.spares === undefined) {
+  if ('compose' in node && membership.spares === undefined && membership.rejoin !== true) {
     throw problem(
       ['membership'],
       'spares is required with Compose',
-      'list the services that may join',
+      'list the services that may join, or set rejoin: true',
     );
   }
   if ('create' in node && membership.env !== undefined) {

@@ -22,7 +22,7 @@ const VOTERS_MIN = 3;
 const DEFAULT_SPARES = 16;
 
 export function membershipOf(own: OwnSystem, definition: MembershipDefinition): Membership {
-  const { members, add, promote, remove, replace, minimum } = definition;
+  const { members, add, promote, remove, replace, minimum, rejoin } = definition;
   const spares = own.spares ?? definition.spares;
   const call = <T>(
     name: string,
@@ -37,6 +37,7 @@ export function membershipOf(own: OwnSystem, definition: MembershipDefinition): 
     };
   return {
     minimum: minimum ?? Math.min(VOTERS_MIN, own.nodes.default),
+    ...(rejoin && { rejoin }),
     spares: (nodes) => (spares ?? namesAfter(nodes)).filter((node) => !nodes.includes(node)),
     members: async (access, signal) =>
       asMembers(await call('members', access, signal, (links) => members(links, signal))),

@@ -75,9 +75,14 @@ const membership: JsonObject = {
   type: 'object',
   description: 'commands that run in a member; enables the membership nemesis',
   additionalProperties: false,
-  required: ['spares'],
   properties: {
-    spares: texts('services that are not started at first, and may join in this order'),
+    spares: texts(
+      'services that are not started at first, and may join in this order; required without rejoin',
+    ),
+    rejoin: {
+      type: 'boolean',
+      description: 'a removed member may join again under its old name, with an empty disk',
+    },
     members: command('prints one node name per line, followed by "learner" if it does not vote'),
     add: command('announces {node}, whose address is {host}, before it is started'),
     promote: command('makes {node} a voter after it was started'),

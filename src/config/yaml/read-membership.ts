@@ -20,11 +20,16 @@ export function readMembership(
   folder: string,
   client: object = {},
 ): MembershipDefinition {
-  const { spares, minimum } = at.value as { readonly spares: string[]; readonly minimum?: number };
+  const { spares, minimum, rejoin } = at.value as Partial<MembershipDefinition>;
+  if (spares === undefined && rejoin !== true) {
+    const hint = 'list the services that may join, or set rejoin: true';
+    throw at.problem('membership: missing field "spares"', hint);
+  }
   const variables = new ConfigVariables(folder);
   return {
-    spares,
+    spares: spares ?? [],
     ...(minimum === undefined ? {} : { minimum }),
+    ...(rejoin === undefined ? {} : { rejoin }),
     ...readHooks(at, client),
     env: Object.assign(readEnvironment(at, variables), { variables: variables.used }),
   };

@@ -32,7 +32,7 @@ export class ProcedureNodes implements NodeControl {
     const places = new Set<Place>(['links', `node ${node}`, `clock ${node}`]);
     await turns.begin((turn) =>
       turn.step(places, async (_, free) => {
-        active.placeBeside(node, beside);
+        if (!roster.hasLeft(node)) active.placeBeside(node, beside);
         roster.admit(node);
         await active.apply(new Set(['links']));
         free('links');
@@ -44,6 +44,20 @@ export class ProcedureNodes implements NodeControl {
 
   retire(node: NodeId): Promise<void> {
     return this.#stop(node, () => this.#parts.roster.retire(node));
+  }
+
+  async replaceDisk(node: NodeId): Promise<string | null> {
+    const disks = abilityOf(this.#parts.cluster, 'disks');
+    let deleted: string | null = null;
+    await this.#change([`node ${node}`], async () => {
+      // The limit on damaged disks protects the members, and this node is no longer one.
+      deleted = await disks.damageDisk(node, { type: 'wipe', lastCopy: true, isReplacement: true });
+    });
+    return deleted;
+  }
+
+  isDamaged(node: NodeId): boolean {
+    return !this.#parts.disturbance.undamaged().includes(node);
   }
 
   async restartIn(node: NodeId, version: string): Promise<void> {

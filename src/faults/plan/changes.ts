@@ -85,7 +85,7 @@ export function arrangeChanges(plan: FaultPlan, options: ArrangeOptions): FaultP
 /** For each kind of procedure, the first fault that this cluster cannot carry out. */
 export function changeProblems(plan: FaultPlan, cluster: InitialCluster): readonly SeriesProblem[] {
   return seriesOf(plan).flatMap(({ kind, procedure, faults }) => {
-    const obstacle = procedure.obstacle(cluster);
+    const obstacle = procedure.obstacle(cluster, faults);
     if (obstacle !== null) {
       const message = `${kind} ${obstacle.reason}`;
       return { fault: faults[0] as PlannedFault, field: 'kind', message, remedy: obstacle.remedy };

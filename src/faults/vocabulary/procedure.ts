@@ -8,7 +8,7 @@ import type { Cluster } from '../../runtime/types.ts';
 import type { NodeAccess } from '../../system/node-access.ts';
 import type { NodeStatus, System } from '../../system/system.ts';
 
-export type ChangingSystem = Pick<System, 'name' | 'membership' | 'versions'>;
+export type ChangingSystem = Pick<System, 'name' | 'membership' | 'versions' | 'disks'>;
 
 export interface InitialCluster {
   readonly system: ChangingSystem;
@@ -33,8 +33,11 @@ export interface SeriesProblem {
 }
 
 export interface Procedure<Fields, Resolved> {
-  /** Why this cluster does not support the procedure; null if it does. */
-  obstacle(cluster: InitialCluster): { readonly reason: string; readonly remedy: string } | null;
+  /** Why this cluster does not support these faults (default: generated ones); null if it does. */
+  obstacle(
+    cluster: InitialCluster,
+    faults?: Series<Fields>,
+  ): { readonly reason: string; readonly remedy: string } | null;
   /** The fault that `ordeal validate` tries, and the length of its run. */
   trial(cluster: InitialCluster): { readonly fields: Fields; readonly timeLimitMs: number };
   /** Turns independently generated faults into a valid series. */
@@ -88,10 +91,17 @@ export interface ProcedureContext extends SystemAccess {
 
 /** Changes the desired state of nodes. A node that another fault holds down starts after it. */
 export interface NodeControl {
-  /** Starts a spare, on the same side of all current partitions as `beside`. */
+  /** Starts a spare on the same side of all partitions as `beside`. A retired node keeps its links. */
   join(node: NodeId, beside: NodeId): Promise<void>;
-  /** Kills a node for good. */
+  /** Kills a node. It stays down unless it joins again. */
   retire(node: NodeId): Promise<void>;
+  /**
+   * Deletes the data of a retired node, and describes it; null if there was none. Unlike a disk
+   * fault, this excuses no later failure of the node.
+   */
+  replaceDisk(node: NodeId): Promise<string | null>;
+  /** Whether a disk fault has destroyed data that the node had synced. */
+  isDamaged(node: NodeId): boolean;
   /** Stops a node gracefully, and starts it in this version. */
   restartIn(node: NodeId, version: string): Promise<void>;
   /** Sets whether a server may exit by itself during this procedure. It is then restarted. */

@@ -13,6 +13,7 @@ import type { RaceParams, RaceRecord } from './race.ts';
  * - `leader-side`: a minority that consists of the leader and some of the `others`.
  * - `successor`: the latest leader.
  * - `electors`: the initial followers, without the `successor`.
+ * - `outside-quorum`: the followers that a bare majority with the leader and the `follower` does not need.
  * - `there`: the node on which the trigger's event occurred.
  * - `gateways`: the nodes that take requests and are in no group.
  */
@@ -27,6 +28,7 @@ export const castRoles = [
   'there',
   'gateways',
   'electors',
+  'outside-quorum',
 ] as const;
 export type CastRole = (typeof castRoles)[number];
 
@@ -48,6 +50,7 @@ export const stepFaults = [
   'upgrade',
   'crash-in-sync',
   'lose-packets',
+  'rejoin-node',
 ] as const;
 export type StepFault = (typeof stepFaults)[number];
 

@@ -32,6 +32,10 @@ const NODES: Readonly<Record<CastRole, readonly [withRoles: string, without?: st
   ],
   all: ['all nodes'],
   successor: ['the new leader', 'the second node'],
+  'outside-quorum': [
+    'the followers that a quorum does not need',
+    'the nodes that a quorum does not need',
+  ],
   electors: ['the followers of the new leader', 'the remaining nodes'],
   there: ["the event's node"],
   gateways: ['the gateways'],

@@ -2,7 +2,7 @@
 
 import type { CastRole, EventRole } from '../../faults/vocabulary/scenario.ts';
 import type { NodeId } from '../../node/types.ts';
-import { minorityOf } from '../../system/quorum.ts';
+import { majorityOf, minorityOf } from '../../system/quorum.ts';
 
 export interface CastParts {
   /** The voters of the group. */
@@ -71,6 +71,7 @@ export class Cast {
       all: [...this.#nodes, ...this.#nonVoters],
       successor,
       electors: this.#followers.filter((node) => !successor.includes(node)),
+      'outside-quorum': this.#followers.slice(majorityOf(this.#nodes.length) - 1),
       there: this.there === null ? [] : [this.there],
       gateways: this.#gateways,
     };

@@ -146,6 +146,11 @@ export interface DiskDamage {
   readonly type: 'bit-flip' | 'truncate' | 'restore' | 'wipe';
   /** Glob patterns of the candidates (`file-faults`). Default: those of the system's `disks`. */
   readonly files?: readonly string[];
-  /** Even where the last good copy may be lost. */
+  /** Applies the damage even if the node may hold the last good copy. */
   readonly lastCopy?: boolean;
+  /**
+   * This `wipe` replaces the disk of a removed member. It is not recorded in `damages`, so it
+   * excuses no later crash of the node.
+   */
+  readonly isReplacement?: true;
 }

@@ -6,7 +6,7 @@ import type { StartOverride } from '../implementation.ts';
 export interface Launch {
   /** One of the system's versions. */
   readonly version?: string;
-  /** For a spare node: the members of the cluster that it joins, without itself. */
+  /** For a node that is added: the members of the cluster that it joins, without itself. */
   readonly joining?: readonly NodeId[];
   /** For servers only. */
   readonly override?: StartOverride | undefined;

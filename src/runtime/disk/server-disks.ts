@@ -197,7 +197,7 @@ export class ServerDisks {
     const aimed = files === undefined ? damage : { ...damage, files };
     const done = await this.#client.call('damage', this.#exclusive(id), aimed, random.uint32());
     if (done === null) return null;
-    damages.push(done);
+    if (!damage.isReplacement) damages.push(done);
     if (damage.type === 'wipe') onWiped?.();
     return done;
   }

@@ -233,10 +233,10 @@ export class SimDisk {
     if (truncates) this.damage({ type: 'truncate' });
   }
 
-  /** Damages synced data; says what, or null where there is none or the atlas forbids it. */
+  /** Damages synced data, and describes the damage. Null without data, or if the atlas forbids it. */
   damage(damage: DiskDamage): string | null {
     if (damage.lastCopy !== true && !this.#atlas.mayDamage(this.#node)) return null;
-    if (damage.type === 'wipe') return this.#wipe();
+    if (damage.type === 'wipe') return this.#wipe(damage);
     const names = [...this.#files.keys()].filter((name) => this.#files.get(name)?.synced?.read());
     if (names.length === 0) return null;
     const name = this.#damages.pick(names);
@@ -249,13 +249,13 @@ export class SimDisk {
   }
 
   /** The node is down, so no change is pending and no file has a follower. */
-  #wipe(): string | null {
+  #wipe({ isReplacement }: DiskDamage): string | null {
     const stored = [...this.#files.values()].filter(({ synced }) => synced !== null);
     if (stored.length === 0) return null;
     this.#files.clear();
     this.#unwritten.clear();
     const sentence = `its data (${count(stored.length, 'file')})`;
-    this.#damaged.push(sentence);
+    if (!isReplacement) this.#damaged.push(sentence);
     return sentence;
   }
 

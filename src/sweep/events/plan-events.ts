@@ -34,6 +34,7 @@ import { declaredMap } from '../../system/replication.ts';
 import { nemesisWithoutScenario } from '../../verdict/untested/nemeses.ts';
 import { type PlannedRaces, planRaces, transitionsWith } from '../races/plan-races.ts';
 import { fitsGroup, mainGroup } from './cluster-groups.ts';
+import { rejoinGaps } from './rejoin-gaps.ts';
 
 /** Lower than that of a run, because several clusters share the processors. */
 const RATE = 40;
@@ -77,12 +78,14 @@ export function planEvents(
   const withoutFuse = new Set<string>();
   const faults = stepFaults.filter((name) => {
     if (!isDeclared(name, chosen, spec)) return false;
-    const { nemesis, variantOf } = stepFaultRecords[name];
+    const { nemesis, variantOf, isOptIn } = stepFaultRecords[name];
     const [lack] = nemesis
       .needs(unaimedFields(name))
       .flatMap((need) => missingFor(need, capabilities) ?? []);
     const exclusion = exclusionOf(name, chosen);
     if (variantOf !== undefined) return (exclusion ?? lack) === undefined;
+    // `rejoinGaps` reports this, because the nemesis itself remains available.
+    if (isOptIn && exclusion === undefined) return lack === undefined;
     if (exclusion === undefined && lack === noFuse) {
       refuseIfNamed(nemesis.name, chosen, lack);
       withoutFuse.add(nemesis.name);
@@ -136,6 +139,11 @@ export function planEvents(
     fitsGroup(scenario, main, map);
   const catalog = adapt(scenarios);
   const possible = catalog.filter(suitsMain);
+  if (exclusionOf('rejoin-node', chosen) === undefined) {
+    const gaps = rejoinGaps(system, { possible, faults, capabilities });
+    for (const { text } of gaps) notes.add(text);
+    warnings.push(...gaps);
+  }
   const races = levels.includes('races')
     ? planRaces(chosen, adapt(transitionsWith(faults)).filter(suitsMain), capabilities)
     : undefined;

@@ -198,7 +198,7 @@ export class NodeDisk {
   }
 
   damage(damage: DiskDamage): string | null {
-    if (damage.type === 'wipe') return this.#wipe();
+    if (damage.type === 'wipe') return this.#wipe(damage);
     const done = damageOneFile(this.#exclusive(), damage, this.#targets);
     this.stores.host.changed(done?.file, 'all');
     if (done !== null) this.#damages.push(done.description);
@@ -206,11 +206,11 @@ export class NodeDisk {
   }
 
   /** The next start has new containers, and so provides their files again. */
-  #wipe(): string | null {
+  #wipe({ isReplacement }: DiskDamage): string | null {
     const description = wipeVolumes(this.#exclusive());
     if (description === null) return null;
     this.#containers.clear();
-    this.#damages.push(description);
+    if (!isReplacement) this.#damages.push(description);
     return description;
   }
 
