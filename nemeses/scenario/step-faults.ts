@@ -104,6 +104,7 @@ export const stepFaultRecords: Readonly<Record<StepFault, StepFaultRecord>> = {
     ...besideService,
     discardsCopy: true,
     mayPreventFailover: true,
+    needsStorage: true,
     isOptIn: true,
   },
   stop: { ...aimed(restart), stops: true },

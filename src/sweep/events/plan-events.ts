@@ -84,8 +84,11 @@ export function planEvents(
       .flatMap((need) => missingFor(need, capabilities) ?? []);
     const exclusion = exclusionOf(name, chosen);
     if (variantOf !== undefined) return (exclusion ?? lack) === undefined;
-    // `rejoinGaps` reports this, because the nemesis itself remains available.
-    if (isOptIn && exclusion === undefined) return lack === undefined;
+    // Its nemesis remains available, so `rejoinGaps` or the limit for FUSE names only this fault.
+    if (isOptIn && exclusion === undefined) {
+      if (lack === noFuse) withoutFuse.add(name);
+      return lack === undefined;
+    }
     if (exclusion === undefined && lack === noFuse) {
       refuseIfNamed(nemesis.name, chosen, lack);
       withoutFuse.add(nemesis.name);
@@ -139,7 +142,7 @@ export function planEvents(
     fitsGroup(scenario, main, map);
   const catalog = adapt(scenarios);
   const possible = catalog.filter(suitsMain);
-  if (exclusionOf('rejoin-node', chosen) === undefined) {
+  if (exclusionOf('rejoin-node', chosen) === undefined && !withoutFuse.has('rejoin-node')) {
     const gaps = rejoinGaps(system, { possible, faults, capabilities });
     for (const { text } of gaps) notes.add(text);
     warnings.push(...gaps);
