@@ -29,6 +29,7 @@ describe('a plan with changes', () => {
       raftKv,
       planOf('membership', ...Array(500).fill({ change: 'replace' })),
     ],
+    ['which raft-kv does not declare', raftKv, planOf('membership', { change: 'rejoin' })],
     ['needs membership hooks', withoutHooks, planOf('membership', { change: 'add' })],
     ['has only 1', { ...raftKv, versions: { names: ['1'] } }, planOf('upgrade', {})],
     ['unknown version: 9', raftKv, planOf('upgrade', { to: '9' })],

@@ -1,4 +1,4 @@
-// The etcd client replaces a member of a user's cluster, without commands in the config.
+// The etcd client replaces a member of a user's cluster, or its disk, without commands in the config.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -49,5 +49,19 @@ describeWithEngine('the etcd client', { timeout: 600_000 }, () => {
     );
     expect(exitCode, stderr + stdout).toBe(0);
     expect(stdout).toMatch(expected);
+  });
+
+  it('passes the gate with a member that returns empty, without a spare', async () => {
+    await buildStandIn(engine(), etcd);
+    const folder = temporaryFolder('rejoin');
+    const { spares: _, ...joining } = membership;
+    await createProject('etcd', folder, { system: { membership: { ...joining, rejoin: true } } });
+    const { exitCode, stdout, stderr } = await startOrdeal(
+      'sweep --level scenarios --only member-returns-empty'.split(' '),
+      { DOCKER_HOST: engine().address },
+      folder,
+    );
+    expect(exitCode, stderr + stdout).toBe(0);
+    expect(stdout).toContain('1 passed');
   });
 });

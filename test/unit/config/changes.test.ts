@@ -237,6 +237,13 @@ describe('membership', () => {
     );
   });
 
+  it('permits a rejoin only if it is declared, and then needs no spare', () => {
+    expect(commands().membership.rejoin).toBeUndefined();
+    expect(defined({ membership: { ...hooks, rejoin: true } }).membership.rejoin).toBe(true);
+    const { membership } = commands({ spares: undefined, rejoin: true });
+    expect([membership.rejoin, membership.spares(NODES)]).toEqual([true, []]);
+  });
+
   it('fills in the variables of a node that joins', () => {
     const system = commands({ environment: { TOKEN: `\${ORDEAL_TEST_UNSET:-default}` } });
     expect(processesOf(system, 'extra-1', { joining: ['a'] })[0].env.TOKEN).toBe('default');
@@ -269,6 +276,7 @@ describe('membership', () => {
   });
 
   it.each([
+    [{ spares: undefined }, /:3:\d+: membership: missing field "spares"/],
     [{ spares: ['other'] }, /:3: unknown service other/],
     [{ spares: ['proxy'] }, /:8:\d+: app depends on proxy, which is a spare/],
     [{ spares: ['kv', 'app'] }, /:3: .*every node is a spare/],

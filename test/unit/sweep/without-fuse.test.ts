@@ -35,7 +35,7 @@ async function plan(settings, { trial = refuse, request = {}, system = {}, lacks
 it.each([
   [GATE, {}, /^left out power faults, disk faults/],
   [GATE, { nemesis: ['partition'] }, /^left out the observation of files:/],
-  [{}, {}, /^left out power faults, disk faults, faults at files:/],
+  [{}, {}, /^left out power faults, disk faults, rejoin-node faults, faults at files:/],
   [{}, { nodes: 1 }, /^left out faults at files:/],
 ])('has one limit with the remedy for %j and %j', async (settings, request, text) => {
   const limits = unsweptParts(await plan(settings, { request }));
@@ -139,6 +139,32 @@ it('tries no mount for a sweep of calls', async () => {
   const trial = vi.fn();
   await plan({ points: ['calls'] }, { trial });
   expect(trial).not.toHaveBeenCalled();
+});
+
+it('names a declared rejoin, and keeps the other membership changes', async () => {
+  const planned = await plan(GATE, { request: { nemesis: ['partition', 'membership'] } });
+  expect(unsweptParts(planned)).toMatchObject([{ text: expect.stringContaining('rejoin-node') }]);
+  expect(planned.events.faults).toContain('add-node');
+});
+
+it.each([
+  ['wipe-disks', "a node's data cannot be deleted: no way; upgrade"],
+  ['cut-links', 'the sweep lacks the nemesis partition'],
+])('has a gap for a declared rejoin on a runtime without %s', async (ability, reason) => {
+  const lacks = { [ability]: { available: false, reason: 'no way', remedy: 'upgrade' } };
+  expect(unsweptParts(await plan(GATE, { trial: async () => undefined, lacks }))).toContainEqual({
+    code: 'scenario-not-reached',
+    subject: 'member-returns-empty',
+    text: expect.stringContaining(reason),
+  });
+});
+
+it('plans no rejoin, and has no gap for it, unless the config declares it', async () => {
+  const { membership } = (await plan(GATE)).chosen.system;
+  const system = { membership: { ...membership, rejoin: false } };
+  const planned = await plan(GATE, { trial: async () => undefined, system });
+  expect(planned.events.faults).not.toContain('rejoin-node');
+  expect(unsweptParts(planned)).toEqual([]);
 });
 
 it('gives the remedy for any other missing ability', async () => {
