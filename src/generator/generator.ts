@@ -11,10 +11,12 @@ export interface GeneratorContext {
   readonly time: number;
   /** The idle threads, in ascending order. A thread is a slot that runs one process at a time. */
   readonly free: readonly number[];
-  /** The current process of each thread. The array's length is the concurrency. */
+  /** The current process of each thread. The array's length is the number of threads. */
   readonly processes: readonly number[];
   /** The threads that this generator may use, in ascending order. Default: all. */
   readonly threads?: readonly number[];
+  /** The idle threads of a run's standby clients, in ascending order. `free` and `threads` omit them. */
+  readonly standby?: readonly number[];
 }
 
 /** An operation to be performed. */

@@ -50,7 +50,8 @@ class Scripted implements Generator {
     }
     const place = (thread: number): number | undefined => threads[thread]?.[next[thread] ?? 0];
     if (context.processes.every((_, thread) => place(thread) === undefined)) return done;
-    const places = context.free.flatMap((thread) => place(thread) ?? []);
+    const idle = context.standby ? [...context.free, ...context.standby] : context.free;
+    const places = idle.flatMap((thread) => place(thread) ?? []);
     const operation = operations[Math.min(...places)];
     // What is left has to wait for threads that are busy.
     if (operation === undefined) return pending(this);

@@ -5,7 +5,7 @@ import type { GeneratorContext } from './generator.ts';
 
 /**
  * Returns the thread of a process, or null for the nemesis. A crashed process is replaced by
- * `process + concurrency`, so this also works for a process that has already been replaced.
+ * `process + processes.length`, so this also works for a process that has already been replaced.
  */
 export function threadOf(context: GeneratorContext, process: Process): number | null {
   return process === 'nemesis' ? null : process % context.processes.length;

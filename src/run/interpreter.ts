@@ -23,18 +23,22 @@ const NO_CLIENT_PAUSE_MS = 100;
 /** How soon held clients notice their release. It is short compared with a restart. */
 const HOLD_POLL_MS = 20;
 
-/** The threads of a run and the processes in them; lives through all phases. */
+/** The threads of a run and their processes, which last through all phases. */
 export interface Threads {
+  /** The number of ordinary threads. The others belong to standby clients. */
+  readonly concurrency: number;
   /** By thread: the process it stands for. */
   readonly processes: number[];
   /** By thread: its open client. */
   readonly clients: (Client | null)[];
 }
 
-export function createThreads(concurrency: number): Threads {
+export function createThreads(concurrency: number, standby = 0): Threads {
+  const length = concurrency + standby;
   return {
-    processes: Array.from({ length: concurrency }, (_, thread) => thread),
-    clients: Array.from({ length: concurrency }, () => null),
+    concurrency,
+    processes: Array.from({ length }, (_, thread) => thread),
+    clients: Array.from({ length }, () => null),
   };
 }
 
@@ -98,6 +102,10 @@ class Interpreter {
   readonly #busy = new Map<number, GeneratedOp>();
   /** Ascending. It is replaced on each change, because a generator may keep its context. */
   #free: readonly number[];
+  /** As `#free`, for the standby threads. */
+  #standby: readonly number[];
+  /** The ordinary threads. Null if the run has no others. */
+  readonly #ordinary: readonly number[] | null;
   /** Invoked, but not begun: all of one turn begin once it is written down that they do. */
   #invoked: { readonly thread: number; readonly op: GeneratedOp }[] = [];
   #finished: Finished[] = [];
@@ -113,7 +121,11 @@ class Interpreter {
     this.#options = options;
     this.#generator = options.generator;
     this.#isAborted = options.signal.aborted;
-    this.#free = [...options.threads.processes.keys()];
+    const { processes, concurrency } = options.threads;
+    const all = [...processes.keys()];
+    this.#free = all.slice(0, concurrency);
+    this.#standby = all.slice(concurrency);
+    this.#ordinary = this.#standby.length > 0 ? this.#free : null;
   }
 
   async run(): Promise<Interpreted> {
@@ -125,6 +137,7 @@ class Interpreter {
     try {
       const ended = await this.#generate();
       await this.#drain();
+      this.#closeStandby();
       return { ended, rest: this.#generator };
     } finally {
       this.#cancelTimer();
@@ -181,13 +194,16 @@ class Interpreter {
   }
 
   #context(time: number): GeneratorContext {
-    return { time, free: this.#free, processes: this.#options.threads.processes };
+    const { processes } = this.#options.threads;
+    if (this.#ordinary === null) return { time, free: this.#free, processes };
+    return { time, free: this.#free, processes, threads: this.#ordinary, standby: this.#standby };
   }
 
   #invoke(op: GeneratedOp, context: GeneratorContext): void {
     const thread = context.processes.indexOf(op.process);
     this.#busy.set(thread, op);
-    this.#free = this.#free.filter((other) => other !== thread);
+    if (this.#isStandby(thread)) this.#standby = this.#standby.filter((other) => other !== thread);
+    else this.#free = this.#free.filter((other) => other !== thread);
     const event = this.#options.recorder.gather(begun(op, this.#options.nodeOf?.(op.process)));
     this.#generator = this.#generator.update(this.#context(event.time), event);
     this.#invoked.push({ thread, op });
@@ -251,17 +267,30 @@ class Interpreter {
     const { recorder, nodeOf } = this.#options;
     const event = recorder.gather(completed(op, completion, nodeOf?.(op.process)));
     this.#busy.delete(thread);
-    const place = this.#free.findLastIndex((other) => other < thread) + 1;
+    if (this.#isStandby(thread)) this.#standby = withThread(this.#standby, thread);
     // A custom generator may have named a process that does not exist.
-    if (thread >= 0) this.#free = this.#free.toSpliced(place, 0, thread);
+    else if (thread >= 0) this.#free = withThread(this.#free, thread);
     if (completion.type === 'info') this.#retire(thread, op.process);
+    if (!this.#isStandby(thread)) this.#closeStandby();
     this.#generator = this.#generator.update(this.#context(event.time), event);
+  }
+
+  #isStandby(thread: number): boolean {
+    return thread >= this.#options.threads.concurrency;
+  }
+
+  /** An idle standby client must not hold a connection that an ordinary client may need. */
+  #closeStandby(): void {
+    const { clients, processes } = this.#options.threads;
+    for (const thread of this.#standby) {
+      if (clients[thread] !== null) this.#retire(thread, processes[thread] as number);
+    }
   }
 
   #renewClients(): void {
     const { renewal, threads } = this.#options;
     if (renewal?.isNeeded !== true) return;
-    for (const thread of this.#free) {
+    for (const thread of [...this.#free, ...this.#standby]) {
       const process = threads.processes[thread] as number;
       if (renewal.isDue(process)) this.#retire(thread, process);
     }
@@ -307,6 +336,10 @@ class Interpreter {
     if (this.#options.reusesTimer !== true) this.#cancelTimer();
     this.#goOn?.();
   }
+}
+
+function withThread(threads: readonly number[], thread: number): readonly number[] {
+  return threads.toSpliced(threads.findLastIndex((other) => other < thread) + 1, 0, thread);
 }
 
 function indeterminate(code: string, text: string): Completion {

@@ -41,6 +41,8 @@ export interface RunSpec extends PlanSettings {
   /** Where nodes are; absent: where the system has them, or all in one place. */
   readonly zones?: Zones;
   readonly concurrency: number;
+  /** Further clients, which send requests only while the ordinary ones are blocked. Default: none. */
+  readonly standbyClients?: number;
   /** The part of `timeLimitMs` that the run added, because it waited for the first write. */
   readonly lateStartMs?: number;
   /** An operation not decided after this long is indeterminate. */

@@ -20,6 +20,7 @@ import { checkAttached } from './check-attached.ts';
 import type { Chosen } from './choose-parts.ts';
 import { lengthOf, paceOf, suppliedLoad } from './load-settings.ts';
 import type { RunSettings } from './request.ts';
+import { supportsStandby } from './standby-clients.ts';
 
 /** The inputs of a spec that do not come from the request. */
 export interface Surroundings {
@@ -71,6 +72,7 @@ export function makeSpec(
     request.recoveryMs ?? (likeMaelstrom ? runDefaults.maelstromRecoveryMs : undefined);
   const variables = neededVariables(system.variables?.());
   const concurrency = suppliedLoad(chosen).concurrency ?? runDefaults.concurrency;
+  const { standbyClients } = request;
   const keyDefaults = hasSingleKey(chosen) ? SINGLE_KEY : runDefaults;
   const shape = {
     ...(txnLengthMax !== undefined && { txnLengthMax }),
@@ -88,6 +90,7 @@ export function makeSpec(
     ...(chosen.program === undefined ? {} : { program: chosen.program }),
     ...(chosen.zones === undefined ? {} : { zones: chosen.zones }),
     concurrency: Math.max(concurrency, clientsNeeded(chosen)),
+    ...(standbyClients !== undefined && supportsStandby(chosen) && { standbyClients }),
     ...paceOf(chosen, roughness === 'calm'),
     ...lengthOf(chosen, roughness === 'calm', capabilities),
     seed: request.seed ?? seed,
@@ -129,6 +132,11 @@ export function makeSpec(
         : []),
       ...(request.writeOnce && !shape.writeOnce
         ? ['--write-once is ignored: it needs the workload register, with several keys']
+        : []),
+      ...(standbyClients !== undefined && !supportsStandby(chosen)
+        ? [
+            `--standby-clients is ignored: the load of workload ${spec.workload} does not support it`,
+          ]
         : []),
       ...unusedAllowances(chosen),
       ...secretNotes(spec, chosen),

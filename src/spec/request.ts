@@ -34,6 +34,8 @@ export interface SpecSettings {
   readonly rate?: number | null | undefined;
   /** Number of concurrent clients. */
   readonly concurrency?: number | undefined;
+  /** Number of further clients, which send requests only while the others are blocked. */
+  readonly standbyClients?: number | undefined;
   /** Number of keys in use at one time. */
   readonly keys?: number | undefined;
   /** Operations on one key before it is retired. */

@@ -78,6 +78,7 @@ const SETTINGS: {
     write: (value) => (value === null ? 'unlimited' : decimal(value)),
   },
   concurrency: { flag: '--concurrency', ...integerFrom(1) },
+  standbyClients: { flag: '--standby-clients', ...integerFrom(1) },
   keys: { flag: '--keys', ...integerFrom(1) },
   operationsPerKeyMax: { flag: '--ops-per-key', ...integerFrom(1) },
   operationTimeoutMs: { flag: '--op-timeout', ...duration },

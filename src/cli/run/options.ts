@@ -153,6 +153,14 @@ export const runOptions = {
     initial: null,
     shown: String(runDefaults.concurrency),
   }),
+  standbyClients: valueRow<number | null>({
+    group: LOAD,
+    placeholder: 'n',
+    summary: 'further clients that send requests while the others are blocked',
+    parse: wholeNumber(1, 1_000),
+    initial: null,
+    shown: 'none',
+  }),
   keys: valueRow<number | null>({
     group: LOAD,
     placeholder: 'n',

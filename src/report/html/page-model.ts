@@ -3,6 +3,7 @@
 
 import type { OverTime } from '../../../checkers/checker.ts';
 import { intervalOf } from '../../base/proportion.ts';
+import { threadCount } from '../../run/clients/thread-count.ts';
 import type { CurvePoint } from '../../run/origin.ts';
 import { leadingFindings } from '../account.ts';
 import { faultText, nodesHit } from '../faults.ts';
@@ -39,6 +40,7 @@ export interface PageModel {
   readonly file?: { readonly processNames: Readonly<Record<number, string>> };
   readonly nodes: readonly string[];
   /** Clients at one time; process numbers that are equal modulo this share a thread. */
+  /** Includes the standby clients. */
   readonly concurrency: number;
   /** The span of the timeline and the plots: the whole run, unless `isPartial`. */
   readonly start: number;
@@ -72,7 +74,7 @@ export function pageModel(data: ReportData): PageModel {
   const plotted = (each: OverTime): OverTime => ({ ...each, times: each.times.map(us) });
   return {
     nodes,
-    concurrency: test.spec.concurrency,
+    concurrency: threadCount(test.spec),
     start: us(overview?.detail.from ?? 0),
     end: us(overview?.detail.to ?? endNs),
     isPartial: overview !== undefined,

@@ -21,7 +21,7 @@ export function setupSection({ test, results, leftOut }: ReportData): Markup {
     ['Planted bugs', spec.bugs.length === 0 ? 'none' : spec.bugs.join(', ')],
     [
       'Load',
-      `${count(spec.concurrency, 'client')}, ${spec.rate === null ? 'unlimited' : `${formatNumber(spec.rate)} per second`}`,
+      `${count(spec.concurrency, 'client')}${spec.standbyClients ? ` and ${spec.standbyClients} on standby` : ''}, ${spec.rate === null ? 'unlimited' : `${formatNumber(spec.rate)} per second`}`,
     ],
     ['Keys', `${spec.keys} at a time, ${count(spec.operationsPerKeyMax, 'operation')} each`],
     ['Main phase', mainPhaseText(spec, results)],

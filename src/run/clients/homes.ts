@@ -6,16 +6,17 @@ import type { NodeId } from '../../node/types.ts';
 import { isWitnessRole } from '../../system/roles.ts';
 import type { System } from '../../system/system.ts';
 import type { RunSpec } from '../types.ts';
+import { type ClientCounts, threadCount } from './thread-count.ts';
 
 export class Homes {
   witnesses: readonly NodeId[] = [];
   readonly #system: Pick<System, 'clientNodes' | 'recovery'>;
-  readonly #spec: Pick<RunSpec, 'concurrency' | 'options'>;
+  readonly #spec: ClientCounts & Pick<RunSpec, 'options'>;
   readonly #byMembers = new Map<string, readonly NodeId[]>();
 
   constructor(
     system: Pick<System, 'clientNodes' | 'recovery'>,
-    spec: Pick<RunSpec, 'concurrency' | 'options'>,
+    spec: ClientCounts & Pick<RunSpec, 'options'>,
   ) {
     this.#system = system;
     this.#spec = spec;
@@ -48,6 +49,6 @@ export class Homes {
     const { recovery } = this.#system;
     const nodes = this.among(members);
     const stays = recovery !== undefined && (recovery.isApplication || concurrency >= nodes.length);
-    return nodes[(stays ? process % concurrency : process) % nodes.length] as NodeId;
+    return nodes[(stays ? process % threadCount(this.#spec) : process) % nodes.length] as NodeId;
   }
 }

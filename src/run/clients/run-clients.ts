@@ -34,6 +34,7 @@ import type { OverdueRequests } from './overdue-requests.ts';
 import { ClientRenewal } from './renewal.ts';
 import { RetiredClients } from './retired-clients.ts';
 import { ServingNodes } from './serving-nodes.ts';
+import { threadCount } from './thread-count.ts';
 
 /** A simulated client holds no file descriptors, so only a long run needs to forget any. */
 const SIMULATED_BATCH_MIN = 500;
@@ -99,7 +100,7 @@ export class RunClients {
     const { system, workload } = parts.dependencies;
     this.homes = new Homes(system, parts.spec);
     this.renewal = new ClientRenewal(parts.roster, workload.operations, this.homes);
-    this.#threads = createThreads(parts.spec.concurrency);
+    this.#threads = createThreads(parts.spec.concurrency, parts.spec.standbyClients);
     this.#conduct = new ClientConduct(parts.cluster.servers?.lastSent);
     this.#replies = new ReplyCheck(workload.operations, 'event');
     this.#retired = new RetiredClients(
@@ -120,7 +121,7 @@ export class RunClients {
     const { spec, dependencies } = this.#parts;
     // Only a stored run gets causes, so searches do not pay for them.
     if (dependencies.directory !== null)
-      this.servingNodes.op(op, this.#messaged[op.process % spec.concurrency]);
+      this.servingNodes.op(op, this.#messaged[op.process % threadCount(spec)]);
     if (op.type !== 'info') return;
     this.#conduct.retired(op);
     this.#retired.add(op);
@@ -136,7 +137,7 @@ export class RunClients {
 
   /** The server to which the current client of this process's thread turned first. */
   homeOf(process: number): NodeId | undefined {
-    return this.#homes[process % this.#parts.spec.concurrency];
+    return this.#homes[process % threadCount(this.#parts.spec)];
   }
 
   /** Client behaviour that could make a correct system look wrong. */
@@ -144,11 +145,12 @@ export class RunClients {
     return [...doubtReplies(this.#replies), ...this.#conduct.doubts];
   }
 
-  /** The threads whose clients are on this node. */
+  /** The ordinary threads whose clients are on this node. */
   threadsOn(node: NodeId): readonly number[] {
-    return this.#threads.processes.flatMap((process, thread) =>
-      this.renewal.homeOf(process) === node ? thread : [],
-    );
+    const { processes, concurrency } = this.#threads;
+    return processes
+      .slice(0, concurrency)
+      .flatMap((process, thread) => (this.renewal.homeOf(process) === node ? thread : []));
   }
 
   /** Simulations of bundled systems record no nodes, so that released seeds keep their histories. */
@@ -158,7 +160,7 @@ export class RunClients {
     if (dependencies.system.clientNodes !== undefined)
       return (process) => this.renewal.homeOf(process);
     if (spec.runtime === 'sim') return undefined;
-    return (process) => this.#messaged[process % spec.concurrency] ?? this.renewal.homeOf(process);
+    return (process) => this.#messaged[process % threadCount(spec)] ?? this.renewal.homeOf(process);
   }
 
   /** Runs a generator until its time limit, which a function may change meanwhile, or until `end`. */
@@ -214,7 +216,7 @@ export class RunClients {
         showsErrors: spec.runtime !== 'sim',
       });
     }
-    const thread = process % spec.concurrency;
+    const thread = process % threadCount(spec);
     const currentTimeoutMs = (): number => this.timeoutMs;
     let hasAsked = false;
     const opening = system.openClient({
@@ -256,7 +258,7 @@ export class RunClients {
       node,
       request: (body, timeoutMs) => {
         encounters.asked(process, node);
-        this.#messaged[process % spec.concurrency] = node;
+        this.#messaged[process % threadCount(spec)] = node;
         return connection.request(body, timeoutMs);
       },
       close: () => connection.close(),

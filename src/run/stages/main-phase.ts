@@ -9,8 +9,10 @@ import { COVERING_MS_MAX } from '../../faults/plan/cover-faults.ts';
 import { delayed } from '../../faults/plan/groups.ts';
 import { CALM_MS, nemesisNameOf, type Opening } from '../../faults/plan/opening.ts';
 import type { Generator } from '../../generator/generator.ts';
+import { changesState } from '../../history/writes.ts';
 import type { FaultPlan } from '../../runtime/faults.ts';
 import { faultsWithoutTime } from '../../verdict/untested/nemeses.ts';
+import { type StandbyOptions, withStandby } from '../clients/standby-load.ts';
 import type { LiveRun } from '../live-run.ts';
 import { mainGenerator } from '../main-generator.ts';
 import { learnTopology } from '../topology/learn.ts';
@@ -132,11 +134,29 @@ export async function mainPhase(
   return worked.value.rest;
 }
 
-export function mainLoad({ spec, work, random }: PreparedRun, live: LiveRun): Generator {
-  const load = mainGenerator(spec, random.fork('pace'), work.generator, () => live.clients.speed);
+export function mainLoad(run: PreparedRun, live: LiveRun): Generator {
+  const { spec, work, random } = run;
+  const paced = mainGenerator(spec, random.fork('pace'), work.generator, () => live.clients.speed);
+  const load = withStandbyClients(run, live, paced);
   work.probes?.useHistory(() => live.recording.recorder.history);
   // A script already contains its rounds.
   return work.probes && spec.script === null ? work.probes.inRounds(load) : load;
+}
+
+function withStandbyClients(
+  { spec, dependencies }: PreparedRun,
+  { clients }: LiveRun,
+  load: Generator,
+): Generator {
+  // A script already contains the operations of the standby clients.
+  if (!spec.standbyClients || spec.script !== null) return load;
+  const options: StandbyOptions = {
+    clients: spec.standbyClients,
+    timeoutMs: spec.operationTimeoutMs,
+    homeOf: (process) => clients.renewal.homeOf(process),
+    isWrite: (op) => changesState(op, dependencies.workload.operations),
+  };
+  return withStandby(options, load);
 }
 
 /** `generated` is the plan before the waits for recovery delayed it. */

@@ -3,6 +3,7 @@
 // removing the other requests changes all timing.
 
 import { nemesisOf, pointOf, resetOn } from '../../../nemeses/index.ts';
+import { threadCount } from '../../run/clients/thread-count.ts';
 import { signatureOf } from '../../run/signature.ts';
 import type { RunSpec } from '../../run/types.ts';
 import type { PlannedFault } from '../../runtime/faults.ts';
@@ -59,7 +60,7 @@ export async function isolateRequest(
   const request = requests.find(wasDisrupted) ?? requests[0];
   if (request === undefined || best.plan?.some(pointOf)) return false;
   const { f, key, value = null, process } = request.invocation;
-  const thread = Number(process) % best.concurrency;
+  const thread = Number(process) % threadCount(best);
   const step = { at: REQUEST_MS * 1e6, thread, f, value, ...(key !== undefined && { key }) };
   const alone: RunSpec = {
     ...best,

@@ -3,6 +3,7 @@
 
 import type { History } from '../../history/types.ts';
 import type { RunResults } from '../../results/run.ts';
+import { threadCount } from '../../run/clients/thread-count.ts';
 import type { RunSpec } from '../../run/types.ts';
 import type { Attempts } from './attempts.ts';
 import { leaveOut } from './leave-out.ts';
@@ -53,7 +54,7 @@ export function accusationIn(spec: RunSpec, observed: Observed | null): Accusati
   const anomaly = Object.values(results.checkers).find((result) => result.verdict === 'invalid')
     ?.anomalies[0];
   if (anomaly === undefined) return null;
-  const accused = accusedTimes(history, anomaly.ops, results.phasesNs, spec.concurrency);
+  const accused = accusedTimes(history, anomaly.ops, results.phasesNs, threadCount(spec));
   return { key: anomaly.key, isAccused: (step) => accused.has(placeOf(step)) };
 }
 
@@ -113,11 +114,11 @@ export function cutOperations(attempts: Attempts): Promise<void> {
   });
 }
 
-/** As many threads as do something, numbered from 0; then fewer that do the same. */
+/** Removes the idle threads, and then tries to move the operations of each thread to another one. */
 export async function joinThreads(attempts: Attempts): Promise<void> {
   const { best } = attempts;
   const threads = threadsOf(best);
-  if (threads.length < best.concurrency && threads.length > 0) {
+  if (threads.length < threadCount(best) && threads.length > 0) {
     await attempts.take([renumbered(best, new Map(threads.map((thread, to) => [thread, to])))]);
   }
   const pairs = threadsOf(attempts.best).flatMap((from, place, all) =>
@@ -136,7 +137,9 @@ function renumbered(spec: RunSpec, numbers: ReadonlyMap<number, number>): RunSpe
     thread: numbers.get(step.thread) ?? step.thread,
   }));
   const concurrency = 1 + steps.reduce((most, { thread }) => Math.max(most, thread), 0);
-  return { ...withSteps(spec, steps), concurrency };
+  // The threads that remain are all ordinary.
+  const { standbyClients: _, ...rest } = withSteps(spec, steps);
+  return { ...rest, concurrency };
 }
 
 /** All operations at rounder moments, or some of them. */

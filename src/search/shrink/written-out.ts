@@ -6,6 +6,7 @@ import type { FaultRecord } from '../../faults/fault-record.ts';
 import type { ScriptedOp } from '../../generator/script.ts';
 import type { History } from '../../history/types.ts';
 import type { RunResults } from '../../results/run.ts';
+import { threadCount } from '../../run/clients/thread-count.ts';
 import type { RunSpec } from '../../run/types.ts';
 import type { PlannedFault } from '../../runtime/faults.ts';
 import { profileOf } from '../simulate.ts';
@@ -52,7 +53,7 @@ function scriptOf(
     const isFinal = op.time >= finalStart;
     (isFinal ? final : main).push({
       at: op.time - (isFinal ? finalStart : mainStart),
-      thread: op.process % spec.concurrency,
+      thread: op.process % threadCount(spec),
       f: op.f,
       ...(op.key === undefined ? {} : { key: op.key }),
       ...(op.value === undefined ? {} : { value: op.value }),

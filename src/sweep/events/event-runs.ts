@@ -16,10 +16,12 @@ import { WARM_UP } from '../../run/scenarios/drive-scenarios.ts';
 import type { RunSpec, ScenariosSoFar } from '../../run/types.ts';
 import type { FaultPlan, PlannedFault } from '../../runtime/faults.ts';
 import { canWriteOnce } from '../../spec/make-spec.ts';
+import { gateStandby } from '../../spec/standby-clients.ts';
 import { includesCore } from '../required-levels.ts';
 import type { SweepState } from '../state.ts';
 import type { FinishedRun, RunOptions } from '../sweep-runs.ts';
 import type { SweepRun } from '../types.ts';
+import { plannedWorkload } from '../workloads.ts';
 import { hasLeaderIn } from './cluster-groups.ts';
 import { type PlannedEvents, plannedScenario, withPossiblePromotions } from './plan-events.ts';
 import { RUN_LENGTH, scenarioPoint, totalLength } from './scenario-points.ts';
@@ -157,9 +159,11 @@ function specOf(
   const writesOnce =
     (request.writeOnce ?? request.operationsPerKeyMax === undefined) &&
     canWriteOnce(system, tasks[0]?.workload ?? workload.name);
+  const { chosen } = plannedWorkload(state.sweep, tasks[0]?.workload);
   const spec: Partial<RunSpec> = {
     ...{ plan, timeLimitMs, rate: events.rate, options: events.options },
     ...(writesOnce && { shape: { writeOnce: true } }),
+    ...gateStandby(chosen, state.sweep.runtime.name, state.cluster?.hasLeader),
   };
   if (!tasks.some(({ point }) => point.race)) return spec;
   if (system.singleKeyWorkloads?.includes(workload.name)) return spec;
