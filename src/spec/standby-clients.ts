@@ -44,6 +44,7 @@ export function gateStandby(
 ): Pick<RunSpec, 'standbyClients'> {
   // Blocked requests are expensive to simulate: 6 clients made the gate of two-phase-commit 40 % slower.
   if (runtime === 'sim' && !hasLeader) return {};
+  if (!supportsStandby(chosen)) return {};
   const { system, workload, request } = chosen;
   // A supplied number of clients may reflect a connection limit, or an assumption about order.
   const isLimited = suppliedLoad(chosen).concurrency !== undefined;
@@ -53,6 +54,6 @@ export function gateStandby(
   const keepsKeys =
     system.singleKeyWorkloads?.includes(workload.name) === true ||
     (request.operationsPerKeyMax ?? 0) > runDefaults.operationsPerKeyMax;
-  const isSafe = supportsStandby(chosen) && !isLimited && availability === undefined && !keepsKeys;
+  const isSafe = !isLimited && availability === undefined && !keepsKeys;
   return isSafe ? { standbyClients: GATE_CLIENTS[hasLeader ? 'withLeader' : 'leaderless'] } : {};
 }

@@ -63,7 +63,7 @@ it('counts a scenario when it ends, and as checked only after its run', async ()
 
 it('counts a scenario with two workloads after both turns', async () => {
   const workloads = ['set', 'list-append'].map((workload) => ({
-    chosen: { system: {}, request: {}, workload: bundled.workloads.get(workload) },
+    chosen: { system: {}, request: {}, inherited: {}, workload: bundled.workloads.get(workload) },
     planned: { spec: { system: 'store', runtime: 'docker', seed: 1, nodes: 3, workload } },
   }));
   const names = ['leader-isolated', 'leader-paused'];

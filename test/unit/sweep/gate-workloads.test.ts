@@ -17,7 +17,7 @@ const levels = ['scenarios'];
 function gate({ result = () => null, system = {}, runtime = 'sim', ...settings } = {}) {
   let current: string;
   const workloads = ['set', 'list-append'].map((workload) => ({
-    chosen: { system, request: {}, workload: bundled.workloads.get(workload) },
+    chosen: { system, request: {}, inherited: {}, workload: bundled.workloads.get(workload) },
     planned: { spec: { system: 'store', runtime, seed: 1, nodes: 3, workload } },
   }));
   return sweepEvents({

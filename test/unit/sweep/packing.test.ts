@@ -31,7 +31,7 @@ async function gate(names, { msOf = () => 10_000, ...settings } = {}) {
 
 describe('the turns of a scenario for two workloads', () => {
   const workloads = ['set', 'list-append'].map((workload) => ({
-    chosen: { system: {}, request: {}, workload: bundled.workloads.get(workload) },
+    chosen: { system: {}, request: {}, inherited: {}, workload: bundled.workloads.get(workload) },
     planned: { spec: { system: 'store', runtime: 'docker', seed: 1, nodes: 3, workload } },
   }));
   const NAME = 'leader-paused';
