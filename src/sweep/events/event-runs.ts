@@ -17,6 +17,7 @@ import { WARM_UP } from '../../run/scenarios/drive-scenarios.ts';
 import type { RunSpec, ScenariosSoFar } from '../../run/types.ts';
 import type { FaultPlan, PlannedFault } from '../../runtime/faults.ts';
 import { canWriteOnce } from '../../spec/make-spec.ts';
+import { gateStandby } from '../../spec/standby-clients.ts';
 import { includesCore } from '../required-levels.ts';
 import type { SweepState } from '../state.ts';
 import type { FinishedRun, RunOptions } from '../sweep-runs.ts';
@@ -160,9 +161,11 @@ function specOf(
   const writesOnce =
     (request.writeOnce ?? request.operationsPerKeyMax === undefined) &&
     canWriteOnce(system, tasks[0]?.workload ?? workload.name);
+  const { chosen } = plannedWorkload(state.sweep, tasks[0]?.workload);
   const spec: Partial<RunSpec> = {
     ...{ plan, timeLimitMs, rate: events.rate, options: events.options },
     ...(writesOnce && { shape: { writeOnce: true } }),
+    ...gateStandby(chosen, state.sweep.runtime.name, state.cluster?.hasLeader),
   };
   const [first] = tasks;
   if (state.sweep.runtime.name === 'sim' && first && isChurn(first.point.scenario)) {
