@@ -27,9 +27,7 @@ export function doubtFaults(
   // A simulated disk reports no miss, because the stalls of other plans wait for their node.
   const hasMissed = ({ id, resolved, evidence }: FaultRecord): boolean =>
     evidence.missed === true ||
-    (!evidence.effective &&
-      isStall(resolved) &&
-      churns.some((each) => id.startsWith(`${each.id}.`)));
+    (!evidence.effective && churns.some((each) => id.startsWith(`${each.id}.`)) && isStall(resolved));
   const missOf = (fault: FaultRecord): Miss => {
     const nemesis = kindNamed(fault.kind);
     return {

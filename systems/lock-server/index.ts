@@ -26,7 +26,7 @@ export const lockServer: System = {
   nodes: { default: 4, minimum: 2 },
   implementation: { kind: 'program', create: createLockServer, lateRequests: true },
   workloads: ['lock', 'fenced-register', 'lock-queue', 'lease'],
-  gateWorkloads: ['lock', 'fenced-register', 'lease'],
+  gateWorkloads: ['lock', 'fenced-register', 'lease', 'lock-queue'],
   hunts: {
     variants: [{ options: { ordering: 'timestamp' }, needsSteadyClocks: true }],
     reads: (node, nodes) => (node === storeOf(nodes) ? [] : [{ type: 'holder', lock: 'lock1' }]),

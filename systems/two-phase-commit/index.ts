@@ -18,7 +18,7 @@ export const twoPhaseCommit: System = {
   nodes: { default: 5, minimum: 1 },
   implementation: { kind: 'program', create: createTwoPhaseCommit },
   workloads: ['list-append', 'rw-register', 'bank', 'atomic-commit', 'write-skew'],
-  gateWorkloads: ['atomic-commit', 'list-append'],
+  gateWorkloads: ['atomic-commit', 'list-append', 'bank', 'write-skew'],
   hunts: {
     variants: [
       { options: { clientsMax: 1, compactCharacters: 500 } },

@@ -161,7 +161,7 @@ function specOf(
   const writesOnce =
     (request.writeOnce ?? request.operationsPerKeyMax === undefined) &&
     canWriteOnce(system, tasks[0]?.workload ?? workload.name);
-  const { chosen } = plannedWorkload(state.sweep, tasks[0]?.workload);
+  const { chosen, planned } = plannedWorkload(state.sweep, tasks[0]?.workload);
   const spec: Partial<RunSpec> = {
     ...{ plan, timeLimitMs, rate: events.rate, options: events.options },
     ...(writesOnce && { shape: { writeOnce: true } }),
@@ -169,7 +169,6 @@ function specOf(
   };
   const [first] = tasks;
   if (state.sweep.runtime.name === 'sim' && first && isChurn(first.point.scenario)) {
-    const { chosen, planned } = plannedWorkload(state.sweep, first.workload);
     const sweep = { ...state.sweep, chosen };
     return {
       ...spec,
