@@ -27,7 +27,7 @@ export const processVariables: Variables = [
   ],
   [
     'ORDEAL_SIM_TURN_LIMIT_MS',
-    'the real time for which a simulated process may compute without yielding',
+    'the CPU time for which a simulated node may compute without yielding',
   ],
   ['ORDEAL_REDIS_UPGRADE', 'the server binary to which the Redis suite upgrades'],
   ['ORDEAL_SHARDS', 'the number of shards of a [campaign](campaigns.md)'],

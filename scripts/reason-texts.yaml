@@ -319,7 +319,8 @@ node-restarted: |-
   it should not crash.
 
 node-stuck: |-
-  A simulated program looped or ran out of memory. For a long computation, raise `ORDEAL_SIM_TURN_LIMIT_MS`.
+  A simulated node looped, ran out of memory, or flooded the simulation with messages, timers, output or files; see the
+  [limits](limits.md). For a long computation, raise `ORDEAL_SIM_TURN_LIMIT_MS`.
 
 node-untested: |-
   | cause | result | remedy |

@@ -145,17 +145,14 @@ test.each(scaledRows([...systems.values()]))(
   },
 );
 
-test('time that stands still is a failure of the run, not a hang', async () => {
+test('a client that keeps time from advancing fails the run', async () => {
   const cluster = await startSimulation(
-    (env) => {
-      const spin = (): void => void env.clock.setTimer(0, spin);
-      return { start: () => undefined, receive: spin };
-    },
+    () => ({ start: () => undefined, receive: () => undefined }),
     { nodes: 1 },
   );
   const failed = new Promise<Error>((resolve) => cluster.onFailure(resolve));
-  const connection = await cluster.messages.connect('c1', 'n1');
-  void connection.request({ type: 'spin' }, 1_000);
+  const spin = (): void => void cluster.clock.setTimer(0, spin);
+  spin();
   expect((await failed).message).toMatch(/^virtual time is stuck at \d+ ns/);
   await cluster.stop();
 });

@@ -174,6 +174,7 @@ export class SimConnection implements Connection {
   request(body: Body, timeoutMs: number): Promise<Reply> {
     if (this.#lost !== null) return Promise.resolve({ kind: 'not-sent', reason: this.#lost });
     const port = this.#port;
+    port.world.scheduler.floods.requests++;
     const messageId = port.nextMessageId++;
     const copy: Body & { msg_id?: number } = copyJson<Body>(body);
     copy.msg_id = messageId;

@@ -89,7 +89,8 @@ export class SimDisk {
       }));
   }
 
-  change(name: string, change: FileChange): void {
+  /** Returns the file's new length. */
+  change(name: string, change: FileChange): number {
     let file = this.#files.get(name);
     if (file === undefined) {
       file = this.#unwritten.get(name) ?? new DiskFile();
@@ -99,6 +100,7 @@ export class SimDisk {
     // Mostly it stays the only one, and `push` would make room for 17.
     if (this.#journal.length === 0) this.#journal = [file];
     else this.#journal.push(file);
+    return file.live?.length ?? 0;
   }
 
   /** Sets how the disk misbehaves; `{}` is right again. */

@@ -11,10 +11,13 @@ export function textOf(text: Text): string {
 
 /** It never changes: what is appended makes another one. */
 export class FileText {
+  /** In characters. Text that is made on demand does not count. */
+  readonly length: number;
   #before: FileText | null;
   #last: Text;
 
   constructor(before: FileText | null, last: Text) {
+    this.length = (before?.length ?? 0) + (typeof last === 'string' ? last.length : 0);
     this.#before = before;
     this.#last = last;
   }

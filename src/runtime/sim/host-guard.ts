@@ -17,6 +17,10 @@ export interface GuardedNode {
   readonly id: NodeId;
   /** Why this life must end, once that is known; `cause` is whatever was thrown. */
   failure: { readonly cause: unknown } | null;
+  /** Marks the running turn as endless. If the turn ends nevertheless, it calls `onReturn` first. */
+  abandon(reason: string, onReturn: () => void): void;
+  /** Ends the run, after the abandoned turn was terminated. */
+  reportStuck(): void;
 }
 
 let current: GuardedNode | null = null;

@@ -6,6 +6,7 @@
 import { type Clock, type ClockTimer, hostMonotonicMs, onNextTurn } from '../../base/clock.ts';
 import { HarnessError } from '../../base/errors.ts';
 import { EventQueue, type SimEvent } from './event-queue.ts';
+import { FloodGuard } from './flood-guard.ts';
 import { checkDrains, createDrain } from './microtasks.ts';
 
 /** How long the host waits for its turn, in milliseconds. */
@@ -20,8 +21,15 @@ const EVENTS_PER_INSTANT_MAX = 2_000_000;
  */
 const FORCED_DELAY_NS = 1_000;
 
+export interface SliceRunner {
+  /** Calls `slice` in a later turn of the host's event loop. */
+  schedule(slice: () => void): void;
+}
+
 export class Scheduler {
   readonly queue = new EventQueue();
+  readonly floods = new FloodGuard(this.queue);
+  slices: SliceRunner = { schedule: onNextTurn };
   readonly drain = createDrain();
   /** Events that happened so far. */
   events = 0;
@@ -119,10 +127,17 @@ export class Scheduler {
     this.#isDrained = true;
   }
 
+  /** Continues with the next event, after the watchdog has terminated a slice. */
+  resumeAfterTermination(): void {
+    this.#inside = false;
+    this.#scheduled = false;
+    this.#wake();
+  }
+
   #wake(): void {
     if (!this.#running || this.#scheduled || this.#isWaiting) return;
     this.#scheduled = true;
-    onNextTurn(() => this.#slice());
+    this.slices.schedule(() => this.#slice());
   }
 
   #slice(): void {

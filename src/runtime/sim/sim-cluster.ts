@@ -29,7 +29,9 @@ import { createSimProcesses } from './abilities/processes.ts';
 import { DamageAtlas } from './atlas.ts';
 import { SimHolds } from './hold/holds.ts';
 import { holdHostGuard } from './host-guard.ts';
+import { HostedWatchdog } from './hosted-watchdog.ts';
 import { SimNetwork } from './network.ts';
+import { stuckError } from './os/incidents.ts';
 import { Notices } from './os/notices.ts';
 import { DEFAULT_SIM_PROFILE } from './profile.ts';
 import { createVirtualClock, Scheduler, scheduleForHarness } from './scheduler.ts';
@@ -81,11 +83,14 @@ export class SimCluster implements Cluster {
   readonly #exits: Notices<NodeExit>;
   protected readonly failures: Notices<Error>;
   #releaseGuard: (() => void) | null = null;
+  #isHalted = false;
 
   constructor(spec: ClusterSpec, createLife: CreateLife, options: SimOptions) {
     const profile = options.profile ?? DEFAULT_SIM_PROFILE;
     const random = (options.random ?? createRandom(spec.seed)).fork('sim');
     const scheduler = new Scheduler((error) => this.failures.sendNow(error));
+    if (spec.implementation.kind === 'program')
+      scheduler.slices = new HostedWatchdog(scheduler, (error) => this.#halt(error));
     this.#exits = new Notices(scheduler);
     this.failures = new Notices(scheduler);
     for (const { at, act } of options.appointments ?? []) scheduleForHarness(scheduler, at, act);
@@ -114,6 +119,7 @@ export class SimCluster implements Cluster {
       atlas,
       routeFrom: (node: NodeId) => network.routeFrom(node),
       exited: (exit: NodeExit) => this.#exited(exit),
+      stuck: (node: NodeId, reason: string) => this.#halt(stuckError(node, reason)),
     };
     const nodes = spec.nodes.map((id) => new SimNode(id, parts));
     this.#nodes = new Map(nodes.map((node) => [node.id, node]));
@@ -186,6 +192,14 @@ export class SimCluster implements Cluster {
 
   onFailure(callback: (error: Error) => void): void {
     this.failures.listen(callback);
+  }
+
+  /** Stops all nodes, because the others usually run the same loop or take part in the flood. */
+  #halt(error: Error): void {
+    if (this.#isHalted) return;
+    this.#isHalted = true;
+    this.failures.send(error);
+    for (const node of this.#nodes.values()) node.halt();
   }
 
   #exited(exit: NodeExit): void {

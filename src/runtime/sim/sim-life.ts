@@ -22,8 +22,10 @@ import { assertionLine } from '../observation/assertion-output.ts';
 import { copyJson } from './copy-json.ts';
 import { HostAccessError } from './errors.ts';
 import type { EventQueue, SimEvent } from './event-queue.ts';
+import type { Action, FloodMeter } from './flood-guard.ts';
 import { asHarness, enterHarness, enterNode, type GuardedNode, runningNode } from './host-guard.ts';
 import type { Life } from './life.ts';
+import { stuckError } from './os/incidents.ts';
 import { durationNs, scheduleForHarness } from './scheduler.ts';
 import type { World } from './world.ts';
 
@@ -43,6 +45,8 @@ export interface LifeParts {
   readonly disk: InspectedNode['disk'] & Pick<InspectedNode, 'followSynced'>;
   /** The program failed; the node crashes. */
   failed(life: Life, cause: unknown): void;
+  /** The program spins or floods, so the run ends. */
+  stuck(reason: string): void;
 }
 
 export type CreateLife = (id: NodeId, number: number, parts: LifeParts) => Life;
@@ -71,6 +75,9 @@ export class SimLife implements GuardedNode, Life {
   #early: Message[] | null = [];
   /** What would have happened while the node was paused. */
   #held: SimEvent[] = [];
+  readonly #meter: FloodMeter;
+  /** Set once the program is known to spin or flood. */
+  #stuck: { readonly reason: string; readonly onReturn?: () => void } | null = null;
 
   constructor(id: NodeId, number: number, parts: LifeParts, create: CreateProgram) {
     this.id = id;
@@ -80,6 +87,7 @@ export class SimLife implements GuardedNode, Life {
     this.#parts = parts;
     const { scheduler, measures } = parts.world;
     this.#bornNs = scheduler.now;
+    this.#meter = scheduler.floods.meterOf(id);
     this.#answers = measures ? new AnswerTimes(this.metrics, () => scheduler.now / 1e6) : null;
   }
 
@@ -191,6 +199,11 @@ export class SimLife implements GuardedNode, Life {
     const { scheduler } = this.#parts.world;
     scheduler.drain();
     enterHarness();
+    if (this.#stuck !== null) {
+      this.#stuck.onReturn?.();
+      this.reportStuck();
+      return;
+    }
     const failure = this.failure;
     if (failure === null) {
       this.#look?.(scheduler.now);
@@ -201,6 +214,28 @@ export class SimLife implements GuardedNode, Life {
     }
     this.failure = null;
     this.#parts.failed(this, failure.cause);
+  }
+
+  abandon(reason: string, onReturn: () => void): void {
+    this.#stuck = { reason: this.#stuck?.reason ?? reason, onReturn };
+    this.ended = true;
+  }
+
+  reportStuck(): void {
+    if (this.#stuck !== null) this.#parts.stuck(this.#stuck.reason);
+  }
+
+  /** Ends the run when this turn ends. It throws, to end a loop that acts in each iteration. */
+  stopAsStuck(reason: string): void {
+    if (runningNode() !== this) return;
+    this.#stuck ??= { reason };
+    this.ended = true;
+    throw asHarness(() => stuckError(this.id, reason));
+  }
+
+  #count(action: Action): void {
+    const reason = this.#stuck?.reason ?? this.#meter.count(action);
+    if (reason !== null) this.stopAsStuck(reason);
   }
 
   #fail(cause: unknown): void {
@@ -251,12 +286,14 @@ export class SimLife implements GuardedNode, Life {
         wall: () => parts.wall(),
         monotonic: () => (scheduler.now - this.#bornNs) / 1e6,
         setTimer: (delayMs, callback) => {
+          this.#count('setting timers');
           const timer = new NodeTimer(scheduler.queue, this, callback);
           if (this.#acts('clock.setTimer')) scheduler.after(durationNs(delayMs), timer);
           return timer;
         },
       },
       send: (dest, body) => {
+        this.#count('sending messages');
         if (!this.#acts('send')) return;
         this.#sent.value++;
         this.#answers?.sent(dest, body);
@@ -266,6 +303,7 @@ export class SimLife implements GuardedNode, Life {
         parts.send(message);
       },
       log: (event, fields) => {
+        this.#count('writing output');
         this.metrics.countEvent(event);
         if (fields?.['antithesis_assert'] !== undefined && !this.ended) this.#assert(fields);
         if (world.onOutput !== undefined && !this.ended) this.#output({ event, ...fields });
@@ -297,8 +335,9 @@ export class SimLife implements GuardedNode, Life {
     if (this.#parts.world.measures) this.metrics.observe(HostMetric.sync, tookNs / 1e9);
   }
 
-  /** Says in the storage's name that the node acts; false where it is over. */
+  /** Counts a use of the storage. Returns false if this incarnation has ended. */
   mayUseStorage(): boolean {
+    this.#count('using its disk');
     return this.#acts('storage');
   }
 }

@@ -36,6 +36,8 @@ export interface NodeParts {
   routeFrom(node: NodeId): LifeParts['send'];
   /** The node stopped though nobody asked it to. */
   exited(exit: NodeExit): void;
+  /** The node spins or floods, so the run ends. */
+  stuck(node: NodeId, reason: string): void;
 }
 
 /** Whoever waits for a boot to be over. */
@@ -65,6 +67,7 @@ export class SimNode {
   #boot: Boot | null = null;
   #askedToCrash = false;
   #lives = 0;
+  #isHalted = false;
   /** When the program last received the error of a sync. */
   #refusedAtNs = Number.NEGATIVE_INFINITY;
 
@@ -118,8 +121,13 @@ export class SimNode {
         }),
       send: this.#parts.routeFrom(this.id),
       failed: (owner, cause) => this.#fail(owner, cause),
+      stuck: (reason) => this.#parts.stuck(this.id, reason),
     });
     this.life = life;
+    if (this.#isHalted) {
+      this.halt();
+      return;
+    }
     world.holds?.restarted(this.id);
     world.writeLog?.(this.id, 'boot', { life: life.name });
     life.start(() => {
@@ -131,6 +139,19 @@ export class SimNode {
         boot?.resolve();
       });
     });
+  }
+
+  /**
+   * Runs no more of the node's code, in this or a later incarnation. The node still counts as started,
+   * so that the run can end in order.
+   */
+  halt(): void {
+    this.#isHalted = true;
+    if (this.life === null) return;
+    this.life.end();
+    const boot = this.#boot;
+    this.#boot = null;
+    if (boot !== null) scheduleForHarness(this.#parts.world.scheduler, 0, boot.resolve);
   }
 
   /** Ends the node at once, as SIGKILL and a power cut would. */

@@ -1,5 +1,6 @@
 // The `Storage` that one life of a node gets: its node's disk, in virtual time.
 
+import { formatNumber } from '../../base/text.ts';
 import type { Storage } from '../../node/types.ts';
 import type { UnsyncedFate } from '../faults.ts';
 import type { SimDisk, SyncPlan } from './disk.ts';
@@ -7,6 +8,9 @@ import type { SimEvent } from './event-queue.ts';
 import type { Text } from './file-text.ts';
 import type { SimLife } from './sim-life.ts';
 import type { World } from './world.ts';
+
+/** V8 has no longer strings, so a node could never read a longer file. */
+const FILE_LENGTH_MAX = 2 ** 29;
 
 export interface SyncHooks {
   /** Called when the disk's plan for a sync says that the node crashes there. */
@@ -22,7 +26,11 @@ export function createSimStorage(
   { onCrash, onRefusal }: SyncHooks,
 ): Storage {
   const append = (name: string, text: Text): void => {
-    if (life.mayUseStorage()) disk.change(name, { type: 'append', text });
+    if (!life.mayUseStorage()) return;
+    if (disk.change(name, { type: 'append', text }) <= FILE_LENGTH_MAX) return;
+    life.stopAsStuck(
+      `its file ${name} has grown beyond ${formatNumber(FILE_LENGTH_MAX)} characters`,
+    );
   };
   const replace = (name: string, text: Text): void => {
     if (life.mayUseStorage()) disk.change(name, { type: 'replace', text });

@@ -7,7 +7,7 @@ import { Worker } from 'node:worker_threads';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createBranchingRandom } from '../../../src/base/random.ts';
 import type { NodeOptions, NodeProcess } from '../../../src/runtime/sim/nodejs/types.ts';
-import { turnLimitMs } from '../../../src/runtime/sim/nodejs/watchdog.ts';
+import { turnLimitMs } from '../../../src/runtime/sim/watchdog.ts';
 import { type SimulatedServers, simulateServers } from '../../support/simulated-servers.ts';
 import { firstOrAll, nightlyTest, scaledRows, slowTest } from '../../support/tiers.ts';
 import { program } from './kernel/programs.ts';
@@ -173,6 +173,11 @@ describe('a simulated process', () => {
     );
     expect(lines).toEqual(['started']);
     expect(end).toMatch(new RegExp(`stuck.*${reason}`));
+  });
+
+  slowTest('is stuck if it floods its output over many callbacks', async () => {
+    const source = `setInterval(() => { for (let i = 0; i < 1e4; i++) process.stdout.write('x'); }, 1)`;
+    expect((await run(program(source))).end).toMatch(/stuck.*floods.*writing output/);
   });
 
   it('rejects an invalid limit', () => {

@@ -53,7 +53,7 @@ const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
     'runtime/process/privilege.ts',
     'runtime/process/stubs.ts',
     'runtime/sandbox/',
-    'runtime/sim/nodejs/watchdog.ts',
+    'runtime/sim/watchdog.ts',
   ],
   'performs the reads of the system under test': [
     'node/disk-storage.ts',

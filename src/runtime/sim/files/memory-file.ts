@@ -9,14 +9,21 @@ interface InitialData {
   read(): Buffer;
 }
 
+/** The memory that the files of one store occupy. */
+export interface Usage {
+  bytes: number;
+}
+
 export class MemoryFile extends BackingFile {
   /** By the offset of their first byte. */
   readonly #pages = new Map<number, Buffer>();
+  readonly #usage: Usage;
   #size: number;
   #initial: InitialData | undefined;
 
-  constructor(initial?: InitialData) {
+  constructor(initial?: InitialData, usage: Usage = { bytes: 0 }) {
     super();
+    this.#usage = usage;
     this.#size = initial?.size ?? 0;
     this.#initial = initial;
   }
@@ -37,11 +44,13 @@ export class MemoryFile extends BackingFile {
 
   write(data: Buffer, offset: number): void {
     this.#load();
+    const pagesBefore = this.#pages.size;
     for (let start = pageStart(offset); start < offset + data.length; start += PAGE_BYTES) {
       const page = this.#pages.get(start) ?? Buffer.alloc(PAGE_BYTES);
       this.#pages.set(start, page);
       data.copy(page, Math.max(0, offset - start), Math.max(0, start - offset));
     }
+    this.#usage.bytes += (this.#pages.size - pagesBefore) * PAGE_BYTES;
     this.#size = Math.max(this.#size, offset + data.length);
   }
 
@@ -49,7 +58,9 @@ export class MemoryFile extends BackingFile {
     if (size === 0) this.#initial = undefined;
     if (size !== this.#size) this.#load();
     if (size < this.#size) {
+      const pagesBefore = this.#pages.size;
       for (const start of this.#pages.keys()) if (start >= size) this.#pages.delete(start);
+      this.#usage.bytes -= (pagesBefore - this.#pages.size) * PAGE_BYTES;
       this.#pages.get(pageStart(size))?.fill(0, size % PAGE_BYTES);
     }
     this.#size = size;

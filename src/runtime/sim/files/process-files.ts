@@ -29,6 +29,8 @@ import type { FileLayout, FileView, ProcessFiles, Route } from './types.ts';
 const { O_CREAT, O_DSYNC, O_SYNC, O_TRUNC, O_WRONLY } = constants;
 /** The duration of a call that the page cache serves. A loop of calls therefore advances time. */
 const CALL_NS = 10_000;
+/** Files are kept in memory outside the heap, where nothing else limits them. This is twice a process's heap. */
+const STORE_GIB_MAX = 2;
 
 export class SimProcessFiles implements ProcessFiles, DiskProcess {
   readonly view: FileView;
@@ -91,6 +93,12 @@ export class SimProcessFiles implements ProcessFiles, DiskProcess {
         this.#after(afterNs, () => reply(outcome));
       });
     });
+  }
+
+  overflow(): string | null {
+    const mount = this.#mounts.find(({ store }) => store.usage.bytes > STORE_GIB_MAX * 2 ** 30);
+    if (mount === undefined) return null;
+    return `its files in ${fromRaw(mount.path)} have grown beyond ${STORE_GIB_MAX} GiB`;
   }
 
   outsideFiles(): string[] {

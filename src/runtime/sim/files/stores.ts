@@ -10,13 +10,14 @@ import type { ClusterSpec } from '../../types.ts';
 import type { World } from '../world.ts';
 import { toRaw } from './calls.ts';
 import { HostContent, NEW_DIRECTORY } from './host-content.ts';
-import { MemoryFile } from './memory-file.ts';
+import { MemoryFile, type Usage } from './memory-file.ts';
 import { outermostFirst } from './paths.ts';
 import type { FileMount, PathPair, Store } from './types.ts';
 
 /** A store as its first user defined it, with raw paths. */
 export interface OpenStore extends Store {
   readonly volume: FaultyVolume;
+  readonly usage: Usage;
 }
 
 /** By `Store.id`. */
@@ -50,7 +51,9 @@ export class Stores {
     const existing = table.get(store.id);
     if (existing !== undefined) return existing;
     const isVolume = store.kind === 'volume';
-    const tree = new Tree(this.medium, isVolume ? this.model : 'posix', NEW_DIRECTORY);
+    const usage = { bytes: 0 };
+    const medium = { ...this.medium, createFile: () => new MemoryFile(undefined, usage) };
+    const tree = new Tree(medium, isVolume ? this.model : 'posix', NEW_DIRECTORY);
     tree.savesOlder = isVolume && this.#savesOlder;
     tree.tearsInHalf = this.#spec.gate?.file !== undefined;
     const content = outermostFirst(store.content).map(toRawPair);
@@ -58,7 +61,7 @@ export class Stores {
     for (const omitted of store.omitted ?? []) this.host.omit(tree, toRaw(omitted));
     if (isVolume && this.#spec.needs?.includes('wipe-disks')) tree.saveInitial();
     const volume = new FaultyVolume(store.label ?? path, tree, random.fork(`volume:${path}`));
-    const opened = { ...store, content, volume };
+    const opened = { ...store, content, volume, usage };
     table.set(store.id, opened);
     return opened;
   }

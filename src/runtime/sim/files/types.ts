@@ -4,6 +4,8 @@ import type { FileCall, FileResult, User } from './calls.ts';
 
 export interface ProcessFiles {
   readonly view: FileView;
+  /** Describes the files if they are too large to simulate, or returns null. */
+  overflow(): string | null;
   /** The value of `TMPDIR`, if /tmp is not writable. */
   readonly temporary: string | undefined;
   /** Makes a system call, and replies in a later event. `wallMs` reads the node's clock. */

@@ -27,6 +27,8 @@ export function createFileDevice(
   return {
     settings: files.view,
     handle({ call, user, id, delayNs = 0 }, reply) {
+      const overflow = call[0] === 'write' ? files.overflow() : null;
+      if (overflow !== null) return context.stuck(overflow);
       if (id === undefined) return files.execute(call, user, wallMs, reply);
       context.after(delayNs, () =>
         files.execute(call, user, wallMs, (result) => emit({ id, result })),

@@ -8,6 +8,7 @@ import {
   ASSERTION_VARIABLE,
   SIMULATED_ASSERTION_FILE,
 } from '../../observation/assertion-output.ts';
+import type { Action } from '../flood-guard.ts';
 import type { ProcessContext } from '../os/types.ts';
 import { CallRecorder } from './call-sites/call-recorder.ts';
 import { esbuildDevice } from './esbuild-device.ts';
@@ -28,6 +29,12 @@ import type {
 
 const NEVER = Number.POSITIVE_INFINITY;
 const WASM_MODULES_MAX = 16;
+const ACTIONS: Readonly<Partial<Record<Command[0], Action>>> = {
+  tcp: 'sending messages',
+  files: 'using its disk',
+  stdout: 'writing output',
+  stderr: 'writing output',
+};
 
 /** By size. They are only kept alive, and never read: see bindings/wasm-sharing.ts. */
 const wasmModules = new Map<number, object>();
@@ -187,6 +194,8 @@ class LockstepProcess implements NodeProcess {
     this.#calls?.reported([commands, stop]);
     // A command can end the process, for example by triggering a fault.
     for (const command of commands) if (!this.#isEnded) this.#execute(command);
+    // A blocking call does not count, because a correct recovery may read a long file record by record.
+    if (stop[0] !== 'call') this.#context.count('running callbacks');
     if (!this.#isEnded) this.#stop(stop);
     this.#schedule();
   }
@@ -221,6 +230,8 @@ class LockstepProcess implements NodeProcess {
       default:
         unreachable(command);
     }
+    const action = ACTIONS[command[0]];
+    if (action !== undefined) this.#context.count(action);
   }
 
   #stop(stop: Stop): void {

@@ -6,6 +6,7 @@ import type { CountedScript } from '../../../base/block-counter.ts';
 import { builtFile } from '../../../base/built-files.ts';
 import { createRealClock, sleep } from '../../../base/clock.ts';
 import { messageOf } from '../../../base/errors.ts';
+import { turnLimitMs, WATCH_INTERVAL_MS, watchTurn } from '../watchdog.ts';
 import { interruptThread } from './interrupt-thread.ts';
 import { threadFlags } from './node-flags.ts';
 import {
@@ -19,7 +20,6 @@ import {
   type Turn,
 } from './protocol.ts';
 import type { InspectorOptions, NodeOptions } from './types.ts';
-import { turnLimitMs, WATCH_INTERVAL_MS, watchTurn } from './watchdog.ts';
 
 /** After this time, the simulator's thread returns to its event loop while it waits. */
 const BLOCKING_MS_MAX = 250;

@@ -33,6 +33,7 @@ export class RunningProcess<Process extends SimProcess = SimProcess> {
         this.end();
         report(reason);
       };
+    const meter = scheduler.floods.meterOf(parts.node);
     this.process = start({
       ...rest,
       now: () => scheduler.now,
@@ -53,6 +54,10 @@ export class RunningProcess<Process extends SimProcess = SimProcess> {
         }),
       exited: ending(exited),
       stuck: ending(stuck),
+      count: (action) => {
+        const reason = meter.count(action);
+        if (reason !== null) ending(stuck)(reason);
+      },
     });
   }
 

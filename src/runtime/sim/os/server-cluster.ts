@@ -176,7 +176,14 @@ export class SimServerCluster implements Cluster {
 
   /** Starts a process that reaches the nodes at their endpoints. It ends with the cluster. */
   spawnClient(command: NodeCommand, options: NodeOptions = {}): NodeProcess {
-    const client = startClientProcess(command, options, this.#parts);
+    const { floods } = this.#parts.world.scheduler;
+    // The process sends a message for each operation that it completes.
+    const onMessage = (message: unknown): void => {
+      floods.requests++;
+      options.onMessage?.(message);
+    };
+    const counting = options.onMessage === undefined ? options : { ...options, onMessage };
+    const client = startClientProcess(command, counting, this.#parts);
     this.#clients.push(client);
     return client.process;
   }

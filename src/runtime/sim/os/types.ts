@@ -6,6 +6,7 @@ import type { Random } from '../../../base/random.ts';
 import type { NodeId } from '../../../node/types.ts';
 import type { ServerProcess } from '../../implementation.ts';
 import type { ProcessFiles } from '../files/types.ts';
+import type { Action } from '../flood-guard.ts';
 import type { TcpStack } from '../tcp/types.ts';
 
 /** What one incarnation of a process gets from the simulation. */
@@ -32,6 +33,8 @@ export interface ProcessContext {
   exited(reason: string): void;
   /** The process cannot continue, for example in an endless loop. The run ends as `unknown`. */
   stuck(reason: string): void;
+  /** Counts an action, and calls `stuck` if the process floods the simulation. */
+  count(action: Action): void;
 }
 
 /** Something that a program tried, and that cannot be simulated. */

@@ -1,7 +1,7 @@
 // Detects a turn that never ends. It counts CPU time, so that a loaded machine does not trigger it.
 
-import { readFileSync } from 'node:fs';
-import { UsageError } from '../../../base/errors.ts';
+import { readFileSync, readlinkSync } from 'node:fs';
+import { UsageError } from '../../base/errors.ts';
 
 const LIMIT_VARIABLE = 'ORDEAL_SIM_TURN_LIMIT_MS';
 const DEFAULT_LIMIT_MS = 15_000;
@@ -37,6 +37,15 @@ export function watchTurn(limitMs: number, hostThreadId: () => number): () => st
     if (usedMs < limitMs) return null;
     return `it is probably in an endless loop: it used ${limitMs} ms of CPU time without returning to its event loop (${LIMIT_VARIABLE} sets the limit)`;
   };
+}
+
+/** The operating system's id of the calling thread, or -1 without /proc. */
+export function ownThreadId(): number {
+  try {
+    return Number(readlinkSync('/proc/thread-self').split('/').at(-1));
+  } catch {
+    return -1;
+  }
 }
 
 function cpuMs(hostThreadId: number): number {
