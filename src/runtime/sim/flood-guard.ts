@@ -21,11 +21,14 @@ const EXCESS_MAX = 1_000_000;
  * requests each reach 99 nodes keep a twentieth of this in flight.
  */
 const PENDING_EVENTS_MAX = 2_000_000;
+/** An event of a Node.js program takes about 100 times as long, so this backlog already takes a minute. */
+const PENDING_SLOW_EVENTS_MAX = 200_000;
 const ACTIONS_PER_CHECK = 1_024;
 
 export class FloodGuard {
   /** The requests that the harness has made so far. */
   requests = 0;
+  hasSlowEvents = false;
   readonly queue: EventQueue;
   readonly #meters = new Map<NodeId, FloodMeter>();
 
@@ -66,7 +69,7 @@ export class FloodMeter {
   }
 
   #check(action: Action): string | null {
-    const { queue, requests, nodes } = this.#guard;
+    const { queue, requests, nodes, hasSlowEvents } = this.#guard;
     const allowance =
       Math.max(nodes, NODES_MIN) *
       (((queue.now - this.#checkedAtNs) / 1e9) * ACTIONS_PER_SECOND_AND_NODE +
@@ -82,7 +85,7 @@ export class FloodMeter {
     }
     this.#samples.set(action, (this.#samples.get(action) ?? 0) + ACTIONS_PER_CHECK);
     if (this.#excess > EXCESS_MAX) return this.#describe();
-    if (queue.size <= PENDING_EVENTS_MAX) return null;
+    if (queue.size <= (hasSlowEvents ? PENDING_SLOW_EVENTS_MAX : PENDING_EVENTS_MAX)) return null;
     return `${this.#describe()}, and ${formatNumber(queue.size)} events are pending`;
   }
 

@@ -101,6 +101,7 @@ export class Scheduler {
   /** Checks the host's clock after every event, because one event may take milliseconds. */
   expectSlowEvents(): void {
     this.#eventsPerLook = 1;
+    this.floods.hasSlowEvents = true;
   }
 
   /** Begins to let events happen, from the host's next turn on. */
