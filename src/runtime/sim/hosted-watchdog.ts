@@ -55,22 +55,21 @@ export class HostedWatchdog implements SliceRunner {
   #shouldTerminate(): boolean {
     const node = runningNode();
     if (node === null) return false;
-    return asHarness(() => {
-      const problem = this.#findProblem();
-      if (problem === null) return false;
-      let isOver = false;
-      node.abandon(problem, () => {
-        this.#interrupter.awaitTermination();
-        isOver = true;
-      });
-      onNextTurn(() => {
-        if (isOver) return;
-        enterHarness();
-        node.reportStuck();
-        this.#scheduler.resumeAfterTermination();
-      });
-      return true;
+    const problem = asHarness(() => this.#findProblem());
+    if (problem === null) return false;
+    // Any callback of the host may run next, and must not be taken for the node's code.
+    enterHarness();
+    let hasReturned = false;
+    node.abandon(problem, () => {
+      this.#interrupter.awaitTermination();
+      hasReturned = true;
     });
+    onNextTurn(() => {
+      if (hasReturned) return;
+      node.reportStuck();
+      this.#scheduler.resumeAfterTermination();
+    });
+    return true;
   }
 
   #findProblem(): string | null {
