@@ -11,6 +11,7 @@ import type { DiskTrouble } from '../disk/trouble.ts';
 import { kill } from '../kill.ts';
 import { killAtSync } from '../kill-at-sync/kill-at-sync.ts';
 import { membership } from '../membership/membership.ts';
+import type { PacketEffect } from '../packet/effect.ts';
 import { packet } from '../packet/packet.ts';
 import { cutBetween, cutOneWay } from '../partition/grudges.ts';
 import { partition } from '../partition/partition.ts';
@@ -173,6 +174,10 @@ export const stepFaultRecords: Readonly<Record<StepFault, StepFaultRecord>> = {
 
 export function isStall({ trouble }: ResolvedFault): boolean {
   return (trouble as DiskTrouble | undefined)?.type === 'slow';
+}
+
+export function isLossy({ effect }: ResolvedFault): boolean {
+  return (effect as PacketEffect | undefined)?.type === 'loss';
 }
 
 /** The faults that a scenario may inject, in order. */

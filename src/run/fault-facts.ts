@@ -2,7 +2,7 @@
 
 import { filesOfFault, kindNamed, OWN, pointOf, scenarioOf } from '../../nemeses/index.ts';
 import { onlyObserves } from '../../nemeses/scenario/race.ts';
-import { isStall } from '../../nemeses/scenario/step-faults.ts';
+import { isLossy, isStall } from '../../nemeses/scenario/step-faults.ts';
 import type { FaultRecord } from '../faults/fault-record.ts';
 import { notCarriedOut } from '../faults/punctuality.ts';
 import { hasRounds } from '../faults/vocabulary/scenario.ts';
@@ -24,10 +24,12 @@ export function doubtFaults(
   const unavailable = new Set(unavailableFaults(faults));
   const hasScenarios = plan.some(scenarioOf);
   const churns = plan.filter((fault) => hasRounds(scenarioOf(fault) ?? { steps: [] }));
-  // A simulated disk reports no miss, because the stalls of other plans wait for their node.
+  // In other plans, a stall or a lossy link lasts until it has had an effect.
   const hasMissed = ({ id, resolved, evidence }: FaultRecord): boolean =>
     evidence.missed === true ||
-    (!evidence.effective && churns.some((each) => id.startsWith(`${each.id}.`)) && isStall(resolved));
+    (!evidence.effective &&
+      churns.some((each) => id.startsWith(`${each.id}.`)) &&
+      (isStall(resolved) || isLossy(resolved)));
   const missOf = (fault: FaultRecord): Miss => {
     const nemesis = kindNamed(fault.kind);
     return {

@@ -225,8 +225,8 @@ export class ScenarioFaults {
     const lateMs = Math.max(0, ...this.active.filter(matches).map((each) => this.#lateMs(each)));
     const heal = async (id: string): Promise<void> => {
       const { name, mayMiss = false } = this.#active.get(id) as ScenarioFault;
-      // A stalled node may be down, and would not sync however long its round waited.
-      await this.#controller.heal(id, mayMiss && name === 'stall-disk');
+      // A node that is down neither syncs nor sends, however long its round waits.
+      await this.#controller.heal(id, mayMiss && !stepFaultRecords[name].disables);
       this.#active.delete(id);
     };
     await allEnded(ids.map(heal));

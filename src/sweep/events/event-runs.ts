@@ -24,9 +24,10 @@ import type { FinishedRun, RunOptions } from '../sweep-runs.ts';
 import type { SweepRun } from '../types.ts';
 import { plannedWorkload } from '../workloads.ts';
 import { hasLeaderIn } from './cluster-groups.ts';
-import { churnParams, simulatedChurn } from './plan-churn.ts';
+import { churnParams, isHostedSimulation } from './plan-churn.ts';
 import { type PlannedEvents, plannedScenario, withPossiblePromotions } from './plan-events.ts';
 import { RUN_LENGTH, scenarioPoint, totalLength } from './scenario-points.ts';
+import { variedChurn } from './vary-churn.ts';
 
 /** Each wait has its own limit, so this one only has to be generous. */
 const LIMIT_FAILOVERS = 10;
@@ -168,12 +169,9 @@ function specOf(
     ...gateStandby(chosen, state.sweep.runtime.name, state.cluster?.hasLeader),
   };
   const [first] = tasks;
-  if (state.sweep.runtime.name === 'sim' && first && isChurn(first.point.scenario)) {
-    const sweep = { ...state.sweep, chosen };
-    return {
-      ...spec,
-      ...simulatedChurn(first.point.scenario, sweep, { ...planned.spec, ...spec }),
-    };
+  if (first && isChurn(first.point.scenario) && isHostedSimulation(state.sweep)) {
+    const usual = { ...planned.spec, ...spec };
+    return { ...spec, ...variedChurn(first.point.scenario, usual, chosen, events.faults) };
   }
   if (!tasks.some(({ point }) => point.race)) return spec;
   if (system.singleKeyWorkloads?.includes(workload.name)) return spec;

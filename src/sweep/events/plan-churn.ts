@@ -2,15 +2,11 @@
 
 import { drawRounds } from '../../../nemeses/scenario/churn/draw-rounds.ts';
 import { CHURN, churnName, isChurn } from '../../../nemeses/scenario/churn/entry.ts';
-import { stepFaultRecords } from '../../../nemeses/scenario/step-faults.ts';
 import { createRandom } from '../../base/random.ts';
-import { borne } from '../../faults/assumptions.ts';
 import type { ScenarioParams } from '../../faults/vocabulary/scenario.ts';
+import { hasServers } from '../../registry/node-kind.ts';
 import type { SeenPoint } from '../../results/explored.ts';
 import { coreOf } from '../../run/parts.ts';
-import type { RunSpec } from '../../run/types.ts';
-import { drawLoad } from '../../search/load.ts';
-import { openSettings } from '../../spec/make-spec.ts';
 import { plainMap } from '../../system/cluster-map.ts';
 import { declaresFixedPrimary, recoversFromOverlaps } from '../../system/failover.ts';
 import { nodeNames } from '../../system/node-names.ts';
@@ -22,17 +18,14 @@ import type { PlannedEvents } from './plan-events.ts';
 import { churnMsOf, scenarioPoint } from './scenario-points.ts';
 
 /**
- * How often a gate runs churn. Three runs take about a fifth of the time of its other scenarios. A bundled
- * system simulates one in a tenth of a second.
+ * How often a gate runs churn. Three runs take about a fifth of the time of its other scenarios. With
+ * simulated node programs, a run takes less than half a second.
  */
-const RUNS = { usual: 3, bundled: Number(process.env['RUNS'] ?? 12) };
+const RUNS = { usual: 3, hosted: 24 };
 /** More than a real cluster performs in the time of one run. */
 const ROUNDS = 40;
 /** Beyond `core`, one run of churn follows this many faults at events, which take three times as long. */
 const EVENTS_PER_RUN = 9;
-
-/** As in a hunt, each simulated run samples these. More clients on fewer keys could defeat the checkers. */
-const VARIED: readonly string[] = ['options', 'shape', 'rate'];
 
 /** Replaces churn by its runs. `--only` may name any of them. */
 export function withChurnRuns(names: readonly string[], sweep: PlannedSweep): readonly string[] {
@@ -41,8 +34,12 @@ export function withChurnRuns(names: readonly string[], sweep: PlannedSweep): re
   return names.flatMap((name) => (name === CHURN ? [...new Set([...usual, ...named])] : name));
 }
 
-function runsOf({ chosen }: PlannedSweep): number {
-  return chosen.system.recovery === undefined ? RUNS.bundled : RUNS.usual;
+function runsOf(sweep: PlannedSweep): number {
+  return isHostedSimulation(sweep) ? RUNS.hosted : RUNS.usual;
+}
+
+export function isHostedSimulation({ chosen, runtime }: PlannedSweep): boolean {
+  return runtime.name === 'sim' && !hasServers(chosen.system);
 }
 
 /** Puts further runs of churn among the events. Like most of those, they belong to `more-events`. */
@@ -87,41 +84,4 @@ export function churnParams(
     checksProgress: failsOver && !needsAll && request.liveness !== 'none',
   });
   return { steps: rounds.map((round) => ({ round })), churnMs: churnMsOf(failoverMs) };
-}
-
-/** Adapts the spec of a simulated run that has only this churn. */
-export function simulatedChurn(name: string, sweep: PlannedSweep, spec: RunSpec): Partial<RunSpec> {
-  const { system, request } = sweep.chosen;
-  const isBundled = system.recovery === undefined;
-  // The map of a user's cluster is that of its first run.
-  const varied = isBundled ? [...VARIED, 'nodes'] : VARIED;
-  const open = openSettings(sweep.chosen).filter((setting) =>
-    (process.env['OPEN']?.split(',') ?? varied).includes(setting),
-  );
-  const seed = createRandom(spec.seed).fork(name).fork('load').uint32();
-  const { options, shape, rate, nodes, names, concurrency, keys, operationTimeoutMs } = drawLoad(
-    { ...spec, seed },
-    open,
-    system,
-  );
-  const used = (sweep.events as PlannedEvents).faults.map(
-    (each) => stepFaultRecords[each].nemesis.name,
-  );
-  const isTolerant =
-    borne(used, system, options).length === borne(used, system, spec.options).length;
-  return {
-    ...(isTolerant && { options }),
-    ...{
-      rate,
-      nodes,
-      concurrency,
-      keys,
-      operationTimeoutMs,
-      ...(names && { names }),
-      shape: { ...shape, ...spec.shape },
-    },
-    ...(process.env['PROFILE'] && { profile: 'swarm' as const }),
-    // A bundled system has no recovery test that would show a stuck key or lock.
-    ...(isBundled && request.liveness !== 'none' && { liveness: 'core' as const }),
-  };
 }

@@ -103,7 +103,8 @@ export class Rounds {
     const before = leadership.elections;
     await waits.idle(timing.of(WAITS.idle.watched), signal);
     const { elections, lastElected } = leadership;
-    if (scope.hasLeader && lastElected !== null && elections > before)
+    // A simulation profile may lose heartbeats.
+    if (scope.hasLeader && run.spec.profile === null && lastElected !== null && elections > before)
       warn(run, unexplainedElection(lastElected, live.cluster.clock.now() / 1e6));
   }
 
