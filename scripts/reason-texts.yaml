@@ -204,6 +204,10 @@ load-adjusted: |-
 maintenance-failed: |-
   A [maintenance command](configuration.md#maintenance-commands) failed. Check that it also works while a node is down.
 
+majority-stalled: |-
+  During [churn](sweep-clusters.md#churn), no write succeeded although only a minority was faulty. If your cluster must
+  serve then, set `progress: majority`, which makes this a violation.
+
 moment-untested: |-
   No fault was injected at a declared [moment](faults.md#moments). In a gate, the moment occurred in no scenario, or did
   not recur in two attempts. Check its text against the node's log, and configure the server so that it occurs.
@@ -561,6 +565,10 @@ tracer-failed: |-
 tunnel-stalled: |-
   [The tunnel](engines.md#the-tunnel) stalled. That is a reason if it happened at the start of half the faults, or in a
   test of availability or liveness, and otherwise a warning. Check the engine's load and connection.
+
+unexplained-election: |-
+  During [churn](sweep-clusters.md#churn), an idle cluster without faults held an election. Check that the leader sends
+  heartbeats. A busy host, a short election timeout or a preferred leader can also cause it.
 
 unsent-data-kept: |-
   The firewall rules that [drop a node's unsent data](disk-faults.md#connections) could not be applied, so that data may

@@ -4,7 +4,7 @@ import { drawRounds } from '../../../nemeses/scenario/churn/draw-rounds.ts';
 import { CHURN, churnName, isChurn } from '../../../nemeses/scenario/churn/entry.ts';
 import { createRandom } from '../../base/random.ts';
 import type { ScenarioParams } from '../../faults/vocabulary/scenario.ts';
-import { hasServers } from '../../registry/node-kind.ts';
+import { hasOrdinaryPrograms } from '../../registry/node-kind.ts';
 import type { SeenPoint } from '../../results/explored.ts';
 import { coreOf } from '../../run/parts.ts';
 import { plainMap } from '../../system/cluster-map.ts';
@@ -39,7 +39,7 @@ function runsOf(sweep: PlannedSweep): number {
 }
 
 export function isHostedSimulation({ chosen, runtime }: PlannedSweep): boolean {
-  return runtime.name === 'sim' && !hasServers(chosen.system);
+  return runtime.name === 'sim' && !hasOrdinaryPrograms(chosen.system);
 }
 
 /** Puts further runs of churn among the events. Like most of those, they belong to `more-events`. */
