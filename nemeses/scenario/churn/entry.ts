@@ -28,6 +28,11 @@ export function churnName(number: number): string {
   return `${CHURN}-${number}`;
 }
 
+/** Zero for any other scenario. */
+export function churnNumber(name: string): number {
+  return isChurn(name) ? Number(name.slice(CHURN.length + 1)) : 0;
+}
+
 export function isChurn(name: string): boolean {
   return /^churn(-[1-9]\d*)?$/.test(name);
 }

@@ -25,6 +25,7 @@ import { hasLeaderIn } from './cluster-groups.ts';
 import type { EventFault, EventTask } from './event-runs.ts';
 import { isMoment } from './gate-moments.ts';
 import { repeatEachTurn } from './hidden-leader.ts';
+import { isAheadOfEvents } from './plan-churn.ts';
 import { Repetitions } from './repetitions.ts';
 import { faultsOfScenario, needsOwnCluster } from './scenario-points.ts';
 import { workloadOfTurn } from './share-scenarios.ts';
@@ -127,6 +128,7 @@ export class EventOutcomes {
     if (task.point.phase === 'race')
       return RACE_RANK + this.#missesOf(task) + Number(this.#hasFailed(task));
     if (task.point.phase !== 'scenario') return this.#missesOf(task);
+    if (isAheadOfEvents(task.point.scenario, this.#state)) return RACE_RANK - 2;
     return this.turns.areParallel(task) ? 0 : task.turn;
   }
 

@@ -8,7 +8,7 @@ import { includesCore } from '../required-levels.ts';
 import type { SweepState } from '../state.ts';
 import { gatesMoments, learnMoments } from './gate-moments.ts';
 import { learnEvents } from './learn-events.ts';
-import { withFurtherChurn } from './plan-churn.ts';
+import { furtherChurn } from './plan-churn.ts';
 import { namesOnlyScenarios } from './scenario-points.ts';
 
 export function learnFromScenarios(state: SweepState): void {
@@ -18,7 +18,9 @@ export function learnFromScenarios(state: SweepState): void {
   const isGate = gatesMoments(sweep);
   if (!(isGate || includesCore(sweep.selection)) || namesOnlyScenarios(sweep.selection.only))
     return;
-  const scenarios = ledger.trials.filter(({ effect }) => effect === 'scenario');
+  const scenarios = ledger.trials.filter(
+    ({ effect, level }) => effect === 'scenario' && level !== 'more-events',
+  );
   // A broken cluster can keep a run waiting for minutes, and the verdict is already known.
   const isAwaited = (key: string): boolean =>
     state.violations.all.length === 0 || !ledger.claimed.has(key);
@@ -30,7 +32,10 @@ export function learnFromScenarios(state: SweepState): void {
   const hasChurn =
     !isGate &&
     ledger.points.some(({ point }) => point.kind === 'events' && isChurn(point.scenario));
-  ledger.add({ points: hasChurn ? withFurtherChurn(points, sweep, cluster) : points, tried: {} });
+  ledger.add({
+    points: hasChurn ? [...points, ...furtherChurn(points, sweep, cluster)] : points,
+    tried: {},
+  });
   // A resumed sweep tries these scenarios again, and then has to learn their events.
   const mayGrow = scenarios.some(({ status }) =>
     ['inconclusive', 'skipped', 'not-reached'].includes(status),

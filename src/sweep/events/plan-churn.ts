@@ -1,7 +1,7 @@
 // Decides how much churn a sweep has, and generates the rounds of each run.
 
 import { drawRounds } from '../../../nemeses/scenario/churn/draw-rounds.ts';
-import { CHURN, churnName, isChurn } from '../../../nemeses/scenario/churn/entry.ts';
+import { CHURN, churnName, churnNumber, isChurn } from '../../../nemeses/scenario/churn/entry.ts';
 import { createRandom } from '../../base/random.ts';
 import type { ScenarioParams } from '../../faults/vocabulary/scenario.ts';
 import { hasOrdinaryPrograms } from '../../registry/node-kind.ts';
@@ -12,6 +12,7 @@ import { declaresFixedPrimary, recoversFromOverlaps } from '../../system/failove
 import { nodeNames } from '../../system/node-names.ts';
 import { canFailOver } from '../../system/quorum.ts';
 import type { PlannedSweep } from '../plan-sweep.ts';
+import type { SweepState } from '../state.ts';
 import type { ClusterFacts } from './cluster-facts.ts';
 import { mainGroup } from './cluster-groups.ts';
 import type { PlannedEvents } from './plan-events.ts';
@@ -42,25 +43,29 @@ export function isHostedSimulation({ chosen, runtime }: PlannedSweep): boolean {
   return runtime.name === 'sim' && !hasOrdinaryPrograms(chosen.system);
 }
 
-/** Puts further runs of churn among the events. Like most of those, they belong to `more-events`. */
-export function withFurtherChurn(
-  points: readonly SeenPoint[],
+/** The runs of churn that accompany these events. Like most of their faults, they belong to `more-events`. */
+export function furtherChurn(
+  events: readonly SeenPoint[],
   sweep: PlannedSweep,
   { hasLeader }: ClusterFacts,
 ): readonly SeenPoint[] {
-  let [faults, runs] = [EVENTS_PER_RUN, runsOf(sweep)];
-  const further = (): SeenPoint => ({
-    point: scenarioPoint(churnName(++runs), hasLeader),
+  const faults = events.reduce((sum, { effects }) => sum + effects.length, 0);
+  return Array.from({ length: Math.ceil(faults / EVENTS_PER_RUN) }, (_, index) => ({
+    point: scenarioPoint(churnName(runsOf(sweep) + index + 1), hasLeader),
     effects: ['scenario'],
     classes: {},
-  });
-  const mixed = [further()];
-  for (const seen of points) {
-    mixed.push(seen);
-    faults -= seen.effects.length - Object.keys(seen.classes ?? {}).length;
-    for (; faults <= 0; faults += EVENTS_PER_RUN) mixed.push(further());
-  }
-  return mixed;
+  }));
+}
+
+/** Whether this run of churn would exceed its share, and must wait for more faults at events. */
+export function isAheadOfEvents(scenario: string, { sweep, ledger }: SweepState): boolean {
+  const earlier = churnNumber(scenario) - runsOf(sweep) - 1;
+  if (earlier <= 0) return false;
+  const begun = ledger.trials.filter(
+    ({ key, seen }) =>
+      seen.point.phase === 'event' && (ledger.claimed.has(key) || ledger.statusOf(key)),
+  );
+  return earlier * EVENTS_PER_RUN > begun.length;
 }
 
 /** The same seed and name give the same rounds, so that a confirmation repeats them. */

@@ -48,7 +48,9 @@ export class Repetitions {
   isPremature(task: EventTask): boolean {
     if (!this.#optional.has(keyOf(task))) return false;
     const { ledger, cluster } = this.#state;
-    const { length } = ledger.trials.filter(({ effect }) => effect === 'scenario');
+    const { length } = ledger.trials.filter(
+      ({ effect, level }) => effect === 'scenario' && level !== 'more-events',
+    );
     return Object.keys(cluster?.turns ?? {}).length < KNOWN_SHARE_MIN * length;
   }
 
