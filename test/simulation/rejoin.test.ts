@@ -77,7 +77,7 @@ test('a leader that does not count the returned voter is not valid', async () =>
     }),
   );
   expect(verdict).not.toBe('valid');
-  expect(doubts.map(({ code }) => code)).toContain('no-failover');
+  expect(doubts.map(({ code }) => code)).toContain('no-recovery');
 });
 
 test('the deleted data excuses no crash of the returned node', async () => {

@@ -346,7 +346,8 @@ test.each([
   const { steps } = scenarioNamed(name);
   const verdictsWith = async (bugs) => {
     const verdicts = [];
-    for (const seed of [1, 2, 3])
+    // Some of these bugs show on only a third of the seeds.
+    for (let seed = 1; seed <= (bugs.length > 0 ? 12 : 3) && !verdicts.includes('invalid'); seed++)
       verdicts.push((await run(steps, { seed, bugs, rate: 100, invariants: false })).verdict);
     return verdicts;
   };

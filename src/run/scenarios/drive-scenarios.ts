@@ -40,7 +40,7 @@ import { ScenarioFaults } from './scenario-faults.ts';
 import type { ScenarioRun } from './scenario-run.ts';
 import { Scope } from './scope.ts';
 import { SnapshotWatch } from './snapshot-watch.ts';
-import type { StepParts } from './steps.ts';
+import type { StepParts } from './step-parts.ts';
 import { Transfers } from './transfers.ts';
 import { Waits } from './waits.ts';
 

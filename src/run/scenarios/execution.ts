@@ -12,7 +12,8 @@ import {
 import type { NodeId } from '../../node/types.ts';
 import type { EventFeed } from './event-feed.ts';
 import { Sightings } from './sightings.ts';
-import { type StepParts, Steps } from './steps.ts';
+import type { StepParts } from './step-parts.ts';
+import { Steps } from './steps.ts';
 
 /**
  * The interval while a trigger waits for a change of role. With the usual 500 ms, the fault would

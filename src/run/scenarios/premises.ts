@@ -6,7 +6,7 @@ import {
   type UnmetPremise,
 } from '../../faults/vocabulary/scenario.ts';
 import { describeMiss, unrequiredFailover } from '../../verdict/audit/failover.ts';
-import type { StepParts } from './steps.ts';
+import type { StepParts } from './step-parts.ts';
 
 const NO_REPLICA = 'the busiest shard has no replica; give each shard one';
 const SHORT_LOG =

@@ -3,7 +3,6 @@
 import { stepFaultRecords } from '../../../nemeses/scenario/step-faults.ts';
 import { OVER, sleep } from '../../base/clock.ts';
 import { allEnded } from '../../faults/control/pacing.ts';
-import type { FaultController } from '../../faults/controller.ts';
 import type {
   AwaitStep,
   HealStep,
@@ -16,20 +15,13 @@ import type { FailoverAttempt, FailoverMiss } from '../../results/facts.ts';
 import type { Doubt } from '../../results/run.ts';
 import { demandOf, type PastSteps } from '../../system/failover.ts';
 import { reasonOfMiss } from '../../verdict/audit/failover.ts';
-import type { LiveRun } from '../live-run.ts';
 import { readFromEachNode } from '../stages/node-reads.ts';
-import type { PreparedRun } from '../stages/prepare.ts';
 import { leaderServingAlone, PROMOTION_MS } from '../topology/rejoin.ts';
-import type { Cast } from './cast.ts';
 import { Rounds } from './churn/rounds.ts';
-import { type FailoverTiming, USUAL_FAILOVERS } from './failover-timing.ts';
-import type { Race } from './race/race.ts';
-import type { ScenarioFault, ScenarioFaults } from './scenario-faults.ts';
-import type { Scope } from './scope.ts';
-import type { SnapshotWatch } from './snapshot-watch.ts';
+import { USUAL_FAILOVERS } from './failover-timing.ts';
+import type { ScenarioFault } from './scenario-faults.ts';
 import { activityOf } from './step-activity.ts';
-import type { Transfers } from './transfers.ts';
-import type { Waits } from './waits.ts';
+import type { StepParts } from './step-parts.ts';
 
 /** Enough to read or change every key that is in use. */
 const OPERATIONS = 15;
@@ -51,24 +43,6 @@ const PROMOTION = {
 const STALL = { minimumMs: 10, failovers: 1.5 };
 /** A leader retries an unreachable follower with a backoff, which is up to 10 s in hashicorp/raft. */
 const INSTALL_MS = 12_000;
-
-export interface StepParts {
-  readonly run: PreparedRun;
-  readonly live: LiveRun;
-  /** That of the scenario. */
-  readonly name: string;
-  readonly scope: Scope;
-  readonly snapshots: SnapshotWatch;
-  readonly cast: Cast;
-  readonly faults: ScenarioFaults;
-  readonly waits: Waits;
-  readonly timing: FailoverTiming;
-  readonly controller: FaultController;
-  readonly transfers: Transfers;
-  readonly race?: Race | undefined;
-  /** See `ScenarioParams.churnMs`. */
-  readonly churnMs?: number | undefined;
-}
 
 export class Steps {
   /** Why the remaining steps would test nothing. */

@@ -18,6 +18,7 @@ import type { RunSpec, ScenariosSoFar } from '../../run/types.ts';
 import type { FaultPlan, PlannedFault } from '../../runtime/faults.ts';
 import { canWriteOnce } from '../../spec/make-spec.ts';
 import { gateStandby } from '../../spec/standby-clients.ts';
+import { variedChurn } from '../../spec/vary-churn.ts';
 import { includesCore } from '../required-levels.ts';
 import type { SweepState } from '../state.ts';
 import type { FinishedRun, RunOptions } from '../sweep-runs.ts';
@@ -27,7 +28,6 @@ import { hasLeaderIn } from './cluster-groups.ts';
 import { churnParams, isHostedSimulation } from './plan-churn.ts';
 import { type PlannedEvents, plannedScenario, withPossiblePromotions } from './plan-events.ts';
 import { RUN_LENGTH, scenarioPoint, totalLength } from './scenario-points.ts';
-import { variedChurn } from './vary-churn.ts';
 
 /** Each wait has its own limit, so this one only has to be generous. */
 const LIMIT_FAILOVERS = 10;
@@ -171,7 +171,8 @@ function specOf(
   const [first] = tasks;
   if (first && isChurn(first.point.scenario) && isHostedSimulation(state.sweep)) {
     const usual = { ...planned.spec, ...spec };
-    return { ...spec, ...variedChurn(first.point.scenario, usual, chosen, events.faults) };
+    const nemeses = events.faults.map((name) => stepFaultRecords[name].nemesis.name);
+    return { ...spec, ...variedChurn(first.point.scenario, usual, chosen, nemeses) };
   }
   if (!tasks.some(({ point }) => point.race)) return spec;
   if (system.singleKeyWorkloads?.includes(workload.name)) return spec;

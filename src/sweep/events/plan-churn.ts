@@ -30,6 +30,7 @@ const EVENTS_PER_RUN = 9;
 
 /** Replaces churn by its runs. `--only` may name any of them. */
 export function withChurnRuns(names: readonly string[], sweep: PlannedSweep): readonly string[] {
+  if (!names.includes(CHURN)) return names;
   const usual = Array.from({ length: runsOf(sweep) }, (_, index) => churnName(index + 1));
   const named = (sweep.selection.only ?? []).filter((text) => text !== CHURN && isChurn(text));
   return names.flatMap((name) => (name === CHURN ? [...new Set([...usual, ...named])] : name));
@@ -59,7 +60,7 @@ export function furtherChurn(
 
 /** Whether this run of churn would exceed its share, and must wait for more faults at events. */
 export function isAheadOfEvents(scenario: string, { sweep, ledger }: SweepState): boolean {
-  const earlier = churnNumber(scenario) - runsOf(sweep) - 1;
+  const earlier = isChurn(scenario) ? churnNumber(scenario) - runsOf(sweep) - 1 : 0;
   if (earlier <= 0) return false;
   const begun = ledger.trials.filter(
     ({ key, seen }) =>

@@ -2,7 +2,6 @@
 
 import type { LivenessAttempt } from '../../../checkers/liveness.ts';
 import { formatDuration, formatElapsed } from '../../base/duration.ts';
-import type { NodeId } from '../../node/types.ts';
 import type { RunWarning } from '../../results/run.ts';
 
 export function stalledMajority(
@@ -15,7 +14,7 @@ export function stalledMajority(
 }
 
 /** `atMs` is the time in its run. */
-export function unexplainedElection(winner: NodeId, atMs: number): RunWarning {
+export function unexplainedElection(winner: string, atMs: number): RunWarning {
   const text = `${winner} was elected in an idle cluster without faults, just before ${formatElapsed(atMs)}; check the heartbeats, the election timeout and the host's load`;
   return { code: 'unexplained-election', text };
 }

@@ -940,6 +940,7 @@ export const layers: readonly Layer[] = [
       'checkers/group-by.ts',
       'nemeses/parts/point-words.ts',
       'nemeses/scenario/race-words.ts',
+      'nemeses/scenario/churn/words.ts',
       'nemeses/scenario/words.ts',
       'src/faults/vocabulary/point.ts',
       'src/faults/vocabulary/race.ts',
@@ -965,6 +966,7 @@ export const layers: readonly Layer[] = [
   {
     files: 'src/report/html/',
     values: [
+      'src/run/clients/thread-count.ts',
       'src/run/traced-calls.ts',
       'src/run/findings.ts',
       ...base,

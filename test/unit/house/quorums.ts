@@ -39,6 +39,7 @@ describe('the map of a cluster', () => {
       'src/faults/plan/quorum-turns.ts',
       'src/run/points/files/file-trial.ts',
       'src/run/scenarios/cast.ts',
+      'src/run/scenarios/churn/rounds.ts',
       'src/runtime/disk/damage-limit.ts',
       'src/runtime/sim/atlas.ts',
       'src/system/quorum.ts',

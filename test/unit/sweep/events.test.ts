@@ -226,7 +226,7 @@ describe('the sentences of a sweep of events', () => {
     const { activities } = await sweepEvents({
       record: () => ({ hasLeader: false, failoverMs: undefined }),
       events: {
-        scenarios: scenarios.filter((each) => suits(each, 'none')),
+        scenarios: scenarios.filter((each) => suits(each, 'none') && each.name !== 'churn'),
         ...{ besideMain: [], faults: ['isolate'], rate: 40 },
       },
       selection: { levels: ['scenarios'] },

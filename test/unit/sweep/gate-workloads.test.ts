@@ -203,6 +203,8 @@ it('applies a flag to the listed workloads that support it', () => {
   expect(listed({ system: 'two-phase-commit', consistency: ['serializable'] })).toEqual([
     ['atomic-commit', undefined],
     ['list-append', { consistency: ['serializable'] }],
+    ['bank', undefined],
+    ['write-skew', { consistency: ['serializable'] }],
   ]);
 });
 

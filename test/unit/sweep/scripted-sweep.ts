@@ -102,7 +102,7 @@ export async function sweep({
     {
       ...planned,
       ...settings,
-      chosen: { request: {}, system: {}, workload: { operations: {} }, ...settings.chosen },
+      chosen: { request: {}, system: { implementation: { kind: 'server' } }, workload: { operations: {} }, ...settings.chosen },
     },
     {
       warning: (text) => announced.push(text),

@@ -11,7 +11,9 @@ import { diagnosed, doubt, LOST, sweepEvents } from './scripted-events.ts';
 
 const FITTING = scenarios.filter((each) => suits(each, 'known') && (each.votersMin ?? 0) <= 3);
 const REPLACED = ['leader-regains-power-first', 'back-to-first-leader'];
-const ALL = FITTING.filter(({ name }) => !REPLACED.includes(name));
+const ALL = FITTING.filter(({ name }) => !REPLACED.includes(name)).flatMap((each) =>
+  each.name === 'churn' ? [1, 2, 3].map((run) => ({ ...each, name: `churn-${run}` })) : each,
+);
 const GIB = 2 ** 30;
 
 async function gate({ scenarioMs = 10_000, during = () => undefined, ...settings } = {}) {
@@ -41,7 +43,7 @@ it('continues on the first cluster, and runs each scenario once and none without
   expect([verdict, counts.passed]).toEqual(['valid', ALL.length]);
   expect(clusters.flat().sort()).toEqual(ALL.map(({ name }) => name).sort());
   expect(clusters[0].slice(0, 2)).toEqual(['leader-isolated', 'leader-paused']);
-  expect(clusters).toHaveLength(8);
+  expect(clusters).toHaveLength(9);
 });
 
 it.each([1, 8])('with %d jobs, orders the scenarios that need a certain cluster', async (jobs) => {

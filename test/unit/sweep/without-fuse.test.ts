@@ -52,7 +52,14 @@ it('keeps exactly the scenarios without storage faults, and watches no files', a
   const others = capable.events.scenarios.filter((each) =>
     faultsIn(each).every((name) => !stepFaultRecords[name].needsStorage),
   );
-  expect((await plan(GATE)).events).toMatchObject({ scenarios: others, watchesFiles: false });
+  const { scenarios, watchesFiles, notes } = (await plan(GATE)).events;
+  expect([scenarios.slice(0, -1), watchesFiles]).toEqual([others, false]);
+  expect(faultsIn(scenarios.at(-1)).filter((name) => stepFaultRecords[name].needsStorage)).toEqual(
+    [],
+  );
+  expect(notes).toContain(
+    'without FUSE, churn kills nodes instead of crashing them during their syncs',
+  );
 });
 
 it.each([

@@ -7,7 +7,7 @@ import { stalledMajority } from '../../../verdict/untested/churn.ts';
 import { sufficient } from '../../liveness-phase.ts';
 import { coreOf } from '../../parts.ts';
 import { warn } from '../../warnings.ts';
-import type { StepParts } from '../steps.ts';
+import type { StepParts } from '../step-parts.ts';
 
 type Broken = LivenessAttempt['broken'];
 

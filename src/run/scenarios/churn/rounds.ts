@@ -9,7 +9,7 @@ import { unexplainedElection } from '../../../verdict/untested/churn.ts';
 import { isKnownInvalid } from '../../stages/known-violation.ts';
 import { warn } from '../../warnings.ts';
 import type { ScenarioFault } from '../scenario-faults.ts';
-import type { StepParts } from '../steps.ts';
+import type { StepParts } from '../step-parts.ts';
 import { ElectionWatch } from './election-watch.ts';
 import { awaitMajority } from './majority-service.ts';
 

@@ -1,23 +1,21 @@
 // Gives each run of churn on simulated node programs other settings and another network, as a hunt does.
 
-import { stepFaultRecords } from '../../../nemeses/scenario/step-faults.ts';
-import { createRandom } from '../../base/random.ts';
-import { borne } from '../../faults/assumptions.ts';
-import type { StepFault } from '../../faults/vocabulary/scenario.ts';
-import type { RunSpec } from '../../run/types.ts';
-import { type DrawnSetting, drawLoad } from '../../search/load.ts';
-import type { Chosen } from '../../spec/choose-parts.ts';
-import { openSettings } from '../../spec/make-spec.ts';
+import { createRandom } from '../base/random.ts';
+import { borne } from '../faults/assumptions.ts';
+import type { RunSpec } from '../run/types.ts';
+import { type DrawnSetting, drawLoad } from '../search/load.ts';
+import type { Chosen } from './choose-parts.ts';
+import { openSettings } from './make-spec.ts';
 
 /** More clients on fewer keys could make a check too expensive, and the gate `unknown`. */
 const VARIED: readonly DrawnSetting[] = ['options', 'shape', 'rate'];
 
-/** The same seed and name give the same settings. `faults` are those that the sweep may inject. */
+/** The same seed and name give the same settings. `nemeses` are those that the sweep may use. */
 export function variedChurn(
   name: string,
   spec: RunSpec,
   chosen: Chosen,
-  faults: readonly StepFault[],
+  nemeses: readonly string[],
 ): Partial<RunSpec> {
   const { system, request } = chosen;
   // A user's cluster must keep the map of its first run, and has a recovery test.
@@ -28,15 +26,14 @@ export function variedChurn(
   const random = createRandom(spec.seed).fork(name).fork('settings');
   const drawn = drawLoad({ ...spec, seed: random.uint32() }, open, system);
   const { rate, nodes, names, shape } = drawn;
-  const nemeses = faults.map((each) => stepFaultRecords[each].nemesis.name);
   const toleratesFaults = borne(nemeses, system, drawn.options).length === nemeses.length;
   // A profile loses, delays and duplicates messages, and lets the clocks drift.
-  const hasProfile = faults.includes('lose-packets') && random.chance(1, 2);
+  const hasProfile = nemeses.includes('packet') && random.chance(1, 2);
   return {
     ...{ rate, nodes, ...(names && { names }), shape: { ...shape, ...spec.shape } },
     ...(toleratesFaults && { options: drawn.options }),
     ...(hasProfile && { profile: 'swarm' as const }),
-    ...(hasProfile && !faults.includes('clock-ahead') && { steadyClocks: true }),
+    ...(hasProfile && !nemeses.includes('clock') && { steadyClocks: true }),
     // Only this phase shows a single key or lock that is stuck.
     ...(isBundled && request.liveness !== 'none' && { liveness: 'core' as const }),
   };
