@@ -86,7 +86,7 @@ export function seriesProblem(
     }
     if (change === 'rejoin' && membership?.rejoin !== true) {
       const message = `reuses the name of a removed member, which ${name} does not declare`;
-      const remedy = 'set membership.rejoin to true if the system supports this, or use "replace"';
+      const remedy = 'set membership.rejoin to true if the system supports this';
       return { fault, field, message, remedy };
     }
     if (change === 'rejoin' && size < 2) {

@@ -18,7 +18,8 @@ export function fewerSteps({ name, ...params }: ScenarioParams): readonly Scenar
     hasRounds(params) ? fewerRounds(params.steps) : shorter(params.steps).map(withoutIdleHeals)
   )
     .filter((steps) => (params.race ? steps.some((step) => 'race' in step) : hasFault(steps)))
-    .map((steps) => ({ ...params, steps }));
+    .map((steps) => ({ ...params, steps }))
+    .filter((each) => each.churnMs === undefined || hasRounds(each));
   variants.push(...smallerRaces(params));
   if (trigger !== undefined) {
     const after = shorter(trigger.steps ?? []);

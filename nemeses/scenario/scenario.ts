@@ -5,11 +5,13 @@ import { assert } from '../../src/base/errors.ts';
 import type { ChurnRound } from '../../src/faults/vocabulary/churn.ts';
 import { defineNemesis, type FieldProblem } from '../../src/faults/vocabulary/nemesis.ts';
 import {
+  hasRounds,
   type ScenarioParams,
   type ScenarioStep,
   type StepCondition,
   watchesFiles,
 } from '../../src/faults/vocabulary/scenario.ts';
+import { needsLeave } from './churn/fewer-rounds.ts';
 import { fewerSteps } from './fewer-steps.ts';
 import { raceProblems } from './race.ts';
 import { scenarioSchema } from './schema.ts';
@@ -47,6 +49,9 @@ export const scenario = defineNemesis<{ readonly params: ScenarioParams }, objec
   schema: { params: scenarioSchema },
   problems: ({ params }) => [
     ...raceProblems(params),
+    ...(params.churnMs === undefined || hasRounds(params)
+      ? []
+      : [{ field: 'params/churnMs', message: 'needs a step with round' }]),
     ...params.steps.flatMap((step, index) => stepProblems(step, `params/steps/${index}`, false)),
     ...(params.trigger?.steps ?? []).flatMap((step, index) =>
       stepProblems(step, `params/trigger/steps/${index}`, true),
@@ -110,6 +115,8 @@ function stepProblems(
 
 function roundProblems(round: ChurnRound, field: string): readonly FieldProblem[] {
   const { followerCrashes = [], voterCrash, leave } = round;
+  if (leave === undefined && needsLeave(round))
+    return [{ field: `${field}/leave`, message: 'is required with stall or voterCrash' }];
   const faults = [
     ...followerCrashes.map((each, index) => [`followerCrashes/${index}`, each] as const),
     ['voterCrash', voterCrash] as const,

@@ -102,7 +102,10 @@ export function problemsOfPlan(
     ...planProblems(plan, { ...limits, moments, own, operations, stubs: system.stubs ?? [] }),
     ...unbearableFaults(plan, names, system.disks ?? NO_TOLERANCE),
     ...changeProblems(plan, { system, nodes: names }).map(({ fault, field, ...problem }) => ({
-      path: `/${plan.indexOf(fault)}/${field}`,
+      // The faults of a scenario have its id, but are not in the plan.
+      path: plan.includes(fault)
+        ? `/${plan.indexOf(fault)}/${field}`
+        : `/${plan.findIndex(({ id }) => id === fault.id)}/params/steps`,
       ...problem,
     })),
   ];

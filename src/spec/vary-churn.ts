@@ -3,7 +3,9 @@
 import { createRandom } from '../base/random.ts';
 import { borne } from '../faults/assumptions.ts';
 import type { RunSpec } from '../run/types.ts';
+import { DEFAULT_SIM_PROFILE, type SimProfile } from '../runtime/sim/profile.ts';
 import { type DrawnSetting, drawLoad } from '../search/load.ts';
+import { drawProfile } from '../search/swarm.ts';
 import type { Chosen } from './choose-parts.ts';
 import { openSettings } from './make-spec.ts';
 
@@ -27,14 +29,18 @@ export function variedChurn(
   const drawn = drawLoad({ ...spec, seed: random.uint32() }, open, system);
   const { rate, nodes, names, shape } = drawn;
   const toleratesFaults = borne(nemeses, system, drawn.options).length === nemeses.length;
-  // A profile loses, delays and duplicates messages, and lets the clocks drift.
   const hasProfile = nemeses.includes('packet') && random.chance(1, 2);
   return {
     ...{ rate, nodes, ...(names && { names }), shape: { ...shape, ...spec.shape } },
     ...(toleratesFaults && { options: drawn.options }),
-    ...(hasProfile && { profile: 'swarm' as const }),
-    ...(hasProfile && !nemeses.includes('clock') && { steadyClocks: true }),
+    ...(hasProfile && { profile: roughProfile(random.uint32()) }),
     // Only this phase shows a single key or lock that is stuck.
     ...(isBundled && request.liveness !== 'none' && { liveness: 'core' as const }),
   };
+}
+
+/** A system that tolerates `packet` faults need not tolerate duplicates or wrong clocks. */
+function roughProfile(seed: number): SimProfile {
+  const { network, disk } = drawProfile('swarm', seed);
+  return { ...DEFAULT_SIM_PROFILE, network: { ...network, duplicatePpm: 0 }, disk };
 }

@@ -56,9 +56,10 @@ it('records each fault of random rounds, and follows the elections', async () =>
   expect(kinds).toEqual(expect.arrayContaining(['kill-at-sync', 'partition', 'disk']));
 });
 
-it('begins no round after `churnMs`', async () => {
+it('begins only the first three rounds after `churnMs`', async () => {
   const rounds = Array(10).fill({ leave: { inject: 'pause', on: 'minority' }, hold: 1 });
-  expect((await churn(rounds, { churnMs: 2_500 })).scenarios[0].churn.rounds).toBe(3);
+  expect((await churn(rounds, { churnMs: 4_500 })).scenarios[0].churn.rounds).toBe(5);
+  expect((await churn(rounds, { churnMs: 1 })).scenarios[0].churn.rounds).toBe(3);
 });
 
 it('crashes a node later for a later sync', async () => {
@@ -102,7 +103,15 @@ it('reports a majority that does not serve, and ends the rounds', async () => {
   expect(checkers.liveness.anomalies[0].summary).toMatch(/had no faults \(n\d cut off\)/);
 });
 
-it('only warns of that without the promise', async () => {
+it('requires service if an election does not come, in any round', async () => {
+  const change = losing(
+    ({ body }, { clock }) => /vote/.test(body.type) && clock.monotonic() > 3_000,
+  );
+  const { checkers } = await churn([{ leave: { inject: 'pause', on: 'leader-side' } }], { change });
+  expect(checkers.liveness.anomalies[0].summary).toMatch(/had no faults \(n\d paused\)/);
+});
+
+it('only warns of a stalled majority without the promise', async () => {
   const change = (system) => ({ ...stalling(system), progressCore: undefined });
   const { checkers, warnings } = await churn(lasting, { change });
   expect(checkers.liveness).toBeUndefined();
@@ -135,8 +144,14 @@ it('gives a cluster that cannot recover from overlaps one minority at a time', (
   }
 });
 
+it('lets a cluster without elections recover before it must serve', () => {
+  const lasting = draw(200, { hasElections: false }).filter(({ progress }) => progress);
+  expect(new Set(lasting.map(({ after }) => after))).toEqual(new Set(['recovery']));
+  expect(draw(3).at(-1).progress).toBe(true);
+});
+
 it('shrinks to the part of a round that a failure needs, and keeps its recovery', () => {
-  const culprit = { after: 'recovery', voterCrash: { inject: 'kill' } };
+  const culprit = { after: 'recovery', followerCrashes: [{ inject: 'kill' }] };
   const rounds = draw(40, { faults: ['pause'] }).with(27, { ...culprit, lossy: true });
   const fails = (params) => faultsIn(params).includes('kill');
   let params = { steps: stepsOf(rounds) };
@@ -149,6 +164,13 @@ it('refuses the fields of a crash on another fault', () => {
   expect(scenario.problems({ params: { steps: [{ round }] } }, [])).toEqual([
     { field: 'params/steps/0/round/leave/sync', message: 'does not apply to pause' },
   ]);
+});
+
+it.each([
+  [{ steps: [{ round: { voterCrash: { inject: 'kill' } } }] }, 'params/steps/0/round/leave'],
+  [{ steps: [{ inject: 'kill', on: 'all' }], churnMs: 5 }, 'params/churnMs'],
+])('refuses %j', (params, field) => {
+  expect(scenario.problems({ params }, [])).toMatchObject([{ field }]);
 });
 
 it('learns the line that only the winner of each election logs', () => {

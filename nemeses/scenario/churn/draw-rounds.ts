@@ -45,11 +45,16 @@ const LENGTHS = {
 /** As in the scenario `follower-behind`, this many writes let a short log be compacted. */
 const LAG_WRITES = 60;
 
+/** These are performed however slow the cluster is. The last of them checks its progress. */
+export const ROUNDS_MIN = 3;
+
 export function drawRounds(random: Random, count: number, scope: ChurnScope): ChurnRound[] {
   const draw = new RoundDraw(random, scope);
   const rounds: ChurnRound[] = [];
-  while (rounds.length < count)
-    rounds.push(scope.mayOverlap ? draw.overlapping(rounds.at(-1)) : draw.single());
+  while (rounds.length < count) {
+    if (scope.checksProgress && rounds.length === ROUNDS_MIN - 1) rounds.push(draw.lasting());
+    else rounds.push(scope.mayOverlap ? draw.overlapping(rounds.at(-1)) : draw.single());
+  }
   return rounds;
 }
 
@@ -76,8 +81,7 @@ class RoundDraw {
     } as const;
     const crash = this.#crash(SYNCS.follower);
     if (crash && random.chance(1, 3)) return { ...opening, followerCrashes: [crash] };
-    if (this.#scope.checksProgress && random.chance(1, 4))
-      return { ...opening, ...this.#lasting() };
+    if (this.#scope.checksProgress && random.chance(1, 4)) return this.lasting();
     return {
       ...opening,
       ...(random.chance(1, 4) && this.#stall('leaving')),
@@ -94,7 +98,7 @@ class RoundDraw {
     const isPrompt = previous !== undefined && (previous.hold ?? previous.writes) === undefined;
     // The nodes that have missed many writes must complete the next majority.
     if (checksProgress && !isPrompt && random.chance(previous?.writes ? 3 : 1, 6))
-      return { turn, ...this.#lasting() };
+      return this.lasting();
     const voterCrash = (isPrompt || random.chance(2, 5)) && this.#crash(SYNCS.voter);
     return {
       turn,
@@ -131,12 +135,19 @@ class RoundDraw {
   }
 
   /** A minority stays faulty for longer than any election, and nothing else disturbs the others. */
-  #lasting(): ChurnRound {
+  lasting(): ChurnRound {
+    const random = this.#random;
+    const { mayOverlap, hasElections } = this.#scope;
+    // If a quorum is a majority of the last view, as in Galera, a node counts only once it has rejoined.
+    const opening = {
+      turn: random.int(1_000),
+      ...(!(mayOverlap && hasElections) && { after: 'recovery' as const }),
+    };
     const kinds = ['isolate', 'cut-inbound', 'cut-outbound', 'pause', 'kill'] as const;
     const possible = kinds.filter((name) => this.#has(name));
-    if (possible.length === 0) return { leave: this.#absence(), hold: 1.5 };
-    const on = this.#random.pick(['leader-side', 'leader-side', 'minority'] as const);
-    return { leave: { inject: this.#random.pick(possible), on }, hold: 1.5, progress: true };
+    if (possible.length === 0) return { ...opening, leave: this.#absence(), hold: 1.5 };
+    const on = random.pick(['leader-side', 'leader-side', 'minority'] as const);
+    return { ...opening, leave: { inject: random.pick(possible), on }, hold: 1.5, progress: true };
   }
 
   #absence(): RoundAbsence {

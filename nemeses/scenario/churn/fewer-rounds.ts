@@ -41,14 +41,21 @@ export function fewerRounds(steps: Steps): readonly Steps[] {
 function simpler(round: ChurnRound): readonly ChurnRound[] {
   const { followerCrashes = [] } = round;
   return [
-    ...REMOVABLE.filter((part) => part in round).map((part) => {
-      const { [part]: _, ...rest } = round;
-      return rest;
-    }),
+    // A crash or a stall of the staying nodes would otherwise target all of them.
+    ...REMOVABLE.filter((part) => part in round && !(part === 'leave' && needsLeave(round))).map(
+      (part) => {
+        const { [part]: _, ...rest } = round;
+        return rest;
+      },
+    ),
     ...(followerCrashes.length > 1
       ? followerCrashes.map((crash) => ({ ...round, followerCrashes: [crash] }))
       : []),
   ];
+}
+
+export function needsLeave({ stall, voterCrash }: ChurnRound): boolean {
+  return (stall ?? voterCrash) !== undefined;
 }
 
 /** A round counts as one step for each of its removable parts. */

@@ -117,7 +117,7 @@ export interface TransferStep {
   readonly transfer: string;
 }
 
-/** Its roles are assigned anew. Its faults last until the next round, or a `heal` of `all`. */
+/** Its roles are assigned anew. It ends all earlier faults, and its own last until the next round. */
 export interface RoundStep {
   readonly round: ChurnRound;
 }
@@ -167,7 +167,7 @@ export interface ScenarioParams {
   readonly failoverMs?: number;
   /** A wait before the plan's first scenario, in which the members of a new cluster become voters. */
   readonly settleMs?: number;
-  /** No round begins later than this after the first. */
+  /** After the first three, no round begins later than this. */
   readonly churnMs?: number;
   /** Rotates the followers or, without a leader, all nodes. */
   readonly turn?: number;

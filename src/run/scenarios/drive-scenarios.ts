@@ -200,7 +200,11 @@ async function perform(
   const outcome = outcomeOf(params, obstacle, parts);
   const { hasMissedFailover } = steps;
   const hasRunEnded =
-    hasMissedFailover || live.signals.work.aborted || Boolean(live.recovery?.failure);
+    hasMissedFailover ||
+    live.signals.work.aborted ||
+    Boolean(live.recovery?.failure) ||
+    // Shrinking also cuts the time after the finding.
+    (run.spec.script !== null && signal.aborted && steps.obstacle === null);
   run.doubts.push(
     ...unperformedScenario({ name, reason: outcome.reason, obstacle, mayMiss, hasRunEnded }),
   );

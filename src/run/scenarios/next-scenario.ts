@@ -1,7 +1,8 @@
 // Extends the plan of a sweep's run by one scenario, if its cluster has passed the others.
 
+import { scenarioOf } from '../../../nemeses/index.ts';
 import type { FaultController } from '../../faults/controller.ts';
-import type { ScenarioRecord } from '../../faults/vocabulary/scenario.ts';
+import type { ScenarioParams, ScenarioRecord } from '../../faults/vocabulary/scenario.ts';
 import type { FaultPlan, PlannedFault } from '../../runtime/faults.ts';
 import { doubtFailureRate } from '../failure-rate.ts';
 import type { LiveRun } from '../live-run.ts';
@@ -36,12 +37,26 @@ export async function nextScenario(
 }
 
 /** A plan with one scenario may become a regression test, which must not pass without its event. */
-export function closePlan(run: PreparedRun): void {
+export function closePlan(run: PreparedRun, records: readonly ScenarioRecord[]): void {
+  if (records.some(({ churn }) => churn))
+    replacePlan(
+      run,
+      run.plan.map((fault, index) => withBegunRounds(fault, records[index])),
+    );
   if (run.dependencies.observer.nextScenario === undefined || run.plan.length > 1) return;
   replacePlan(
     run,
     run.plan.map(({ mayMiss: _, ...fault }) => fault),
   );
+}
+
+/** A repetition then performs the same rounds, however fast its cluster is. */
+function withBegunRounds(fault: PlannedFault, record: ScenarioRecord | undefined): PlannedFault {
+  const { churnMs, ...params } = scenarioOf(fault) as ScenarioParams;
+  if (churnMs === undefined || record?.churn === undefined) return fault;
+  let left = record.churn.rounds;
+  const steps = params.steps.filter((step) => !('round' in step) || left-- > 0);
+  return { ...fault, params: { ...params, steps } };
 }
 
 /** False if the run cannot be `valid`, so that a further scenario would have to be repeated. */

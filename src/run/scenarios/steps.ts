@@ -80,6 +80,7 @@ export class Steps {
   get unmet(): readonly Premise[] {
     const { live, snapshots } = this.#parts;
     if (live.roster.members.length === 1) return [];
+    if (this.rounds.lacksService) return ['quorum'];
     return [...this.#unmet].filter(
       (each) => each !== 'snapshot' || snapshots.install === undefined,
     );

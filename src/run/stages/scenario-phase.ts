@@ -26,7 +26,7 @@ export async function scenarioPhase(
   const load = mainLoad(run, live);
   const end = new AbortController();
   const injecting = driveScenarios(run, live, faults, scenarios).finally(() => {
-    closePlan(run);
+    closePlan(run, scenarios.records);
     end.abort(OVER);
   });
   const working =

@@ -1,7 +1,8 @@
 // Passes over a run's faults: fewer, on fewer nodes, shorter, at rounder moments; and fewer nodes
 // altogether.
 
-import { nemesisOf } from '../../../nemeses/index.ts';
+import { nemesisOf, scenarioOf } from '../../../nemeses/index.ts';
+import { hasRounds } from '../../faults/vocabulary/scenario.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { RunSpec } from '../../run/types.ts';
 import type { PlannedFault } from '../../runtime/faults.ts';
@@ -19,9 +20,19 @@ export function cutFaults(attempts: Trials): Promise<void> {
   });
 }
 
-/** Each fault on less, for a shorter time, at rounder moments. */
-export async function simplifyFaults(attempts: Attempts): Promise<void> {
-  for (const simpler of [narrower, briefer, rounder]) {
+/** Removes rounds of churn. They make each run long, so this precedes the passes over operations. */
+export function cutRounds(attempts: Attempts): Promise<void> {
+  const fewerRounds = (fault: PlannedFault): readonly PlannedFault[] =>
+    hasRounds(scenarioOf(fault) ?? { steps: [] }) ? narrower(fault) : [];
+  return simplifyFaults(attempts, [fewerRounds]);
+}
+
+/** Gives each fault fewer targets, a shorter duration and rounder times. */
+export async function simplifyFaults(
+  attempts: Attempts,
+  ways: readonly (typeof narrower)[] = [narrower, briefer, rounder],
+): Promise<void> {
+  for (const simpler of ways) {
     for (let place = 0; place < (attempts.best.plan?.length ?? 0); place++) {
       for (let taken: number | null = 0; taken !== null && !attempts.ended; ) {
         const { best } = attempts;

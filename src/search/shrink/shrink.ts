@@ -3,7 +3,7 @@
 
 import type { RunSpec } from '../../run/types.ts';
 import { type AttemptOptions, Attempts } from './attempts.ts';
-import { cutFaults, cutNodes, simplifyFaults } from './fault-passes.ts';
+import { cutFaults, cutNodes, cutRounds, simplifyFaults } from './fault-passes.ts';
 import { keepLeadUp } from './lead-up.ts';
 import { type IsolationOptions, isolateRequest } from './named-request.ts';
 import {
@@ -50,6 +50,7 @@ export async function shrink(options: ShrinkOptions): Promise<Shrunk> {
     return { spec: attempts.best, attempts: attempts.count };
   await keepWaiting(attempts);
   await keepErrors(attempts, options.observe);
+  await cutRounds(attempts);
   await (options.isExpensive ? shrinkSparingly : shrinkThoroughly)(attempts, options);
   return { spec: attempts.best, attempts: attempts.count };
 }
@@ -67,7 +68,7 @@ async function shrinkThoroughly(attempts: Attempts, options: ShrinkOptions): Pro
     (each) => cutNodes(each, options.nodesMin ?? 1),
     closeGaps,
     joinThreads,
-    simplifyFaults,
+    (each) => simplifyFaults(each),
     simplifyWorld,
     roundOperations,
   ];

@@ -86,7 +86,7 @@ export function churnParams(
     faults: cluster?.storesNothing ? faults.filter((each) => each !== 'crash-in-sync') : faults,
     transfer: hasLeader && failsOver ? transfer : undefined,
     mayOverlap: recoversFromOverlaps(system, group, map),
-    hasElections: hasLeader && failsOver,
+    hasElections: hasLeader && failsOver && failoverMs > 0,
     checksProgress: failsOver && !needsAll && request.liveness !== 'none',
   });
   return { steps: rounds.map((round) => ({ round })), churnMs: churnMsOf(failoverMs) };

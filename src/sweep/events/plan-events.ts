@@ -83,7 +83,8 @@ export function planEvents(
       .needs(unaimedFields(name))
       .flatMap((need) => missingFor(need, capabilities) ?? []);
     const exclusion = exclusionOf(name, chosen);
-    if (variantOf !== undefined) return (exclusion ?? lack) === undefined;
+    if (variantOf !== undefined && !isListedVariant(name, chosen))
+      return (exclusion ?? lack) === undefined;
     // Its nemesis remains available, so `rejoinGaps` or the limit for FUSE names only this fault.
     if (isOptIn && exclusion === undefined) {
       if (lack === noFuse) withoutFuse.add(name);
@@ -247,6 +248,13 @@ function isDeclared(name: StepFault, { system }: Chosen, spec: RunSpec): boolean
   return untolerated.length === 0 && changeProblems([fault], { system, nodes }).length === 0;
 }
 
+/** Whether the user lists a nemesis that only this fault of churn uses. */
+function isListedVariant(fault: StepFault, { system, request }: Chosen): boolean {
+  const { nemesis, variantOf = fault } = stepFaultRecords[fault];
+  const listed = request.nemesis ?? system.usualNemeses ?? [];
+  return nemesis !== stepFaultRecords[variantOf].nemesis && listed.includes(nemesis.name);
+}
+
 function exclusionOf(fault: StepFault, chosen: Chosen): string | undefined {
   const { system, request, options } = chosen;
   const { nemesis, discardsCopy, variantOf } = stepFaultRecords[fault];
@@ -255,11 +263,10 @@ function exclusionOf(fault: StepFault, chosen: Chosen): string | undefined {
     return request.nemesis.includes(name) ? undefined : '--nemesis does not list it';
   if (borne([name], system, options).length === 0)
     return 'the system assumes that such faults do not occur';
-  if (variantOf !== undefined) {
+  if (variantOf !== undefined && !isListedVariant(fault, chosen)) {
     // Listing `kill` permits a power loss, but not one that tears writes.
-    const names = [name, stepFaultRecords[variantOf].nemesis.name];
-    const isListed =
-      !hasCustomNemeses(system) || names.some((each) => system.usualNemeses?.includes(each));
+    const usual = stepFaultRecords[variantOf].nemesis.name;
+    const isListed = !hasCustomNemeses(system) || system.usualNemeses?.includes(usual);
     return isListed ? exclusionOf(variantOf, chosen) : "it is not among the config's nemeses";
   }
   // A declared tolerance is a request in itself.

@@ -1,5 +1,6 @@
 // Performs the rounds of churn. Each of their faults is an ordinary, recorded one.
 
+import { ROUNDS_MIN } from '../../../../nemeses/scenario/churn/draw-rounds.ts';
 import { stepFaultRecords } from '../../../../nemeses/scenario/step-faults.ts';
 import { allEnded } from '../../../faults/control/pacing.ts';
 import type { ChurnRecord, ChurnRound, RoundAbsence } from '../../../faults/vocabulary/churn.ts';
@@ -33,6 +34,8 @@ interface RoundCast {
 
 export class Rounds {
   readonly elections = new ElectionWatch();
+  /** Set if a promised write did not succeed, but the history cannot prove a violation. */
+  lacksService = false;
   readonly #parts: StepParts;
   /** Heals all faults, and resolves to whether the cluster has recovered. */
   readonly #recover: (signal: AbortSignal) => Promise<boolean>;
@@ -55,8 +58,11 @@ export class Rounds {
   /** After a failure, further faults would only hide its cause. */
   get #isOver(): boolean {
     const { run, live } = this.#parts;
-    if (live.cluster.clock.now() > (this.#endsAt ?? Number.POSITIVE_INFINITY)) return true;
-    return run.liveness !== null || this.#isBroken || isKnownInvalid(run, live);
+    const isLate = live.cluster.clock.now() > (this.#endsAt ?? Number.POSITIVE_INFINITY);
+    if (isLate && this.#counts.rounds >= ROUNDS_MIN) return true;
+    return (
+      run.liveness !== null || this.lacksService || this.#isBroken || isKnownInvalid(run, live)
+    );
   }
 
   async perform(round: ChurnRound, signal: AbortSignal): Promise<void> {
@@ -158,14 +164,18 @@ export class Rounds {
   /** Waits for the next leader. It gives up when a correct cluster need not elect one. */
   async #awaitReaction(leave: RoundAbsence, cast: RoundCast, signal: AbortSignal): Promise<void> {
     const { scope, faults, waits, timing } = this.#parts;
-    if (!scope.hasLeader || timing.expectation.kind !== 'new-leader') return;
+    const { kind, source } = timing.expectation;
+    if (!scope.hasLeader || kind !== 'new-leader') return;
+    // The sweep's first scenario has already waited in vain.
+    if (source === 'unpromised' && !timing.hasFailedOver) return;
     const { disables, mayPreventFailover } = stepFaultRecords[leave.inject];
     const winner = (): NodeId | null =>
       faults.remaining.find((node) => node === this.elections.winner) ?? faults.electedLeader;
     const isOver = (): boolean => winner() !== null || this.#isBroken;
     if (!(await waits.election(timing.of(WAITS.election), signal, isOver)) && !mayPreventFailover) {
       await this.#heal(faults.active.filter(({ name }) => !stepFaultRecords[name].disables));
-      await waits.election(faults.hasQuorum ? timing.patienceMs : 0, signal, isOver);
+      if (faults.hasQuorum && !(await waits.election(timing.patienceMs, signal, isOver)))
+        await this.#requireService(timing.writesMs, signal);
     }
     this.#winner = winner();
     if (this.#winner === null || !disables || !cast.leaving.includes(cast.leader)) return;
@@ -174,7 +184,8 @@ export class Rounds {
   }
 
   async #serve({ writes, hold, progress }: ChurnRound, signal: AbortSignal): Promise<void> {
-    const { waits, timing } = this.#parts;
+    const { run, waits, timing } = this.#parts;
+    if (run.liveness !== null || this.lacksService) return;
     if (writes !== undefined) {
       waits.hurry();
       await waits.writes(writes, timing.writesMs, signal);
@@ -182,9 +193,15 @@ export class Rounds {
     }
     if (hold !== undefined)
       await waits.time(hold < 1 ? timing.brief(hold) : timing.of(hold), signal);
-    if (progress && !this.#isBroken && (await awaitMajority(this.#parts, signal)))
-      this.#counts.served++;
+    if (progress) await this.#requireService(timing.patienceMs, signal);
     if ((writes ?? hold ?? progress) !== undefined) this.#winner = null;
+  }
+
+  async #requireService(patienceMs: number, signal: AbortSignal): Promise<void> {
+    if (this.#isBroken || signal.aborted) return;
+    const outcome = await awaitMajority(this.#parts, patienceMs, signal);
+    if (outcome === 'served') this.#counts.served++;
+    this.lacksService ||= outcome === 'unproven';
   }
 
   /** A node without a volume has no sync to crash in or to delay, so it is only killed. */

@@ -140,13 +140,14 @@ export function withLoneFault(spec: RunSpec): readonly RunSpec[] {
   const faults = faultsIn(params);
   if (faults.length < 2) return [];
   const { target } = splitName(params.name);
+  const { churnMs: _, ...kept } = params;
   return triggerFaults
     .filter((kind) => faults.includes(kind))
     .flatMap((kind) => Object.values(LONE_FAULTS[kind]))
     .flatMap((name) => scenarioNamed(name) ?? [])
     .map(({ name, steps }) => ({
       ...spec,
-      plan: [{ ...fault, params: { ...params, name: joinName(name, target), steps } }],
+      plan: [{ ...fault, params: { ...kept, name: joinName(name, target), steps } }],
     }));
 }
 
