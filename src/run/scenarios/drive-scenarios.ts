@@ -200,11 +200,7 @@ async function perform(
   const outcome = outcomeOf(params, obstacle, parts);
   const { hasMissedFailover } = steps;
   const hasRunEnded =
-    hasMissedFailover ||
-    live.signals.work.aborted ||
-    Boolean(live.recovery?.failure) ||
-    // Shrinking also cuts the time after the finding.
-    (run.spec.script !== null && signal.aborted && steps.obstacle === null);
+    hasMissedFailover || live.signals.work.aborted || Boolean(live.recovery?.failure);
   run.doubts.push(
     ...unperformedScenario({ name, reason: outcome.reason, obstacle, mayMiss, hasRunEnded }),
   );

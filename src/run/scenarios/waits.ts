@@ -282,6 +282,8 @@ export class Waits {
     }
     if (recovery === null) {
       const isReady = await monitor.untilReady(recoverWithinMs, signal);
+      // The script of a shrunk run may have ended.
+      if (this.#run.spec.script !== null) return isReady;
       return isReady && this.writes(RECOVERY_WRITES, recoverWithinMs, signal);
     }
     const isOver = await this.until(() => !recovery.isWaiting, Number.POSITIVE_INFINITY, signal);

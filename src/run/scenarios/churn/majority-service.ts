@@ -68,7 +68,8 @@ export async function awaitMajority(
   const attempt = { core, broken, from, until: clock.now() };
   const { history } = live.recording.recorder;
   const result = judgeLiveness(history, attempt, run.work.required, live.topology.found?.kind);
-  if (result?.verdict !== 'invalid') return 'unproven';
+  // The script of a shrunk run may have ended.
+  if (result?.verdict !== 'invalid') return run.spec.script === null ? 'unproven' : 'not-tested';
   run.liveness = attempt;
   return 'stalled';
 }
