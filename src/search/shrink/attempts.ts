@@ -6,6 +6,7 @@
 // than latencies and election time-outs.
 
 import { createHash } from 'node:crypto';
+import { scenarioOf } from '../../../nemeses/index.ts';
 import type { RunSpec } from '../../run/types.ts';
 import { costOf, type RunSize, sizeOf } from './size.ts';
 
@@ -75,7 +76,10 @@ export class Attempts {
     extraSeedsMax = EXTRA_SEEDS_MAX,
   ): Promise<number | null> {
     const isAdmitted = candidates.map(
-      (candidate) => this.admits(candidate) && this.#options.isPossible?.(candidate) !== false,
+      (candidate) =>
+        this.#keepsScenarioTime(candidate) &&
+        this.admits(candidate) &&
+        this.#options.isPossible?.(candidate) !== false,
     );
     const extraSeeds = Math.min(extraSeedsMax, this.extraSeedsMax);
     const queue = withSeeds(candidates, extraSeeds).filter((one) => isAdmitted[one.candidate]);
@@ -94,6 +98,13 @@ export class Attempts {
     this.best = taken.spec;
     this.#tell();
     return taken.candidate;
+  }
+
+  /** A scenario ends by itself. If its time were cut, it could not finish on the corrected system. */
+  #keepsScenarioTime({ plan }: RunSpec): boolean {
+    const untilOf = (id: string): number =>
+      this.best.plan?.find((each) => each.id === id)?.until ?? 0;
+    return (plan ?? []).every((fault) => !scenarioOf(fault) || fault.until >= untilOf(fault.id));
   }
 
   async #fails(spec: RunSpec): Promise<boolean> {

@@ -4,7 +4,7 @@
 import type { RunSpec } from '../../run/types.ts';
 import type { Attempts } from './attempts.ts';
 import { accusationIn, changed, type Observed } from './operation-passes.ts';
-import { stepsOf, withSteps } from './size.ts';
+import { hasScenario, stepsOf, withSteps } from './size.ts';
 import { endingAt } from './time-passes.ts';
 
 /** How many of the operations before the anomaly to keep, besides those that it names. */
@@ -27,7 +27,7 @@ export async function keepLeadUp(
   if (last === undefined) return;
   const endMs = last.final ? best.timeLimitMs : Math.ceil(last.at / 1e6 + best.operationTimeoutMs);
   const ended = (spec: RunSpec): RunSpec =>
-    endMs < best.timeLimitMs ? endingAt(spec, endMs) : spec;
+    endMs < best.timeLimitMs && !hasScenario(best) ? endingAt(spec, endMs) : spec;
   const candidates = LEAD_UPS.map((count) =>
     withSteps(
       best,

@@ -16,7 +16,7 @@ import {
 } from './operation-passes.ts';
 import { keepErrors } from './same-errors.ts';
 import { sizeOf } from './size.ts';
-import { closeGaps, cutEnd, cutStart, restoreScenarioTime, trimIdleTime } from './time-passes.ts';
+import { closeGaps, cutEnd, cutStart, trimIdleTime } from './time-passes.ts';
 import { keepWaiting } from './waiting.ts';
 import { simplifyWorld } from './world-pass.ts';
 
@@ -46,14 +46,12 @@ type Pass = (attempts: Attempts) => Promise<void>;
  */
 export async function shrink(options: ShrinkOptions): Promise<Shrunk> {
   const attempts = new Attempts(options);
-  const { timeLimitMs } = attempts.best;
   if (options.original && (await isolateRequest(attempts, options.original, options)))
     return { spec: attempts.best, attempts: attempts.count };
   await keepWaiting(attempts);
   await keepErrors(attempts, options.observe);
   await cutRounds(attempts);
   await (options.isExpensive ? shrinkSparingly : shrinkThoroughly)(attempts, options);
-  await restoreScenarioTime(attempts, timeLimitMs);
   return { spec: attempts.best, attempts: attempts.count };
 }
 

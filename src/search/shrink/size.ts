@@ -1,5 +1,6 @@
 // How big a written-out run is, and its operations as one list.
 
+import { scenarioOf } from '../../../nemeses/index.ts';
 import type { Script, ScriptedOp } from '../../generator/script.ts';
 import type { RunSpec } from '../../run/types.ts';
 
@@ -29,6 +30,10 @@ export function sizeOf(spec: RunSpec): RunSize {
   };
 }
 
+export function hasScenario({ plan }: RunSpec): boolean {
+  return plan?.some(scenarioOf) === true;
+}
+
 /** Main and final operations, in this order. */
 export function stepsOf(spec: RunSpec): readonly ScriptStep[] {
   const { main, final } = spec.script ?? { main: [], final: [] };
@@ -50,5 +55,7 @@ export function withSteps(spec: RunSpec, steps: readonly ScriptStep[]): RunSpec 
 export function costOf(spec: RunSpec): number {
   const recoverySeconds = 1;
   const { operations, nodes, timeLimitMs } = sizeOf(spec);
-  return ((timeLimitMs / 1000 + recoverySeconds) * nodes) / 5 + operations / 50;
+  // A scenario ends long before its limit, usually soon after its operations.
+  const lengthMs = hasScenario(spec) ? (spec.script?.main.at(-1)?.at ?? 0) / 1e6 : timeLimitMs;
+  return ((lengthMs / 1000 + recoverySeconds) * nodes) / 5 + operations / 50;
 }

@@ -1,7 +1,6 @@
 // Passes over a run's time: end it sooner, start it later, close the gaps in between. First of all
 // because every later candidate takes only as long as it must.
 
-import { scenarioOf } from '../../../nemeses/index.ts';
 import type { RunSpec } from '../../run/types.ts';
 import type { PlannedFault } from '../../runtime/faults.ts';
 import type { Attempts } from './attempts.ts';
@@ -43,14 +42,6 @@ export async function trimIdleTime(attempts: Attempts): Promise<void> {
   if (endMs < timeLimitMs) await attempts.take([endingAt(attempts.best, endMs)]);
   const startMs = Math.floor(Math.min(moments[0] ?? 0, timeLimitMs)) - GAP_MS_MIN;
   if (startMs > 0) await attempts.take([startingAt(attempts.best, startMs)]);
-}
-
-/** A scenario ends by itself. If its time were cut, it could not finish on the corrected system. */
-export async function restoreScenarioTime(attempts: Attempts, timeLimitMs: number): Promise<void> {
-  const { best } = attempts;
-  if (best.timeLimitMs >= timeLimitMs || !best.plan?.some(scenarioOf)) return;
-  const plan = best.plan.map((fault) => ({ ...fault, until: timeLimitMs }));
-  await attempts.take([{ ...best, plan, timeLimitMs }]);
 }
 
 function shorter(limits: readonly number[], { timeLimitMs }: RunSpec): readonly number[] {
