@@ -1,10 +1,11 @@
 // The recall of the gate in the simulator: which scenarios stop which bug, and what each costs. The
 // bundled bugs run without their presets and invariants, and the flaws are the sensitivity store's.
 //
-//   npm run build && npx tsx bench/sweep/recall.ts [SYSTEM|BUG]… [--seeds 1,2,3] [--all]
+//   npm run build && npx tsx bench/sweep/recall.ts [SYSTEM|BUG]… [--seeds 1,2,3] [--all] [--correct]
 //
 // The systems are raft-kv, two-phase-commit, lock-server and store. Each also runs without a bug.
 // By default a gate ends at its first violation. With --all, it lists every scenario that fails.
+// --correct runs only the systems without a bug, to count false alarms.
 
 import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -33,17 +34,23 @@ interface Cost {
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { seeds: { type: 'string', default: '1,2,3' }, all: { type: 'boolean' } },
+  options: {
+    seeds: { type: 'string', default: '1,2,3' },
+    all: { type: 'boolean' },
+    correct: { type: 'boolean' },
+  },
 });
 const seeds = values.seeds.split(',').map(Number);
 const cases = [...BUNDLED, STORE]
-  .flatMap((system) => [null, ...bugNamesOf(system)].map((bug): Case => ({ system, bug })))
+  .flatMap((system) =>
+    [null, ...(values.correct ? [] : bugNamesOf(system))].map((bug): Case => ({ system, bug })),
+  )
   .filter(
     ({ system, bug }) =>
       positionals.length === 0 || positionals.some((name) => name === system || name === bug),
   );
 if (cases.length === 0 || seeds.some(Number.isNaN))
-  throw new Error('usage: recall.ts [SYSTEM|BUG]… [--seeds 1,2,3] [--all]');
+  throw new Error('usage: recall.ts [SYSTEM|BUG]… [--seeds 1,2,3] [--all] [--correct]');
 
 const folder = mkdtempSync(join(tmpdir(), 'recall-'));
 const costs = new Map<string, Cost>();

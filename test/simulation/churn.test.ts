@@ -9,6 +9,7 @@ import { createRandom } from '../../src/base/random.ts';
 import { stepFaults } from '../../src/faults/vocabulary/scenario.ts';
 import { bundled } from '../../src/registry/registry.ts';
 import { ElectionWatch } from '../../src/run/scenarios/churn/election-watch.ts';
+import { Attempts } from '../../src/search/shrink/attempts.ts';
 import { simulate } from '../../src/search/simulate.ts';
 import { runSpec } from '../support/run-spec.ts';
 
@@ -21,8 +22,10 @@ const everything = {
 const stepsOf = (rounds) => rounds.map((round) => ({ round }));
 const draw = (count, scope = {}) => drawRounds(createRandom(1), count, { ...everything, ...scope });
 
-async function churn(rounds, { change = (system) => system, churnMs, ...parts } = {}) {
-  const params = { steps: stepsOf(rounds), failoverMs: 400, ...(churnMs && { churnMs }) };
+const churn = (rounds, parts) => perform(stepsOf(rounds), parts);
+
+async function perform(steps, { change = (system) => system, churnMs, ...parts } = {}) {
+  const params = { steps, failoverMs: 400, ...(churnMs && { churnMs }) };
   const plan = [{ id: 's1', kind: 'scenario', at: 0, until: 600_000, params }];
   const systems = new Map([['raft-kv', change(bundled.systems.get('raft-kv'))]]);
   const spec = runSpec({ nodes: 3, rate: 20, timeLimitMs: 600_000, plan, ...parts });
@@ -129,6 +132,57 @@ it('reports an election in an idle cluster without faults', async () => {
   );
   expect(await codesOf({ change, workload: 'append' })).toContain('unexplained-election');
   expect(await codesOf({})).not.toContain('unexplained-election');
+});
+
+it('halves a stall until an election succeeds', async () => {
+  const { faults, scenarios } = await perform(
+    [
+      { inject: 'stall-disk', on: 'all', failovers: 0.96 },
+      { inject: 'isolate', on: 'leader' },
+      { await: 'leader' },
+    ],
+    { options: { electionTimeoutMs: 100, heartbeatMs: 20 } },
+  );
+  const delays = faults.flatMap(({ resolved }) => resolved.trouble?.syncDelayMs ?? []);
+  expect(delays.slice(0, 2)).toEqual([384, 192]);
+  expect(scenarios[0].unmet).toBeUndefined();
+});
+
+it.each([
+  ['moves the leadership', true, undefined],
+  ['does nothing', false, 'transfer'],
+])('records a transfer that %s', async (_, resigns, premise) => {
+  let resigned = null;
+  const transfer = {
+    ...{ name: 'resign', summary: '', durationMs: { minimum: 1, maximum: 1 } },
+    draw: () => ({ targets: { select: 'leader' }, value: null }),
+    async inject({ node }) {
+      resigned = resigns ? node : null;
+      return null;
+    },
+  };
+  const ignoring = losing(
+    ({ src, body }) => src === resigned && /heartbeat$|append$/.test(body.type),
+  );
+  const change = (system) => ({ ...ignoring(system), faults: [transfer] });
+  const { faults, scenarios } = await perform([{ transfer: 'resign' }], { change });
+  expect(faults).toMatchObject([{ kind: 'own', evidence: { effective: true } }]);
+  expect(scenarios[0].unmet?.premise).toBe(premise);
+});
+
+it('never shrinks the time of a scenario, which a corrected system needs', async () => {
+  const planOf = (until) => [{ id: 's1', kind: 'scenario', at: 0, until, params: { steps: [] } }];
+  const spec = runSpec({ plan: planOf(1_000) });
+  const attempts = new Attempts({
+    ...{ spec, signature: 'x', run: async () => 'x', jobs: 1, attemptsMax: 9 },
+    signal: new AbortController().signal,
+  });
+  expect(
+    await attempts.take([
+      { ...spec, plan: planOf(500) },
+      { ...spec, keys: 1 },
+    ]),
+  ).toBe(1);
 });
 
 it('generates only the faults that a system tolerates', () => {

@@ -205,14 +205,16 @@ function specOf({ directory, test, results }: StoredRun, registry: Registry): Ru
   return writtenOut(spec, { plan, history, results });
 }
 
-function sizeText({ operations, faults, nodes, threads, keys, timeLimitMs }: RunSize): string {
+function sizeText(size: RunSize): string {
+  const { operations, faults, steps, nodes, threads, keys, timeLimitMs } = size;
   return [
     count(operations, 'operation'),
-    count(faults, 'fault'),
+    count(faults, steps === undefined ? 'fault' : 'scenario'),
     count(nodes, 'node'),
     count(threads, 'client'),
     count(keys, 'key'),
-    formatDuration(timeLimitMs),
+    // A scenario ends long before its time limit.
+    steps === undefined ? formatDuration(timeLimitMs) : count(steps, 'step'),
   ].join(', ');
 }
 

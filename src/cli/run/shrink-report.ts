@@ -19,6 +19,7 @@ import type { PlannedFault } from '../../runtime/faults.ts';
 import type { CandidateClusters } from '../../search/shrink/real/clusters.ts';
 import { type RealShrunk, rateOfResult } from '../../search/shrink/real/search.ts';
 import { injectionsOf } from '../../search/shrink/real/variants.ts';
+import { scenarioStepsOf } from '../../search/shrink/size.ts';
 import { scenarioPoint } from '../../sweep/events/scenario-points.ts';
 import { type Finding, idOf } from '../../verdict/outcome.ts';
 import { shownPath } from '../shown-path.ts';
@@ -136,7 +137,8 @@ function notesOf(shrunk: RealShrunk, { otherIds, isClosed }: Runs): readonly str
 /** Null if the plan has shrunk. */
 function whyUnreduced({ original, smallest, tried, isUnfinished }: RealShrunk): string | null {
   const isSmaller = ({ spec }: { readonly spec: RunSpec }): boolean =>
-    injectionsOf(spec) < injectionsOf(original.spec) || stepsOf(spec) < stepsOf(original.spec);
+    injectionsOf(spec) < injectionsOf(original.spec) ||
+    scenarioStepsOf(spec) < scenarioStepsOf(original.spec);
   if (smallest && isSmaller(smallest)) return null;
   if (original.spec.plan?.length === 0) return 'The run has no fault to remove.';
   const smaller = tried.filter(isSmaller);
@@ -148,15 +150,9 @@ function whyUnreduced({ original, smallest, tried, isUnfinished }: RealShrunk): 
   return `No fault was removed${why} ${count(smaller.length, 'smaller plan')} showed the finding in ${rate}.`;
 }
 
-function stepsOf({ plan }: RunSpec): number {
-  return (plan ?? [])
-    .flatMap((fault) => scenarioOf(fault) ?? [])
-    .reduce((sum, each) => sum + stepCount(each), 0);
-}
-
 export function measured({ spec, hits, of }: Proportion & { readonly spec: RunSpec }): Measured {
   const { plan, timeLimitMs, concurrency: threads, keys } = spec;
-  const steps = stepsOf(spec);
+  const steps = scenarioStepsOf(spec);
   const { times } = repetitionOf(plan ?? []);
   return {
     faults: plan?.length ?? 0,

@@ -1,12 +1,15 @@
 // How big a written-out run is, and its operations as one list.
 
 import { scenarioOf } from '../../../nemeses/index.ts';
+import { stepCount } from '../../../nemeses/scenario/fewer-steps.ts';
 import type { Script, ScriptedOp } from '../../generator/script.ts';
 import type { RunSpec } from '../../run/types.ts';
 
 export interface RunSize {
   readonly operations: number;
   readonly faults: number;
+  /** Those of all scenarios. Absent if the plan has none. */
+  readonly steps?: number;
   readonly nodes: number;
   /** Threads that do anything. */
   readonly threads: number;
@@ -23,11 +26,18 @@ export function sizeOf(spec: RunSpec): RunSize {
   return {
     operations: steps.length,
     faults: spec.plan?.length ?? 0,
+    ...(hasScenario(spec) && { steps: scenarioStepsOf(spec) }),
     nodes: spec.nodes,
     threads: new Set(steps.map((step) => step.thread)).size,
     keys: new Set(steps.map((step) => step.key)).size,
     timeLimitMs: spec.timeLimitMs,
   };
+}
+
+export function scenarioStepsOf({ plan }: RunSpec): number {
+  return (plan ?? [])
+    .flatMap((fault) => scenarioOf(fault) ?? [])
+    .reduce((sum, each) => sum + stepCount(each), 0);
 }
 
 export function hasScenario({ plan }: RunSpec): boolean {

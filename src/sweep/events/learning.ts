@@ -33,7 +33,7 @@ export function learnFromScenarios(state: SweepState): void {
     !isGate &&
     ledger.points.some(({ point }) => point.kind === 'events' && isChurn(point.scenario));
   ledger.add({
-    points: hasChurn ? [...points, ...furtherChurn(points, sweep, cluster)] : points,
+    points: hasChurn ? [...furtherChurn(points, sweep, cluster), ...points] : points,
     tried: {},
   });
   // A resumed sweep tries these scenarios again, and then has to learn their events.

@@ -102,7 +102,10 @@ export async function sweep({
     {
       ...planned,
       ...settings,
-      chosen: { request: {}, system: { implementation: { kind: 'server' } }, workload: { operations: {} }, ...settings.chosen },
+      chosen: {
+        ...{ request: {}, workload: { operations: {} }, ...settings.chosen },
+        system: { implementation: { kind: 'server' }, ...settings.chosen?.system },
+      },
     },
     {
       warning: (text) => announced.push(text),

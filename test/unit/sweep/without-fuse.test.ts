@@ -182,3 +182,13 @@ it('gives the remedy for any other missing ability', async () => {
     hint: expect.stringContaining('use cgroup v2'),
   });
 });
+
+it.each([
+  [undefined, true],
+  [['partition', 'kill'], false],
+  [['partition', 'power'], true],
+  [['partition', 'kill-at-sync'], true],
+])('with FUSE and the nemeses %j, churn crashes nodes in syncs: %s', async (usualNemeses, does) => {
+  const { events } = await plan(GATE, { trial: async () => undefined, system: { usualNemeses } });
+  expect(events.faults.includes('crash-in-sync')).toBe(does);
+});
