@@ -418,11 +418,10 @@ export class Steps {
   /** For a bundled system. The recovery test of a user's system includes each node. */
   async servesOnEachNode(): Promise<boolean> {
     const { run, live, controller } = this.#parts;
-    if (live.recovery !== null || run.nodeReads?.verdict === 'invalid')
-      return live.recovery !== null;
-    run.nodeReads =
-      (await readFromEachNode(run, live, controller.undamaged())) ?? run.nodeReads ?? null;
-    return run.nodeReads?.verdict !== 'invalid';
+    if (live.recovery !== null) return true;
+    const result = await readFromEachNode(run, live, controller.undamaged());
+    if (result !== null) run.nodeReads = result;
+    return result?.verdict !== 'invalid';
   }
 
   /** One slow request holds up an idle load, so only the full load can show that a failover is missing. */
