@@ -22,9 +22,10 @@ export function variedChurn(
   const { system, request } = chosen;
   // A user's cluster must keep the map of its first run, and has a recovery test.
   const isBundled = system.recovery === undefined;
-  const open = openSettings(chosen).filter(
-    (setting) => VARIED.includes(setting) || (isBundled && setting === 'nodes'),
-  );
+  const unset = openSettings(chosen);
+  // At a low rate that the user has set, a shape with few writes would leave too few for a recovery.
+  const varied = VARIED.filter((setting) => setting !== 'shape' || unset.includes('rate'));
+  const open = unset.filter((each) => varied.includes(each) || (isBundled && each === 'nodes'));
   const random = createRandom(spec.seed).fork(name).fork('settings');
   const drawn = drawLoad({ ...spec, seed: random.uint32() }, open, system);
   const { rate, nodes, names, shape } = drawn;
