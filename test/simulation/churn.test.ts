@@ -134,6 +134,25 @@ it('reports an election in an idle cluster without faults', async () => {
   expect(await codesOf({})).not.toContain('unexplained-election');
 });
 
+it.each([
+  ['cut-outbound', { inject: 'kill' }],
+  ['kill', { inject: 'crash-in-sync', sync: 1_000 }],
+])('has evidence if the same node leaves by %s, and at once again', async (first, second) => {
+  const rounds = [{ inject: first }, second].map((fault) => ({
+    leave: { ...fault, on: 'leader-side' },
+  }));
+  const change = (system) => ({
+    ...system,
+    status: async (...args) => {
+      const status = await system.status(...args);
+      return status && { ...status, role: 'follower', leader: null };
+    },
+    isReady: (statuses) => [...statuses.values()].every(Boolean),
+  });
+  const { doubts, faults } = await churn(rounds, { change, invariants: false });
+  expect([doubts, faults.map(({ evidence }) => evidence.effective)]).toEqual([[], [true, true]]);
+});
+
 it('halves a stall until an election succeeds', async () => {
   const { faults, scenarios } = await perform(
     [

@@ -214,17 +214,24 @@ export class ScenarioFaults {
   async #awaitCrash(id: string, node: NodeId): Promise<void> {
     const { cluster, signals } = this.#live;
     const end = cluster.clock.now() + SYNC_WAIT_MS * 1e6;
-    while ((await cluster.nodeState(node)).status !== 'down') {
+    while (!(await this.#isDown(node))) {
       if (cluster.clock.now() >= end || signals.work.aborted) return this.#controller.force(id);
       await sleep(cluster.clock, CRASH_POLL_MS);
     }
+  }
+
+  async #isDown(node: NodeId): Promise<boolean> {
+    return (await this.#live.cluster.nodeState(node)).status === 'down';
   }
 
   async heal(matches: (fault: ScenarioFault) => boolean): Promise<void> {
     const ids = [...this.#active].flatMap(([id, fault]) => (matches(fault) ? id : []));
     const lateMs = Math.max(0, ...this.active.filter(matches).map((each) => this.#lateMs(each)));
     const heal = async (id: string): Promise<void> => {
-      const { name, mayMiss = false } = this.#active.get(id) as ScenarioFault;
+      const { name, nodes, mayMiss = false } = this.#active.get(id) as ScenarioFault;
+      // Its node may have been down when it was armed, and may not have synced since its start.
+      if (stepFaultRecords[name].awaitsCrash && !(await this.#isDown(nodes[0] as NodeId)))
+        await this.#controller.force(id);
       // A node that is down neither syncs nor sends, however long its round waits.
       await this.#controller.heal(id, mayMiss && !stepFaultRecords[name].disables);
       this.#active.delete(id);

@@ -144,6 +144,11 @@ export class Rounds {
     // It may take until the next election.
     if (transfer !== undefined) void transfers.start(transfer, cast.leader);
     if (voterCrash !== undefined) await this.#inject(voterCrash.inject, cast.staying, voterCrash);
+    // Only a sender that still runs can show that its packets were dropped.
+    await faults.heal(
+      ({ name, nodes }) =>
+        name === 'cut-outbound' && nodes.every((node) => cast.leaving.includes(node)),
+    );
     const ending = faults.active;
     this.elections.begin();
     this.#winner = null;
