@@ -19,15 +19,25 @@ export function missedWriteOf({ witness, subject }: CauseFacts): MissedWrite | n
   const pairs = completed
     .filter(({ isWrite }) => isWrite)
     .flatMap((write) =>
-      completed
+      witness
         .filter((later) => later !== write && later.from >= write.until)
-        .map((later) => ({ write, later, isMissed: misses(later, write) })),
+        .filter((later) => later.isOk || expectedInVain(later, write))
+        .map((later) => ({ write, later, isMissed: !later.isOk || misses(later, write) })),
     );
   const last = pairs.findLast(({ isMissed }) => isMissed)?.write;
   const found =
     pairs.find(({ write, isMissed }) => write === last && isMissed) ??
     pairs.find(({ isMissed }) => isMissed === undefined);
   return found === undefined ? null : { write: found.write, later: found.later };
+}
+
+/** Whether it is a compare-and-set that was refused, although it expected the value of this write. */
+function expectedInVain({ invoke, completion }: Request, write: Request): boolean {
+  if (invoke.f !== 'cas' || completion?.error?.code !== 'preconditionFailed') return false;
+  const [expected] = Array.isArray(invoke.value) ? invoke.value : [];
+  return valuesWrittenBy(write.invoke).some(
+    ([key, written]) => key === (invoke.key ?? '') && written === expected,
+  );
 }
 
 /** Undefined unless it read a key of the write. */
