@@ -40,6 +40,12 @@ export function drawProfile(
   };
 }
 
+/** Only slow and lossy, because a system that tolerates `packet` faults need not tolerate duplicates. */
+export function drawLossyProfile(seed: number): SimProfile {
+  const { network, disk } = drawProfile('swarm', seed);
+  return { ...DEFAULT_SIM_PROFILE, network: { ...network, duplicatePpm: 0 }, disk };
+}
+
 /**
  * How hard the faults are that this spec draws; null where that is as usual, or where nothing is
  * drawn.

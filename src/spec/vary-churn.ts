@@ -3,9 +3,8 @@
 import { createRandom } from '../base/random.ts';
 import { borne } from '../faults/assumptions.ts';
 import type { RunSpec } from '../run/types.ts';
-import { DEFAULT_SIM_PROFILE, type SimProfile } from '../runtime/sim/profile.ts';
 import { type DrawnSetting, drawLoad } from '../search/load.ts';
-import { drawProfile } from '../search/swarm.ts';
+import { drawLossyProfile } from '../search/swarm.ts';
 import type { Chosen } from './choose-parts.ts';
 import { openSettings } from './make-spec.ts';
 
@@ -34,14 +33,8 @@ export function variedChurn(
   return {
     ...{ rate, nodes, ...(names && { names }), shape: { ...shape, ...spec.shape } },
     ...(toleratesFaults && { options: drawn.options }),
-    ...(hasProfile && { profile: roughProfile(random.uint32()) }),
+    ...(hasProfile && { profile: drawLossyProfile(random.uint32()) }),
     // Only this phase shows a single key or lock that is stuck.
     ...(isBundled && request.liveness !== 'none' && { liveness: 'core' as const }),
   };
-}
-
-/** A system that tolerates `packet` faults need not tolerate duplicates or wrong clocks. */
-function roughProfile(seed: number): SimProfile {
-  const { network, disk } = drawProfile('swarm', seed);
-  return { ...DEFAULT_SIM_PROFILE, network: { ...network, duplicatePpm: 0 }, disk };
 }

@@ -323,6 +323,7 @@ export const layers: readonly Layer[] = [
       'src/run/violation-watch.ts',
       'src/search/hunt-sampling.ts',
       'src/search/load.ts',
+      'src/search/swarm.ts',
       'src/search/seeds.ts',
       'workloads/index.ts',
     ],
