@@ -59,6 +59,13 @@ it('records each fault of random rounds, and follows the elections', async () =>
   expect(kinds).toEqual(expect.arrayContaining(['kill-at-sync', 'partition', 'disk']));
 });
 
+it('never pauses a node whose disk it has stalled', () => {
+  const stalled = draw(1_000).filter(({ stall }) => stall?.on === 'leaving');
+  const faults = stalled.map(({ leave }) => leave.inject);
+  expect(faults).toContain('isolate');
+  expect(faults).not.toContain('pause');
+});
+
 it('begins only the first three rounds after `churnMs`', async () => {
   const rounds = Array(10).fill({ leave: { inject: 'pause', on: 'minority' }, hold: 1 });
   expect((await churn(rounds, { churnMs: 4_500 })).scenarios[0].churn.rounds).toBe(5);

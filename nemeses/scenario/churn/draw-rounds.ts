@@ -55,7 +55,13 @@ export function drawRounds(random: Random, count: number, scope: ChurnScope): Ch
     if (scope.checksProgress && rounds.length === ROUNDS_MIN - 1) rounds.push(draw.lasting());
     else rounds.push(scope.mayOverlap ? draw.overlapping(rounds.at(-1)) : draw.single());
   }
-  return rounds;
+  return rounds.map(withoutStalledPause);
+}
+
+/** Docker cannot pause a container while one of its threads waits for a stalled sync. */
+function withoutStalledPause(round: ChurnRound): ChurnRound {
+  const { stall, ...others } = round;
+  return stall?.on === 'leaving' && round.leave?.inject === 'pause' ? others : round;
 }
 
 /** Whether these faults suffice for churn. */
