@@ -18,7 +18,7 @@ export function variedChurn(
   chosen: Chosen,
   nemeses: readonly string[],
 ): Partial<RunSpec> {
-  const { system, request } = chosen;
+  const { system } = chosen;
   // A user's cluster must keep the map of its first run, and has a recovery test.
   const isBundled = system.recovery === undefined;
   const unset = openSettings(chosen);
@@ -35,6 +35,6 @@ export function variedChurn(
     ...(toleratesFaults && { options: drawn.options }),
     ...(hasProfile && { profile: drawLossyProfile(random.uint32()) }),
     // Only this phase shows a single key or lock that is stuck.
-    ...(isBundled && request.liveness !== 'none' && { liveness: 'core' as const }),
+    ...(isBundled && { liveness: 'core' as const }),
   };
 }

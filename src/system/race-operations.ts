@@ -7,27 +7,32 @@ import type { System } from './system.ts';
  * (default: the system's). Another custom nemesis may exceed what the system tolerates.
  */
 export function raceOperations(
-  {
-    maintenance = [],
-    faults = [],
-    usualNemeses,
-  }: Pick<System, 'maintenance' | 'faults' | 'usualNemeses'>,
+  system: Pick<System, 'maintenance' | 'faults' | 'usualNemeses'>,
   workload: string,
   requestedNemeses: readonly string[] | undefined,
 ): readonly string[] {
-  const nemeses = requestedNemeses ?? usualNemeses ?? [];
+  const { maintenance = [], usualNemeses = [] } = system;
   const operations = [
     ...maintenance.filter(({ workloads }) => workloads?.includes(workload) ?? true),
-    ...faults.filter(({ name, heal }) => heal === undefined && nemeses.includes(name)),
+    ...oneShotNemeses(system, requestedNemeses ?? usualNemeses),
   ];
   return [...new Set(operations.map(({ name }) => name))];
 }
 
 /** The operations that a written plan may name. */
-export function declaredOperations({
-  maintenance = [],
-  faults = [],
-}: Pick<System, 'maintenance' | 'faults'>): readonly string[] {
-  const oneShot = faults.filter(({ heal }) => heal === undefined);
-  return [...new Set([...maintenance, ...oneShot].map(({ name }) => name))];
+export function declaredOperations(
+  system: Pick<System, 'maintenance' | 'faults'>,
+): readonly string[] {
+  const operations = [...(system.maintenance ?? []), ...oneShotNemeses(system)];
+  return [...new Set(operations.map(({ name }) => name))];
+}
+
+/** The custom nemeses without `heal`: all of them, or those in `selected`. */
+export function oneShotNemeses(
+  { faults = [] }: Pick<System, 'faults'>,
+  selected?: readonly string[],
+): NonNullable<System['faults']> {
+  return faults.filter(
+    ({ name, heal }) => heal === undefined && (selected?.includes(name) ?? true),
+  );
 }

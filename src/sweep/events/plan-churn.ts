@@ -76,7 +76,7 @@ export function churnParams(
   cluster: ClusterFacts | undefined,
 ): Pick<ScenarioParams, 'steps' | 'churnMs'> {
   const { faults, transfer } = sweep.events as PlannedEvents;
-  const { system, request } = sweep.chosen;
+  const { system } = sweep.chosen;
   const { spec } = sweep.planned;
   const { map = plainMap(nodeNames(spec)), hasLeader = true, failoverMs = 0 } = cluster ?? {};
   const group = mainGroup(map, spec);
@@ -87,7 +87,7 @@ export function churnParams(
     transfer: hasLeader && failsOver ? transfer : undefined,
     mayOverlap: recoversFromOverlaps(system, group, map),
     hasElections: hasLeader && failsOver && failoverMs > 0,
-    checksProgress: failsOver && !needsAll && request.liveness !== 'none',
+    checksProgress: failsOver && !needsAll,
   });
   return { steps: rounds.map((round) => ({ round })), churnMs: churnMsOf(failoverMs) };
 }

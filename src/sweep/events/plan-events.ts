@@ -30,6 +30,7 @@ import { APPLICATION_NEMESES, hasCustomNemeses } from '../../system/application-
 import { plainMap } from '../../system/cluster-map.ts';
 import { declaresFixedPrimary } from '../../system/failover.ts';
 import { nodeNames } from '../../system/node-names.ts';
+import { oneShotNemeses } from '../../system/race-operations.ts';
 import { declaredMap } from '../../system/replication.ts';
 import { nemesisWithoutScenario } from '../../verdict/untested/nemeses.ts';
 import { type PlannedRaces, planRaces, transitionsWith } from '../races/plan-races.ts';
@@ -79,9 +80,7 @@ export function planEvents(
   const faults = stepFaults.filter((name) => {
     if (!isDeclared(name, chosen, spec)) return false;
     const { nemesis, variantOf, isOptIn } = stepFaultRecords[name];
-    const [lack] = nemesis
-      .needs(unaimedFields(name))
-      .flatMap((need) => missingFor(need, capabilities) ?? []);
+    const lack = lackOf(name, capabilities);
     const exclusion = exclusionOf(name, chosen);
     if (variantOf !== undefined && !isListedVariant(name, chosen))
       return (exclusion ?? lack) === undefined;
@@ -144,7 +143,11 @@ export function planEvents(
   const catalog = adapt(scenarios);
   const possible = catalog.filter(suitsMain);
   if (exclusionOf('rejoin-node', chosen) === undefined && !withoutFuse.has('rejoin-node')) {
-    const gaps = rejoinGaps(system, { possible, faults, capabilities });
+    const gaps = rejoinGaps(system, {
+      possible,
+      faults,
+      lack: lackOf('rejoin-node', capabilities),
+    });
     for (const { text } of gaps) notes.add(text);
     warnings.push(...gaps);
   }
@@ -183,6 +186,12 @@ export function planEvents(
   };
 }
 
+/** The first capability that this fault needs and the runtime lacks. */
+function lackOf(name: StepFault, capabilities: Capabilities): Lack | undefined {
+  const needs = stepFaultRecords[name].nemesis.needs(unaimedFields(name));
+  return needs.flatMap((need) => missingFor(need, capabilities) ?? [])[0];
+}
+
 /** A nemesis in `--nemesis` is required. One of the config's is a limit, so one config serves all hosts. */
 function refuseIfNamed(name: string, { request }: Chosen, lack: Lack): void {
   if (!request.nemesis?.includes(name)) return;
@@ -209,12 +218,10 @@ function scenarioDefaults({ system }: Chosen, { options }: RunSpec): RunSpec['op
   return systemOptionsFrom(Object.fromEntries(entries), system);
 }
 
-/** A one-shot custom nemesis with `deposesLeader`. */
+/** Without a list of nemeses it still runs, unlike a race's operation: an election is always tolerated. */
 function transferOf({ system, request }: Chosen): string | undefined {
-  const selected = request.nemesis ?? system.usualNemeses;
-  return system.faults?.find(
-    ({ name, deposesLeader, heal }) => deposesLeader && !heal && (selected?.includes(name) ?? true),
-  )?.name;
+  const selected = oneShotNemeses(system, request.nemesis ?? system.usualNemeses);
+  return selected.find(({ deposesLeader }) => deposesLeader)?.name;
 }
 
 function withTransfer(scenario: Scenario, transfer: string): Scenario {

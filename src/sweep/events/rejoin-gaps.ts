@@ -2,12 +2,10 @@
 
 import type { Scenario } from '../../../nemeses/scenario/entry.ts';
 import { REJOIN } from '../../../nemeses/scenario/operations.ts';
-import { stepFaultRecords, unaimedFields } from '../../../nemeses/scenario/step-faults.ts';
-import { missingFor } from '../../faults/capabilities.ts';
+import type { Lack } from '../../faults/capabilities.ts';
 import type { ChangingSystem } from '../../faults/vocabulary/procedure.ts';
 import type { StepFault } from '../../faults/vocabulary/scenario.ts';
 import type { RunWarning } from '../../results/run.ts';
-import type { Capabilities } from '../../runtime/types.ts';
 import { unreachedWarning } from '../../verdict/untested/scenarios.ts';
 
 export interface PlannedScenarios {
@@ -15,7 +13,8 @@ export interface PlannedScenarios {
   readonly possible: readonly Scenario[];
   /** The faults that the sweep may inject. */
   readonly faults: readonly StepFault[];
-  readonly capabilities: Capabilities;
+  /** Why the runtime cannot delete a node's data. */
+  readonly lack: Lack | undefined;
 }
 
 export function rejoinGaps(
@@ -29,10 +28,7 @@ export function rejoinGaps(
   ];
 }
 
-function whyNot({ faults, capabilities }: PlannedScenarios): string {
-  const [lack] = stepFaultRecords['rejoin-node'].nemesis
-    .needs(unaimedFields('rejoin-node'))
-    .flatMap((need) => missingFor(need, capabilities) ?? []);
+function whyNot({ faults, lack }: PlannedScenarios): string {
   if (lack !== undefined) return `a node's data cannot be deleted: ${lack.reason}; ${lack.remedy}`;
   return faults.includes('isolate')
     ? 'the main group has only one voter; use more nodes'
