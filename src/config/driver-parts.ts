@@ -22,6 +22,7 @@ export function withDriverParts(system: System, own: OwnSystem): System {
   const { maintenance, invariants, afterOutage, advice, singleKeyWorkloads, unchecked } =
     clientOf(own);
   const { facts } = clientOf(own);
+  const standbyClientsMax = facts?.client?.standbyClientsMax;
   const needsStep = afterOutage && !system.afterOutage && !('attach' in definition.node);
   // The roles of a driver cover all of its deployments, also those with a leader.
   const isLeaderless =
@@ -49,6 +50,7 @@ export function withDriverParts(system: System, own: OwnSystem): System {
         implementation: { ...system.implementation, waitsOnWallClock: true },
       }),
     ...(singleKeyWorkloads && { singleKeyWorkloads }),
+    ...(standbyClientsMax !== undefined && { standbyClientsMax }),
     ...(facts && {
       snapshotRemedy: facts.snapshotRemedy ?? `no setting of ${facts.title} is known to force one`,
     }),

@@ -55,5 +55,6 @@ export function gateStandby(
     system.singleKeyWorkloads?.includes(workload.name) === true ||
     (request.operationsPerKeyMax ?? 0) > runDefaults.operationsPerKeyMax;
   const isSafe = !isLimited && availability === undefined && !keepsKeys;
-  return isSafe ? { standbyClients: GATE_CLIENTS[hasLeader ? 'withLeader' : 'leaderless'] } : {};
+  const usual = GATE_CLIENTS[hasLeader ? 'withLeader' : 'leaderless'];
+  return isSafe ? { standbyClients: Math.min(usual, system.standbyClientsMax ?? usual) } : {};
 }

@@ -518,6 +518,8 @@ export interface System extends Lifecycle {
   wallClock?(access: NodeAccess): Promise<number>;
   /** Workloads that keep one key by default, because each key has its own leader. */
   readonly singleKeyWorkloads?: readonly string[];
+  /** For a known server whose connections are expensive or limited: the most standby clients of a gate. */
+  readonly standbyClientsMax?: number;
   /** What the client does not check with its settings. Each is a limit of the verdict. */
   readonly unchecked?: readonly UncheckedBehaviour[];
   /** For a known server: how to make a lagging node install a snapshot. */

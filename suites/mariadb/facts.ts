@@ -26,6 +26,8 @@ export const facts: ServerFacts = {
     copies: { read: ['append', 'set', 'register', 'list-append', 'rw-register'] },
     hasLeaderlessMode: true,
     packages: ['mysql2'],
+    // A blocked commit keeps its thread after its client has left, and counts against `max_connections`.
+    standbyClientsMax: 2,
     roles: ['synced', 'primary', 'secondary', 'replica', 'recovering', 'apart'],
     tellsTime: true,
     // The timed waits of its background threads use CLOCK_REALTIME.

@@ -50,6 +50,8 @@ export const facts: ServerFacts = {
     workloads: ['set', 'register', 'append', 'list-append'],
     copies: { read: ['set', 'register', 'append', 'list-append'] },
     packages: ['mongodb'],
+    // Each new client logs in to every member, which takes CPU time from an election.
+    standbyClientsMax: 3,
     roles: ['primary', 'secondary', 'recovering', 'arbiter', 'router'],
     tellsTime: true,
     // Its journal flusher and most other background threads do.

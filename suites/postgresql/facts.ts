@@ -46,6 +46,8 @@ export const facts: ServerFacts = {
     workloads: ['list-append', 'rw-register', 'set', 'register', 'append'],
     copies: { read: ['list-append', 'rw-register', 'set', 'register', 'append'] },
     packages: ['pg'],
+    // A blocked commit keeps its backend after its client has left, and counts against `max_connections`.
+    standbyClientsMax: 2,
     roles: ['leader', 'follower'],
     tellsTime: true,
     // Only the client's settings change these, and not a system's options of the same name.

@@ -107,6 +107,8 @@ export interface ClientFacts extends ReadyClient {
   readonly copies?: CopyReads;
   /** Workloads that keep one key by default, because each key has its own leader. */
   readonly singleKeyWorkloads?: readonly string[];
+  /** Lowers the number of a gate's standby clients, if connections are expensive or limited. */
+  readonly standbyClientsMax?: number;
   /**
    * Whether the server passes wall-clock deadlines to the kernel. A shifted clock would stall these
    * timers as no real clock does, so clock faults are unavailable.

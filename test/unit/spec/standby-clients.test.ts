@@ -15,6 +15,16 @@ it('a gate has standby clients, and fewer without a leader', () => {
   expect(gateStandby(choose({}), 'sim', false)).toEqual({});
 });
 
+it('a server can lower their number, but not raise it', () => {
+  const chosen = choose({});
+  const limited = (standbyClientsMax) => ({
+    ...chosen,
+    system: { ...chosen.system, standbyClientsMax },
+  });
+  expect(gateStandby(limited(2), 'docker')).toEqual({ standbyClients: 2 });
+  expect(gateStandby(limited(20), 'docker', false)).toEqual({ standbyClients: 10 });
+});
+
 it.each([
   { concurrency: 10 },
   { availability: 0.5 },
