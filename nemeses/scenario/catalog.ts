@@ -120,6 +120,7 @@ export const scenarios: readonly Scenario[] = [
       { heal: 'leader', only: 'pause' },
       { await: 'time', failovers: 0.5, brief: true },
     ],
+    replaces: ['leader-paused'],
   },
   {
     name: 'leader-cannot-send',
@@ -267,6 +268,7 @@ export const scenarios: readonly Scenario[] = [
       { heal: 'successor', only: 'kill' },
       ...failover,
     ],
+    replaces: ['full-restart', 'restart-after-failover', 'two-failovers'],
     votersMin: 3,
   },
   {

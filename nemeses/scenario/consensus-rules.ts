@@ -90,7 +90,7 @@ export const consensusRules: readonly Scenario[] = [
     clause: 'a majority loses power while the leader waits for its disk',
     rule: 'no reply before the sync',
     steps: losesStalledSyncs('leader'),
-    replaces: 'leader-regains-power-first',
+    replaces: ['leader-regains-power-first'],
     ...withLeader,
   },
   {
@@ -146,7 +146,7 @@ export const consensusRules: readonly Scenario[] = [
       { await: 'repair' },
       { promote: 'leader' },
     ],
-    replaces: 'back-to-first-leader',
+    replaces: ['back-to-first-leader'],
     ...withLeader,
   },
 ];

@@ -17,8 +17,8 @@ export interface Scenario {
   /** The rule of consensus protocols that it tests. */
   readonly rule?: string;
   readonly steps: readonly ScenarioStep[];
-  /** A scenario whose faults it includes. Where both apply, only `--only` selects that one. */
-  readonly replaces?: string;
+  /** Scenarios that stop no known bug which the others miss. Where it applies, only `--only` selects them. */
+  readonly replaces?: readonly string[];
   /** Default: 2. */
   readonly votersMin?: number;
   /** Two members suffice despite `votersMin`, if other nodes elect their leader. */

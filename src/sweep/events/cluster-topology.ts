@@ -71,7 +71,9 @@ export function adoptTopology(
   const names = omitted.map(({ name }) => name);
   if (names.length > 0) state.warnings.note(tooSmallGroup(group, names));
   const fitting = suited.filter((scenario) => !omitted.includes(scenario));
-  const replaced = state.sweep.selection.only?.length ? [] : fitting.map((each) => each.replaces);
+  const replaced = state.sweep.selection.only?.length
+    ? []
+    : fitting.flatMap((each) => each.replaces ?? []);
   const kept = fitting.map(({ name }) => name).filter((name) => !replaced.includes(name));
   return withChurnRuns(kept, state.sweep);
 }

@@ -113,11 +113,11 @@ it('begins a scenario with long holds before one with many short waits', async (
 });
 
 describe('the failover to which the scenarios are scaled', () => {
-  const NAMES = ['leader-killed', 'leader-paused', 'two-failovers', 'late-node-returns'];
+  const NAMES = ['leader-killed', 'leader-paused', 'two-failovers', 'former-leader-behind'];
   const lastScale = async (firstMs, ownMs) => {
     const record = ({ name }) => ({ failoverMs: firstMs, ownFailoverMs: ownMs[name] });
     const results = await gate(NAMES, { jobs: 1, record });
-    const last = results.performed.find(({ name }) => name === 'late-node-returns');
+    const last = results.performed.find(({ name }) => name === 'former-leader-behind');
     return [last.failoverMs, results.notes.filter((each) => each.includes('scaled'))];
   };
 

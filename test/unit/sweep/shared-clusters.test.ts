@@ -10,7 +10,7 @@ import { createVirtualClock } from '../../support/virtual-clock.ts';
 import { diagnosed, doubt, LOST, sweepEvents } from './scripted-events.ts';
 
 const FITTING = scenarios.filter((each) => suits(each, 'known') && (each.votersMin ?? 0) <= 3);
-const REPLACED = ['leader-regains-power-first', 'back-to-first-leader'];
+const REPLACED = FITTING.flatMap(({ replaces = [] }) => replaces);
 const ALL = FITTING.filter(({ name }) => !REPLACED.includes(name)).flatMap((each) =>
   each.name === 'churn' ? [1, 2, 3].map((run) => ({ ...each, name: `churn-${run}` })) : each,
 );
@@ -42,7 +42,7 @@ it('continues on the first cluster, and runs each scenario once and none without
   const { verdict, clusters, counts } = await gate();
   expect([verdict, counts.passed]).toEqual(['valid', ALL.length]);
   expect(clusters.flat().sort()).toEqual(ALL.map(({ name }) => name).sort());
-  expect(clusters[0].slice(0, 2)).toEqual(['leader-isolated', 'leader-paused']);
+  expect(clusters[0].slice(0, 2)).toEqual(['leader-isolated', 'leader-cannot-send']);
   expect(clusters).toHaveLength(9);
 });
 
@@ -135,7 +135,7 @@ it('does not pass a scenario whose first turn had an accepted violation', async 
 
 it('stores the passed scenarios after Ctrl-C, and resumes with the others', async () => {
   const interruption = new AbortController();
-  const during = ({ name }) => name === 'leader-paused' && interruption.abort();
+  const during = ({ name }) => name === 'leader-cannot-send' && interruption.abort();
   const stored = await gate({ jobs: 1, during, signal: interruption.signal });
   expect(stored).toMatchObject({ ending: 'interrupted', counts: { passed: 2 } });
   const resumed = await gate({ stored });
