@@ -2,7 +2,7 @@
 
 import { isUtf8 } from 'node:buffer';
 import type { IncomingMessage } from 'node:http';
-import { brotliDecompressSync, unzipSync } from 'node:zlib';
+import { brotliDecompressSync, unzipSync, zstdDecompressSync } from 'node:zlib';
 
 export const BODY_BYTES_MAX = 2 ** 20;
 /** Browser tests load these again for every page, and no request takes a value from them. */
@@ -34,6 +34,7 @@ function decompress(bytes: Buffer | null, encoding = 'identity'): Buffer | null 
   if (bytes === null || encoding === 'identity') return bytes;
   try {
     const limit = { maxOutputLength: BODY_BYTES_MAX };
+    if (encoding === 'zstd') return zstdDecompressSync(bytes, limit);
     return encoding === 'br' ? brotliDecompressSync(bytes, limit) : unzipSync(bytes, limit);
   } catch {
     // The body is cut off, too large, or in another encoding.

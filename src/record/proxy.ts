@@ -1,7 +1,13 @@
 // A streaming HTTP proxy on the loopback interface. It forwards everything to one address.
 
 import { once } from 'node:events';
-import { createServer, type IncomingMessage, request, type ServerResponse } from 'node:http';
+import {
+  createServer,
+  type IncomingHttpHeaders,
+  type IncomingMessage,
+  request,
+  type ServerResponse,
+} from 'node:http';
 import { type AddressInfo, connect } from 'node:net';
 import { type Duplex, pipeline } from 'node:stream';
 import type { Address } from '../runtime/types.ts';
@@ -25,7 +31,12 @@ export async function startProxy(
 ): Promise<RecordingProxy> {
   const sockets = new Set<Duplex>();
   const server = createServer(
-    { requestTimeout: 0, keepAliveTimeout: 0, maxHeaderSize: HEADER_BYTES_MAX },
+    {
+      requestTimeout: 0,
+      keepAliveTimeout: 0,
+      maxHeaderSize: HEADER_BYTES_MAX,
+      shouldUpgradeCallback: mayUpgrade,
+    },
     (incoming, outgoing) => {
       const end = wire?.begin();
       forward(target, incoming, outgoing, (exchange) =>
@@ -37,11 +48,8 @@ export async function startProxy(
     if (!sockets.has(socket)) sockets.add(socket.once('close', () => sockets.delete(socket)));
   });
   server.on('upgrade', (incoming, socket, rest) => {
-    // Java's clients offer HTTP/2 or TLS with ordinary requests, which a tunnel would not record.
-    const isDeclined = /^(h2c|tls)\b/i.test(incoming.headers.upgrade ?? '');
-    const head = headOf(incoming, isDeclined);
+    const head = headOf(incoming);
     socket.unshift(Buffer.concat([head, rest]));
-    if (isDeclined) return void server.emit('connection', socket);
     tunnel(socket, connect(target));
     socket.on(
       'data',
@@ -60,6 +68,21 @@ export async function startProxy(
   };
 }
 
+/**
+ * Java's clients offer HTTP/2 or TLS with ordinary requests, which a tunnel would not record. Node.js
+ * consumes the body of a request, so one with a body cannot be tunnelled either.
+ */
+function mayUpgrade({ headers }: IncomingMessage): boolean {
+  const hasBody = Number(headers['content-length']) > 0 || 'transfer-encoding' in headers;
+  return !hasBody && !/^(h2c|tls)\b/i.test(headers.upgrade ?? '');
+}
+
+function withoutUpgrade(headers: IncomingHttpHeaders): IncomingHttpHeaders {
+  const kept = ([name]: [string, unknown]): boolean =>
+    !/^(connection|upgrade|http2-settings)$/.test(name);
+  return Object.fromEntries(Object.entries(headers).filter(kept));
+}
+
 /** `Host` stays as it is, so that the application's redirects and links lead to the proxy. */
 function forward(
   address: Address,
@@ -75,10 +98,7 @@ function forward(
     ...address,
     method,
     path: target,
-    // Node.js 20 cannot decompress zstd.
-    headers: headers['accept-encoding']?.includes('zstd')
-      ? { ...headers, 'accept-encoding': 'gzip' }
-      : headers,
+    headers: headers.upgrade === undefined ? headers : withoutUpgrade(headers),
     // The application could close a reused connection just as a request is sent.
     agent: false,
     maxHeaderSize: HEADER_BYTES_MAX,
@@ -111,10 +131,10 @@ function messagesOf({ url: target = '/', headers }: IncomingMessage): Exchange {
   return { method: 'WEBSOCKET', target, headers, body: Buffer.alloc(0), ...response };
 }
 
-function headOf({ method, url, headersDistinct }: IncomingMessage, omitsUpgrade: boolean): Buffer {
-  const lines = Object.entries(headersDistinct)
-    .filter(([name]) => !omitsUpgrade || !/^(connection|upgrade|http2-settings)$/.test(name))
-    .flatMap(([name, values = []]) => values.map((value) => `${name}: ${value}\r\n`));
+function headOf({ method, url, headersDistinct }: IncomingMessage): Buffer {
+  const lines = Object.entries(headersDistinct).flatMap(([name, values = []]) =>
+    values.map((value) => `${name}: ${value}\r\n`),
+  );
   return Buffer.from(`${method} ${url} HTTP/1.1\r\n${lines.join('')}\r\n`, 'latin1');
 }
 

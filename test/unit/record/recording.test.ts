@@ -3,7 +3,7 @@
 import { once } from 'node:events';
 import { createServer, request } from 'node:http';
 import { buffer, text } from 'node:stream/consumers';
-import { gzipSync } from 'node:zlib';
+import { gzipSync, zstdCompressSync } from 'node:zlib';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { draftRoutes } from '../../../src/record/actions/index.ts';
 import { BODY_BYTES_MAX } from '../../../src/record/bodies.ts';
@@ -30,10 +30,13 @@ describe('the proxy', () => {
     return { server, url, recorded: () => close().then(() => exchanges) };
   }
 
-  it('keeps the host and all cookies, and records the decompressed response', async () => {
+  it.each([
+    ['gzip', gzipSync],
+    ['zstd', zstdCompressSync],
+  ])('keeps the host and all cookies, and decompresses %s', async (encoding, compress) => {
     const { url, recorded } = await proxyTo(async (incoming, outgoing) => {
-      outgoing.writeHead(201, { 'content-encoding': 'gzip', 'set-cookie': ['a=1', 'b=2'] });
-      outgoing.end(gzipSync(`http://${incoming.headers.host} ${await text(incoming)}`));
+      outgoing.writeHead(201, { 'content-encoding': encoding, 'set-cookie': ['a=1', 'b=2'] });
+      outgoing.end(compress(`http://${incoming.headers.host} ${await text(incoming)}`));
     });
     const response = await fetch(`${url}/a?b`, { method: 'PUT', body: 'é' });
     expect(await response.text()).toBe(`${url} é`);
@@ -91,7 +94,7 @@ describe('the proxy', () => {
     expect(draftRoutes(await recorded()).routes).toMatchObject(routes);
   });
 
-  it.each(['h2c', 'TLS/1.2'])('records a request that offers %s', async (upgrade) => {
+  it.each(['h2c', 'TLS/1.2', 'other'])('records a request that offers %s', async (upgrade) => {
     const { url, recorded } = await proxyTo(echo);
     const headers = { connection: 'upgrade', upgrade };
     const [response] = await once(request(url, { method: 'POST', headers }).end('a'), 'response');
