@@ -3,8 +3,8 @@
 #   docker build -t ordeal:latest .
 #   docker build -t ordeal:latest node_modules/ordeal
 
-# Any image with a shell, npm and Node.js 20.19 or newer.
-ARG BASE=node:22-bookworm-slim
+# Any image with a shell, npm and Node.js 26 or newer.
+ARG BASE=node:26-bookworm-slim
 FROM ${BASE}
 
 USER 0

@@ -15,7 +15,9 @@ function refuse(message, hint) {
   process.exitCode = 255;
 }
 
-if (!existsSync(command)) {
+if (Number.parseInt(process.versions.node, 10) < 26) {
+  refuse(`Ordeal needs Node.js 26 or newer, found ${process.version}`, 'install Node.js 26');
+} else if (!existsSync(command)) {
   const path = fileURLToPath(command);
   refuse(`${path} is missing: Ordeal is not built`, 'in a checkout, run npm ci or npm run build');
 } else {

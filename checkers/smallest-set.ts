@@ -19,7 +19,7 @@ export function smallestSet<Each>(
   let isSmallest = true;
   let judged = 0;
   for (let size = Math.max(1, all.length >> 1); ; size >>= 1) {
-    for (let at = 0; at < kept.length; ) {
+    for (let at = 0; at < kept.length;) {
       const fewer = [...kept.slice(0, at), ...kept.slice(at + size)];
       judged += 1;
       if (judged > partsMax) return { kept, isSmallest: false };

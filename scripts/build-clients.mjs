@@ -54,7 +54,7 @@ async function newBuild() {
     splitting: true,
     metafile: true,
     platform: 'node',
-    target: 'node20',
+    target: 'node26',
     format: 'esm',
     // A client never starts a run or a stack, so the harness is left out.
     external: [

@@ -82,7 +82,7 @@ const common = {
   logLevel: 'warning',
 };
 
-const forNode = { ...common, platform: 'node', target: 'node20', format: 'esm' };
+const forNode = { ...common, platform: 'node', target: 'node26', format: 'esm' };
 
 /** Names of classes and functions stay, so that stack traces can be read. */
 const inChunks = (entryPoints, plugin, chunkNames) =>
@@ -143,9 +143,11 @@ function check() {
   return inChunks(entries.check, plugin, 'check-[name]-[hash]');
 }
 
+/** These may run in an image of the user's, such as an agent's, whose Node.js can be older. */
 const alone = () =>
   build({
     ...forNode,
+    target: 'node20',
     entryPoints: entries.alone,
     outExtension: { '.js': '.mjs' },
   });

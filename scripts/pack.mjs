@@ -14,7 +14,7 @@ import {
   rmSync,
   writeFileSync,
 } from 'node:fs';
-import { createRequire } from 'node:module';
+import { findPackageJSON } from 'node:module';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { removeMovedDocs, writeMovedDocs } from './moved-docs.mjs';
@@ -55,7 +55,7 @@ function emitTypes() {
   mkdirSync(dirname(project), { recursive: true });
   writeFileSync(project, JSON.stringify({ extends: join(root, 'tsconfig.types.json'), files }));
   rmSync('types', { recursive: true, force: true });
-  const tsc = createRequire(import.meta.url).resolve('typescript/bin/tsc');
+  const tsc = join(dirname(findPackageJSON('typescript', import.meta.url)), 'bin/tsc');
   node([tsc, '--project', project, '--noCheck']);
 }
 

@@ -56,4 +56,4 @@ jobs:
           docker run --rm --init --privileged --cgroupns=host --env ORDEAL_TEST_WITHOUT --env ORDEAL_TEST_LATEST \
             --volume /var/lib/docker --volume /tmp --volume "$PWD:/source:ro" \
             --volume "$RUNNER_TEMP/bin/micromamba:/usr/local/bin/micromamba:ro" \
-            node:20-bookworm sh -c "cp -r /source /ordeal && /ordeal/.ci/run $WORDS"
+            node:26-bookworm sh -c "cp -r /source /ordeal && /ordeal/.ci/run $WORDS"

@@ -37,7 +37,7 @@ export function concurrentHistory(store: Store, operations: number, random: Rand
     else record(process, { type: 'ok', ...call, value: result ?? call.value });
   }
   const running = new Map<number, Generator<void>>();
-  for (let begun = 0; begun < operations || running.size > 0; ) {
+  for (let begun = 0; begun < operations || running.size > 0;) {
     const process = random.int(CLIENTS);
     if (!running.has(process) && begun < operations) {
       running.set(process, perform(process, store.request(++begun, process)));

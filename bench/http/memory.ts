@@ -32,7 +32,8 @@ async function measure(system: string): Promise<readonly Figure[]> {
     { cwd: import.meta.dirname, reject: false },
   );
   const samples: number[] = [];
-  while (child.exitCode === null && child.signalCode === null) {
+  const { nodeChildProcess } = child;
+  while (nodeChildProcess.exitCode === null && nodeChildProcess.signalCode === null) {
     const [, kiB] = /VmRSS:\s*(\d+)/.exec(readFileSync(`/proc/${child.pid}/status`, 'utf8')) ?? [];
     if (kiB !== undefined) samples.push(Number(kiB) / 1_024);
     await sleep(1_000);

@@ -43,7 +43,7 @@ function measure(row: Case): Measurement {
     return Number(process.hrtime.bigint() - start) / 1e6;
   };
   const coldMs = check();
-  for (let spent = coldMs; spent < WARM_UP_MS; ) spent += check();
+  for (let spent = coldMs; spent < WARM_UP_MS;) spent += check();
   const before = process.cpuUsage();
   const warm = Array.from({ length: WARM_RUNS }, check).sort((a, b) => a - b);
   const used = process.cpuUsage(before);

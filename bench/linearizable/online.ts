@@ -37,7 +37,7 @@ function* events(): Generator<Op> {
   const state = new Map<string, number>();
   let time = 0;
   let called = 0;
-  for (let index = 0; called < operations || pending.size > 0; ) {
+  for (let index = 0; called < operations || pending.size > 0;) {
     const process = random.int(clients);
     const operation = pending.get(process);
     time += 1 + random.int(20_000);

@@ -47,7 +47,7 @@ function pass(): number {
 }
 
 const cold = pass();
-for (let spent = cold; spent < WARM_UP_MS; ) spent += pass();
+for (let spent = cold; spent < WARM_UP_MS;) spent += pass();
 const warm = Array.from({ length: Number(flags.passes) }, pass);
 const counts = Object.entries(verdicts).map(([verdict, count]) => `${count} ${verdict}`);
 const figures: Figure[] = [

@@ -3,7 +3,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import ts from 'typescript';
+import ts from 'typescript-6';
 
 /** Selects the mutant by its number. One build thus serves all. */
 export const SWITCH = 'ORDEAL_BENCH_MUTANT';

@@ -148,7 +148,7 @@ function immediateSuccessors({
   }
   const firstAfter = (position: number) => {
     let low = 0;
-    for (let high = count; low < high; ) {
+    for (let high = count; low < high;) {
       const middle = (low + high) >> 1;
       if (invoked[byInvocation[middle]!]! > position) high = middle;
       else low = middle + 1;

@@ -90,7 +90,7 @@ function shortestPath(
     }
   };
   const skipInProcess = (from: number): void => {
-    for (let node = from; !passedInProcess.has(node); ) {
+    for (let node = from; !passedInProcess.has(node);) {
       passedInProcess.add(node);
       const last = start[node + 1]! - 1;
       if (last < start[node]! || relationOf[last] !== PROCESS) return;

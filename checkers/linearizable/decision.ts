@@ -5,12 +5,7 @@
  * `nothing-completed`: there was nothing to check.
  */
 export type StopReason =
-  | 'time'
-  | 'memory'
-  | 'configurations'
-  | 'cancelled'
-  | 'methods'
-  | 'nothing-completed';
+  'time' | 'memory' | 'configurations' | 'cancelled' | 'methods' | 'nothing-completed';
 
 /** A stop reason in words. */
 const STOP_TEXTS: Readonly<Record<StopReason, string>> = {

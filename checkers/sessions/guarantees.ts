@@ -33,11 +33,7 @@ import { addWithinTransactions } from './within-transactions.ts';
 import { type WriteOf, writeNumbers } from './write-numbers.ts';
 
 export type Guarantee =
-  | 'read-your-writes'
-  | 'monotonic-reads'
-  | 'monotonic-writes'
-  | 'writes-follow-reads'
-  | 'pram';
+  'read-your-writes' | 'monotonic-reads' | 'monotonic-writes' | 'writes-follow-reads' | 'pram';
 
 /** The same as steps from who is known to who knows; without any, a transaction knows itself. */
 const KNOWLEDGE: Readonly<Record<Guarantee, Knowledge>> = {

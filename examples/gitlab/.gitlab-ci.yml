@@ -2,7 +2,7 @@
 stages: [campaign, gate]
 
 default:
-  image: node:22-bookworm
+  image: node:26-bookworm
   before_script:
     - npm ci
 

@@ -12,13 +12,7 @@ import { cutBetween, cutBridge, cutMajorityRing, cutOneWay } from './grudges.ts'
 
 /** How a partition cuts the cluster (Jepsen's grudges). */
 export type PartitionShape =
-  | 'halves'
-  | 'one-node'
-  | 'leader'
-  | 'majority-ring'
-  | 'bridge'
-  | 'one-way'
-  | 'zone';
+  'halves' | 'one-node' | 'leader' | 'majority-ring' | 'bridge' | 'one-way' | 'zone';
 
 /** The links to cut; `note` says what could not be done as planned. */
 export interface Cut {

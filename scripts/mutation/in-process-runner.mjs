@@ -111,7 +111,7 @@ async function load({ coverage }) {
     bundle: true,
     platform: 'node',
     format: 'esm',
-    target: 'node20',
+    target: 'node26',
     packages: 'external',
     write: false,
     plugins: [{ name: 'collect', setup: (building) => collectInsteadOfVitest(building, stand) }],

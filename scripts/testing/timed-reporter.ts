@@ -1,6 +1,7 @@
 // Vitest's JSON report, with the duration of each file. Its own times leave out `beforeAll`.
 // The report omits the tests that were not selected, so that "skipped" always means a problem.
 
+import { readFile, writeFile } from 'node:fs/promises';
 import { JsonReporter, type JsonTestResults, type TestModule } from 'vitest/node';
 import { keepSelected, titlesOf } from './titles.ts';
 
@@ -13,12 +14,17 @@ export default class TimedReporter extends JsonReporter {
     this.#durations.set(module.moduleId, collectDuration + duration);
   }
 
-  override writeReport(text: string): Promise<void> {
-    const report: JsonTestResults = JSON.parse(text);
+  /** Vitest has no hook before it writes the report, so this rewrites the file. */
+  override async onTestRunEnd(modules: readonly TestModule[]): Promise<void> {
+    await super.onTestRunEnd(modules);
+    const { outputFile } = this.ctx.config;
+    const path = typeof outputFile === 'string' ? outputFile : outputFile['json'];
+    if (path === undefined) throw new Error('expected --outputFile.json');
+    const report: JsonTestResults = JSON.parse(await readFile(path, 'utf8'));
     for (const file of report.testResults) {
       file.startTime = file.endTime - (this.#durations.get(file.name) ?? 0);
       keepSelected(file, titlesOf(file.name));
     }
-    return super.writeReport(JSON.stringify(report));
+    await writeFile(path, JSON.stringify(report));
   }
 }

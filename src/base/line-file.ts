@@ -32,7 +32,7 @@ export interface LineFile {
 
 /** Writes all of it: a disk that is nearly full takes a part at first, and refuses the rest. */
 export function writeWhole(file: number, bytes: Uint8Array): void {
-  for (let written = 0; written < bytes.length; ) written += writeSync(file, bytes, written);
+  for (let written = 0; written < bytes.length;) written += writeSync(file, bytes, written);
 }
 
 /**

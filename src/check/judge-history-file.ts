@@ -71,8 +71,7 @@ export interface JudgedHistoryFile {
 }
 
 export type HistoryFileJudgement =
-  | JudgedHistoryFile
-  | { readonly file: string; readonly error: InputError };
+  JudgedHistoryFile | { readonly file: string; readonly error: InputError };
 
 /**
  * Judges the history at `path`; `-` is standard input. Throws nothing that the file is to blame

@@ -4,22 +4,20 @@ import { statfsSync } from 'node:fs';
 import type { DoctorCheck } from '../runtime/host/doctor-check.ts';
 import { createProcessRuntime } from '../runtime/process/runtime.ts';
 
-const NODE_MINIMUM = [20, 19] as const;
+const NODE_MINIMUM = 26;
 /**
  * A run of some minutes with its logs; an image takes about 105 MB, wherever the engine keeps it.
  */
 const DISK_BYTES_MIN = 512 * 1024 ** 2;
 
 export function checkNode(version: string): DoctorCheck {
-  const [major = 0, minor = 0] = version.replace(/^v/, '').split('.').map(Number);
-  const isEnough =
-    major > NODE_MINIMUM[0] || (major === NODE_MINIMUM[0] && minor >= NODE_MINIMUM[1]);
-  if (isEnough) return { name: 'Node.js', state: 'ok', text: version };
+  if (Number.parseInt(version.replace(/^v/, ''), 10) >= NODE_MINIMUM)
+    return { name: 'Node.js', state: 'ok', text: version };
   return {
     name: 'Node.js',
     state: 'failed',
     text: `${version} is too old`,
-    remedy: `install Node.js ${NODE_MINIMUM.join('.')} or newer`,
+    remedy: `install Node.js ${NODE_MINIMUM} or newer`,
   };
 }
 

@@ -66,7 +66,7 @@ function* orderedEvents({
   outcome,
 }: OperationColumns): Generator<number> {
   const pending: number[] = [];
-  for (let row = 0; row < size; ) {
+  for (let row = 0; row < size;) {
     const end = Math.min(size, row + Math.max(BATCH_ROWS, pending.length));
     for (let next = row; next < end; next++) if (outcome[next] !== OUTCOME_INFO) pending.push(next);
     // The earliest return comes last.

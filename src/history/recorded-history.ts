@@ -106,7 +106,7 @@ export function someEvent(history: Iterable<Op>, matches: (op: Op) => boolean): 
 /** Binary search for the position from which `holds` is true. Returns `length` if it never is. */
 export function firstPosition(length: number, holds: (position: number) => boolean): number {
   let low = 0;
-  for (let high = length; low < high; ) {
+  for (let high = length; low < high;) {
     const middle = Math.floor((low + high) / 2);
     if (holds(middle)) high = middle;
     else low = middle + 1;

@@ -39,7 +39,7 @@ export function* completeLines(
 
 /** The lines that start before `position`, last first. */
 export function* linesBefore(path: string, position: number): Generator<TextLine, void> {
-  for (let end = position, step = CHUNK_BYTES; end > 0; ) {
+  for (let end = position, step = CHUNK_BYTES; end > 0;) {
     const start = Math.max(0, end - step);
     const lines: TextLine[] = [];
     for (const line of linesFrom(path, start)) {

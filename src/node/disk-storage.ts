@@ -102,7 +102,7 @@ class FolderFiles {
       this.#appending.set(name, file);
     }
     const bytes = Buffer.from(text);
-    for (let written = 0; written < bytes.length; ) written += writeSync(file, bytes, written);
+    for (let written = 0; written < bytes.length;) written += writeSync(file, bytes, written);
   }
 
   #close(name: string): void {

@@ -65,8 +65,7 @@ export function ackLine(count: number): string {
 }
 
 type State =
-  | { readonly kind: 'closed' }
-  | { readonly kind: 'connecting' | 'open'; readonly socket: Socket };
+  { readonly kind: 'closed' } | { readonly kind: 'connecting' | 'open'; readonly socket: Socket };
 
 class TcpPeerLink implements PeerLink {
   readonly #options: PeerLinkOptions;

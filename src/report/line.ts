@@ -4,14 +4,7 @@
 
 /** What a span means, not how it looks. */
 export type Style =
-  | 'plain'
-  | 'strong'
-  | 'dim'
-  | 'heading'
-  | 'valid'
-  | 'invalid'
-  | 'unknown'
-  | 'command';
+  'plain' | 'strong' | 'dim' | 'heading' | 'valid' | 'invalid' | 'unknown' | 'command';
 
 export interface Span {
   readonly text: string;

@@ -40,12 +40,7 @@ export type RuntimeName = 'docker' | 'process' | 'sim' | 'attach';
 
 /** What a runtime may or may not be able to do. */
 export type Ability =
-  | 'kill'
-  | 'pause'
-  | 'cut-links'
-  | 'lose-messages'
-  | 'skew-clock-offset'
-  | 'skew-clock-rate';
+  'kill' | 'pause' | 'cut-links' | 'lose-messages' | 'skew-clock-offset' | 'skew-clock-rate';
 
 /** Said before anything starts; a plan that needs what is absent is refused. */
 export type Capability =

@@ -19,8 +19,8 @@ export const ENGINE_FLAGS: readonly string[] = [
   '--max-valid-polymorphic-map-count=10',
 ];
 
-/** That of Node 24, the newest that was measured. A later one may not know the flags. */
-const V8_MAJOR_MAX = 13;
+/** The V8 of Node.js 26. A later one may not know the flags. */
+const V8_MAJOR_MAX = 14;
 
 /** Holds for the whole process, from now on. */
 export function tuneEngine(): void {

@@ -58,12 +58,7 @@ export interface PowerLossClaim extends Placed {
 
 /** Why a test cannot show the failover of a group. */
 export type Untestable =
-  | 'one-voter'
-  | 'no-client'
-  | 'no-nemesis'
-  | 'few-voters'
-  | 'no-leader'
-  | 'only-main-group';
+  'one-voter' | 'no-client' | 'no-nemesis' | 'few-voters' | 'no-leader' | 'only-main-group';
 
 /** A group serves without its leader, or without a minority. */
 export interface FailoverClaim extends Placed {

@@ -122,8 +122,7 @@ export interface NodeStatus {
 
 /** Nodes, or clients identified by their connection names, such as `c3`. */
 export type NamedTarget =
-  | { readonly nodes: readonly NodeId[] }
-  | { readonly clients: readonly string[] };
+  { readonly nodes: readonly NodeId[] } | { readonly clients: readonly string[] };
 
 /**
  * Something that faults can be aimed at beside roles: the clients that hold a lock, the nodes of a

@@ -64,7 +64,7 @@ function checkSize(path: string, source: string, limit: Limit): void {
 function textBytes(token: string): number {
   if (token.startsWith('"')) return token.length * HEAP_BYTES.character;
   let bytes = 0;
-  for (const joint = /\n(?!$)|''/g; joint.test(token); ) bytes += HEAP_BYTES.line;
+  for (const joint = /\n(?!$)|''/g; joint.test(token);) bytes += HEAP_BYTES.line;
   return bytes;
 }
 

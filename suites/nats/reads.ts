@@ -54,7 +54,7 @@ export async function readFromLeader(
     get({ seq, next_by_subj: subject } as MsgRequest);
   const scan = async (start: number, end: number): Promise<number[]> => {
     const elements: number[] = [];
-    for (let seq = start; seq < end; ) {
+    for (let seq = start; seq < end;) {
       const message = await next(seq);
       if (message === null || message.seq >= end) break;
       elements.push(Number(message.string()));

@@ -1,4 +1,4 @@
-// One interface over pg-boss 10, the last version for Node.js 20, and later versions.
+// One interface over pg-boss 10 and later versions.
 
 import type { Client } from 'pg';
 

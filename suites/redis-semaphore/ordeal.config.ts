@@ -1,5 +1,6 @@
 // redis-semaphore: locks over several Redis servers that know nothing of each other.
 
+import { createRequire, findPackageJSON } from 'node:module';
 import { defineConfig, defineSystem, type Finding, fail } from 'ordeal';
 import type { RedlockMutex } from 'redis-semaphore';
 import { connect } from '../redis/connections.ts';
@@ -46,10 +47,10 @@ const redisSemaphore = defineSystem({
   node: ({ data }) => ({ ...server(data('redis')), ports: { redis: 6379 } }),
   async status(node) {
     (await connect(node, 'redis')).disconnect();
-    const { default: library } = await import('redis-semaphore/package.json', {
-      with: { type: 'json' },
-    });
-    return { role: 'running', details: { version: library.version } };
+    // Version 6 does not export its manifest.
+    const manifest = findPackageJSON('redis-semaphore', import.meta.url) as string;
+    const { version } = createRequire(import.meta.url)(manifest);
+    return { role: 'running', details: { version } };
   },
   progress: 'A majority of the servers are running.',
   progressCore: 'majority',

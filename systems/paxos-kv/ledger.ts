@@ -7,9 +7,7 @@ import type { Acceptor } from './acceptor.ts';
 import type { Snapshot, Vote } from './messages.ts';
 
 export type LedgerRecord =
-  | { readonly promised: number }
-  | { readonly vote: Vote }
-  | { readonly snapshot: Snapshot };
+  { readonly promised: number } | { readonly vote: Vote } | { readonly snapshot: Snapshot };
 
 export class Ledger {
   /** The latest; that of slot 0 is the state in which all begin. */

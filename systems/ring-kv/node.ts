@@ -294,7 +294,7 @@ class RingNode implements NodeProgram, RingView {
   }
 
   async #move(version: number): Promise<boolean> {
-    for (let first = 0; first < RANGES; ) {
+    for (let first = 0; first < RANGES;) {
       if (this.ring.version !== version || !this.#leads()) return false;
       const ranges = Array.from({ length: MOVED_AT_ONCE }, (_, place) => first + place);
       const moved = await Promise.all(ranges.map((range) => this.#moveRange(range)));

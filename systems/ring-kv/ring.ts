@@ -19,9 +19,7 @@ export type Ring = {
 
 /** `join` and `leave` draw one of those that can, by a number; `settle` ends that change. */
 export type RingCommand =
-  | { readonly join: number }
-  | { readonly leave: number }
-  | { readonly settle: number };
+  { readonly join: number } | { readonly leave: number } | { readonly settle: number };
 
 /** What comes of a command: a node, or why there is none. */
 export type RingResult =

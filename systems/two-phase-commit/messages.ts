@@ -72,15 +72,7 @@ export type Answer = {
 };
 
 export type TransactionMessage =
-  | Execute
-  | Executed
-  | Died
-  | Prepare
-  | Vote
-  | Decide
-  | Ack
-  | Ask
-  | Answer;
+  Execute | Executed | Died | Prepare | Vote | Decide | Ack | Ask | Answer;
 
 /** Sends to a node, oneself included. May be lost, delayed, duplicated and reordered. */
 export type Post = (dest: string, message: TransactionMessage) => void;

@@ -79,9 +79,4 @@ export type SnapshotRecord = {
 };
 
 export type JournalRecord =
-  | PrepareRecord
-  | ResolveRecord
-  | DecisionRecord
-  | EndRecord
-  | ClosedRecord
-  | SnapshotRecord;
+  PrepareRecord | ResolveRecord | DecisionRecord | EndRecord | ClosedRecord | SnapshotRecord;

@@ -126,7 +126,7 @@ export class FifoLinks {
     const before = link.received;
     if (number > before) link.early.set(number, body);
     else if (this.#env.bugs.has('delivered-twice')) this.#options.deliver(src, body);
-    for (let next = link.early.get(link.received + 1); next !== undefined; ) {
+    for (let next = link.early.get(link.received + 1); next !== undefined;) {
       link.received++;
       link.early.delete(link.received);
       this.#options.deliver(src, next);

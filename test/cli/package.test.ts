@@ -2,7 +2,7 @@
 
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import ts from 'typescript';
+import ts from 'typescript-6';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { MOVED } from '../../scripts/moved-docs.mjs';
 import { entryPoints } from '../support/entry-points.ts';

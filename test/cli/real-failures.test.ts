@@ -109,7 +109,7 @@ describe('shrink', () => {
     const before = runs();
     const child = startOrdeal(['shrink', failing, ...inFolder]);
     child.stderr.on('data', (chunk) => {
-      if (!child.killed && /^kept /m.test(String(chunk))) child.kill('SIGINT');
+      if (!child.nodeChildProcess.killed && /^kept /m.test(String(chunk))) child.kill('SIGINT');
     });
     const { exitCode, stdout, stderr } = await child;
     expect(exitCode, stderr).toBe(130);

@@ -270,7 +270,7 @@ describe('a run that is killed while its nodes are paused', () => {
     // The fault is announced before it is carried out.
     const paused = (): number =>
       processesNaming(folder, child.pid).filter((pid) => stateOf(pid) === 'T').length;
-    while (paused() < 3 && child.exitCode === null) {
+    while (paused() < 3 && child.nodeChildProcess.exitCode === null) {
       await new Promise((resolve) => setTimeout(resolve, 20));
     }
     child.kill('SIGKILL');

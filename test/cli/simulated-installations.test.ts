@@ -2,7 +2,9 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { execa } from 'execa';
 import { expect, it } from 'vitest';
+import { root } from '../support/imports.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { ordeal } from './support/ordeal.ts';
 
@@ -73,4 +75,12 @@ it.each([
 it("advises another linker if a package is missing under Plug'n'Play", async () => {
   const { stderr } = await run('', { '.pnp.cjs': '', 'server.cjs': `require('in-archive')` });
   expect(stderr).toMatch(/hint: .*nodeLinker: node-modules/);
+});
+
+it('refuses an older major version', async () => {
+  const older = `Object.defineProperty(process.versions, 'node', { value: '24.0.0' });`;
+  const words = ['--import', `data:text/javascript,${older}`, 'bin/ordeal.mjs', '--version'];
+  const { exitCode, stderr } = await execa(process.execPath, words, { cwd: root, reject: false });
+  expect(stderr).toContain('Ordeal needs Node.js 26 or newer');
+  expect(exitCode).toBe(255);
 });

@@ -6,7 +6,7 @@ import { root } from '../support/imports.ts';
 import { otherNodeBinaries } from '../support/node-binaries.ts';
 import { commandsOf } from '../support/page-commands.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
-import { nightlyTest, tier } from '../support/tiers.ts';
+import { nightlyTest } from '../support/tiers.ts';
 import { startOrdeal } from './support/ordeal.ts';
 
 const [withBug, withoutBug] = commandsOf('examples/shop/README.md');
@@ -25,16 +25,12 @@ async function run({ words, env, exitCode }, node = process.execPath) {
 }
 
 const all = [process.execPath, ...otherNodeBinaries];
-const currentAndNewest = [process.execPath, ...otherNodeBinaries.slice(-1)];
 
-it.each(tier === 'nightly' ? all : currentAndNewest)(
-  'finds the lost update, and replays it, on %s',
-  async (node) => {
-    const output = await run(withBug, node);
-    expect(output).toMatch(/violated check: stock-adds-up/);
-    expect(output).not.toMatch(/determinis|Warning/);
-  },
-);
+it.each(all)('finds the lost update, and replays it, on %s', async (node) => {
+  const output = await run(withBug, node);
+  expect(output).toMatch(/violated check: stock-adds-up/);
+  expect(output).not.toMatch(/determinis|Warning/);
+});
 
 nightlyTest.each(all)('finds nothing without a bug, on %s', async (node) => {
   expect(await run(withoutBug, node)).toMatch(/stock-adds-up valid/);

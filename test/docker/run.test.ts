@@ -42,7 +42,7 @@ async function atWork(): Promise<{ readonly child: ReturnType<typeof startOrdeal
   const history = (): string => join(folder, 'latest', 'history.jsonl');
   const lines = (): number =>
     existsSync(history()) ? readFileSync(history(), 'utf8').split('\n').length : 0;
-  while (lines() < 100 && child.exitCode === null) {
+  while (lines() < 100 && child.nodeChildProcess.exitCode === null) {
     await new Promise((resolve) => setTimeout(resolve, 100));
   }
   // Wrapped, because the child is itself a promise: that of its end.

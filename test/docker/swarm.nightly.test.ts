@@ -54,7 +54,7 @@ describe.runIf(canStartEngines())('a campaign on a swarm of two nodes', () => {
     await untilWhole();
     const running = startOrdeal(words(path), env());
     while ((await tasksOfWorker()) === '') {
-      if (running.exitCode !== null && running.exitCode !== undefined) break;
+      if (running.nodeChildProcess.exitCode !== null) break;
       await new Promise((resolve) => setTimeout(resolve, 250));
     }
     await engines.setCable('down');

@@ -8,7 +8,14 @@ import { buildTracer } from '../../src/runtime/sandbox/functions/build-tracer.ts
 import { root } from '../support/imports.ts';
 import { isRoot, isThere } from '../support/requirements.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
-import { installLab, PACKAGES, resultsIn, runGuest, unpack } from './support/emulated-machine.ts';
+import {
+  installLab,
+  installNode,
+  PACKAGES,
+  resultsIn,
+  runGuest,
+  unpack,
+} from './support/emulated-machine.ts';
 
 const SUBJECT = "Debian unstable's kernel";
 const TOOLS = ['qemu-system-x86_64', 'cc', 'depmod', 'mkfs.ext4'];
@@ -34,6 +41,7 @@ describe.runIf(canTest)(`on ${SUBJECT}`, () => {
   beforeAll(async () => {
     const folder = temporaryFolder('unstable-kernel');
     await unpack('sid', 'amd64', join(folder, 'root'), [...PACKAGES, 'linux-image-cloud-amd64']);
+    installNode(folder, process.execPath);
     const lab = installLab(folder, 'unstable-kernel', { 'plan.json': JSON.stringify([JUMP]) });
     copyFileSync(await buildTracer(), join(lab, 'tracer'));
     await execa('cc', ['-pthread', 'server.c', 'library.c', '-o', join(lab, 'traced-server')], {

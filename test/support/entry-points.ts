@@ -1,7 +1,7 @@
 // The package's entry points as TypeScript sees them: what each exports, with its types and docs.
 
 import { join } from 'node:path';
-import ts from 'typescript';
+import ts from 'typescript-6';
 import entries from '../../scripts/entries.json' with { type: 'json' };
 import { root } from './imports.ts';
 

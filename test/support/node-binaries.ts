@@ -4,8 +4,8 @@ import { delimiter } from 'node:path';
 import { cannotTest } from './requirements.ts';
 
 const { ORDEAL_TEST_NODE_BINARIES: binaries, ORDEAL_TEST_TIER: tier } = process.env;
-if (binaries === undefined && tier === 'nightly') {
-  const remedy = 'list their binaries in it, or use .ci/run nightly, which installs them';
+if (binaries === undefined && tier !== 'fast') {
+  const remedy = 'list their binaries in it, or use .ci/run, which installs them';
   cannotTest('other versions of Node.js', 'ORDEAL_TEST_NODE_BINARIES is not set', remedy);
 }
 

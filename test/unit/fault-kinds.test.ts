@@ -1,7 +1,7 @@
 // Nobody but its record knows a kind of fault: outside of nemeses/ no code compares a fault's kind
 // with a name, switches on it, keeps a table by it or makes a fault of it.
 
-import ts from 'typescript';
+import ts from 'typescript-6';
 import { describe, expect, it } from 'vitest';
 import { nemeses } from '../../nemeses/index.ts';
 import { importsOf, productFolders, readSource, sourcesIn } from '../support/imports.ts';

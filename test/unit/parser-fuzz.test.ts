@@ -4,7 +4,7 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { InputError } from '../../src/base/errors.ts';
 import { parseEnvFile } from '../../src/config/compose/env-file.ts';
@@ -19,7 +19,7 @@ import { scaled } from '../support/tiers.ts';
 const VARIABLES = ['$', '${', '}', '$A', '$constructor', '$__proto__', ':-', ':+', ':?'];
 const TEXT = [...' \t\n\r"\'\\#=A1é', ...VARIABLES];
 
-function fuzz(tokens, refusal, parse, examples = []) {
+async function fuzz(tokens, refusal, parse, examples = []) {
   const times = fc.nat(200).map((n) => (n === 200 ? 10_000 : n > 195 ? 40 : 1));
   const texts = fc
     .noBias(fc.array(fc.tuple(fc.constantFrom(...tokens), times), { maxLength: 16, size: 'max' }))
@@ -37,24 +37,24 @@ function fuzz(tokens, refusal, parse, examples = []) {
     // These texts show that a name was looked up in an object's prototype.
     return !/native code|\[object /.test(json);
   });
-  fc.assert(property, { numRuns: scaled(8_000), examples: examples.map((text) => [text]) });
+  await fc.assert(property, { numRuns: scaled(8_000), examples: examples.map((text) => [text]) });
   expect(accepted).toBeGreaterThan(10);
 }
 
-it('EDN', () => {
+it('EDN', async () => {
   const tokens = '#{ #_ #tag ##NaN ##Inf :a nil 0x 36r \\u00 __proto__ {} 1} "a"'.split(' ');
-  fuzz([...'[](){}^;,-./eNM019 \n"\\', ...tokens], EdnError, parseEdn, [
+  await fuzz([...'[](){}^;,-./eNM019 \n"\\', ...tokens], EdnError, parseEdn, [
     '#_'.repeat(10_000),
     '^'.repeat(10_000),
     `${'{'.repeat(40)}1${' 1}'.repeat(40)}`,
   ]);
 });
 
-it('Fressian', () => {
+it('Fressian', async () => {
   const codes = Array.from({ length: 64 }, (_, at) => String.fromCharCode(0xc0 + at));
   const tokens = [...codes, ...'\0\x01\x02a\x7f\x80\x81\xa0\xb0', '\xc0\xe6', '\xe3\x08toString'];
   const parse = (text) => new FressianReader(Buffer.from(text, 'latin1'), () => undefined).value();
-  fuzz(tokens, FressianError, parse, [
+  await fuzz(tokens, FressianError, parse, [
     '\xc0\xf7',
     '\xc1\x01',
     '\xc6\xf5',
@@ -63,12 +63,12 @@ it('Fressian', () => {
   ]);
 });
 
-it('env files', () => {
+it('env files', async () => {
   const parse = (text) => parseEnvFile(`A=${text}`, () => undefined);
-  fuzz([...TEXT, '\nB=', '\nexport ', '\n__proto__=', '${B:-'], InputError, parse);
+  await fuzz([...TEXT, '\nB=', '\nexport ', '\n__proto__=', '${B:-'], InputError, parse);
 });
 
-it('Dockerfiles', () => {
+it('Dockerfiles', async () => {
   const context = temporaryFolder('fuzz');
   const dockerfile = join(context, 'Dockerfile');
   const names = 'FROM ARG ENV RUN COPY ADD CMD ENTRYPOINT WORKDIR USER VOLUME EXPOSE constructor';
@@ -92,5 +92,5 @@ it('Dockerfiles', () => {
     const image = readDockerfile({ kind: 'build', context, dockerfile });
     return [image, exposedBy(dockerfile), needsBuildKit(text)];
   };
-  fuzz(tokens, InputError, parse, ['$constructor']);
+  await fuzz(tokens, InputError, parse, ['$constructor']);
 });

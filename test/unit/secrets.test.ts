@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { InputError, InputErrorList } from '../../src/base/errors.ts';
 import {
@@ -77,10 +77,10 @@ describe('secrets', () => {
     ]);
   });
 
-  it('removes all secrets reversibly, so that different texts stay different', () => {
+  it('removes all secrets reversibly, so that different texts stay different', async () => {
     const word = (minLength: number, maxLength: number) =>
       fc.string({ unit: fc.constantFrom('x', 'y'), minLength, maxLength });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uniqueArray(word(6, 9)), word(30, 60), (values, text) => {
         const redacted = secretsWith(...values).redactExactly(text);
         expect(values.filter((value) => redacted.includes(value))).toEqual([]);

@@ -1,7 +1,7 @@
 // `npm run typecheck` covers the source only. A few tests assert what the compiler accepts or
 // rejects, so this test compiles those files.
 
-import ts from 'typescript';
+import ts from 'typescript-6';
 import { expect, it } from 'vitest';
 import { onDisk, readSource, root, sourcesIn } from '../support/imports.ts';
 

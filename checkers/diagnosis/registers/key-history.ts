@@ -158,7 +158,7 @@ export class KeyHistory {
     const needed = new Set<Step>();
     // Any write can explain a refusal.
     let spare = steps.filter(({ outcome }) => outcome === OUTCOME_REFUSED).length;
-    for (let size = -1; size < seen.size; ) {
+    for (let size = -1; size < seen.size;) {
       size = seen.size;
       for (let at = count - 1; at >= 0; at--) {
         const step = all[at] as Step;

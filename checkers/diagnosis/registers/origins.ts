@@ -16,7 +16,7 @@ export function originsOf(events: Events): OriginAt {
   return (index) => {
     const direct = events.at(index);
     if (direct?.index === index) return direct;
-    for (let low = 0, high = events.length; low < high; ) {
+    for (let low = 0, high = events.length; low < high;) {
       const middle = (low + high) >>> 1;
       const event = events.at(middle);
       if (event === undefined || event.index === index) return event;

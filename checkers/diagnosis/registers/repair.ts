@@ -169,7 +169,7 @@ function extended(
   goal: number,
   probe: Probe,
 ): { readonly reads: Candidate; readonly end: number } {
-  for (let reads = first; ; ) {
+  for (let reads = first; ;) {
     const next = probe(reads);
     const isNew = next !== undefined && next.end < goal && !reads.add.includes(next);
     const more = isNew ? staleReads(history, streakFrom(history, next)) : undefined;

@@ -154,7 +154,7 @@ function writesThatMatter(history: KeyHistory, pool: readonly Step[]): readonly 
       needed.add(step);
   }
   const values = new Set([initial, ...[...pool, ...needed].map(({ sees }) => sees)]);
-  for (let size = -1; size < values.size; ) {
+  for (let size = -1; size < values.size;) {
     size = values.size;
     for (const step of writes.toReversed()) {
       if (!values.has(step.sets)) continue;

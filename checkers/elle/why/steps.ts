@@ -71,7 +71,7 @@ export class Situation {
   /** An indeterminate transaction took effect if one that did so read from it. */
   #effects(): readonly boolean[] {
     const happened = this.facts.accounts.map(({ isOk }) => isOk);
-    for (let isNews = true; isNews; ) {
+    for (let isNews = true; isNews;) {
       isNews = false;
       for (const read of this.facts.reads) {
         if (!happened[read.txn]) continue;

@@ -214,7 +214,7 @@ class RegisterValues {
   #headOf(value: number): number {
     const path: number[] = [];
     let head = NONE;
-    for (let at = value; ; ) {
+    for (let at = value; ;) {
       if (this.#head[at] !== UNKNOWN) {
         head = this.#head[at] as number;
         break;

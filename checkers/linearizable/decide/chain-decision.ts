@@ -172,7 +172,7 @@ export class ChainDecision {
     const reads = this.#readsByValue(from, to);
     const rows: number[] = [];
     for (const chain of chains) {
-      for (let value = this.#heads[chain] as number; value !== NONE; ) {
+      for (let value = this.#heads[chain] as number; value !== NONE;) {
         if (value !== INITIAL) rows.push(this.#values.writer[value] as number);
         for (const read of reads[value] ?? []) rows.push(read);
         value = this.#values.next[value] as number;
@@ -233,7 +233,7 @@ export class ChainDecision {
     const { index, writer, observed } = this.#values;
     for (let begin = 1; begin < index.count; begin++) {
       if (begin % TURN_ITEMS === 0) yield;
-      for (let value = begin; value > INITIAL && observed[value] === 1; ) {
+      for (let value = begin; value > INITIAL && observed[value] === 1;) {
         const row = writer[value] as number;
         if (this.#kinds[f[row] as number] !== CAS || outcome[row] !== OUTCOME_INFO) break;
         const source = index.find(input[row] as number);

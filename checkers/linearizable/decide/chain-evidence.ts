@@ -44,7 +44,7 @@ export class ChainEvidence {
   addHistory(value: number): void {
     const { f, input } = this.#columns;
     const { index, writer } = this.#values;
-    for (let at = value; at > INITIAL && !this.#told.has(at); ) {
+    for (let at = value; at > INITIAL && !this.#told.has(at);) {
       this.#told.add(at);
       this.addWriter(at);
       const row = writer[at] as number;
@@ -95,7 +95,7 @@ export class ChainEvidence {
         this.#firstMade[source] = made;
       }
     }
-    for (let made = this.#firstMade[value] as number; made !== NONE; ) {
+    for (let made = this.#firstMade[value] as number; made !== NONE;) {
       yield made;
       made = this.#nextMade[made] as number;
     }

@@ -66,7 +66,7 @@ export class ConfigSet {
     if (row === before) {
       this.#last[row] = -1;
     } else {
-      for (let entry = this.#last[row] as number; entry >= 0; ) {
+      for (let entry = this.#last[row] as number; entry >= 0;) {
         this.compared++;
         const other = this.usedOf[entry] as number;
         if (other !== REPLACED) {

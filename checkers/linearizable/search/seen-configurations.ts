@@ -43,7 +43,7 @@ export class SeenConfigurations {
     if (used === null) return row < before;
     if (row >= this.#chain.length) this.#chain = doubled(this.#chain);
     if (row === before) this.#chain[row] = 0;
-    for (let entry = this.#chain[row] as number; entry !== 0; ) {
+    for (let entry = this.#chain[row] as number; entry !== 0;) {
       this.compared++;
       if (used.isSubset(this.#chainUsed[entry] as number, usedSet)) return true;
       entry = this.#chainNext[entry] as number;

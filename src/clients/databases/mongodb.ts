@@ -163,7 +163,7 @@ async function drain(first: Document, send: Send, bson: Bson): Promise<readonly 
   const collection = String(first['ns']).replace(/^[^.]*\./, '');
   const documents: Document[] = [];
   let bytes = 0;
-  for (let cursor = first; ; ) {
+  for (let cursor = first; ;) {
     for (const each of cursor['firstBatch'] ?? cursor['nextBatch']) documents.push(each);
     bytes += bson.calculateObjectSize(cursor);
     if (bytes > MAX_BYTES || documents.length > MAX_ROWS) throw tooLarge();

@@ -21,7 +21,7 @@ export function observeRows(steps: readonly Step[], settings: PageSettings): Obs
   return async (parts, isEnough) => {
     const flow = await flowBeforeLast(steps, parts);
     const pages = new Pages(settings);
-    for (let request = pages.first(); ; ) {
+    for (let request = pages.first(); ;) {
       const result = await flow.perform(last, request);
       const isAbsent = pages.isAbsent(result.reply?.http?.status ?? 0);
       if (result.kind !== 'ok' && !isAbsent) {

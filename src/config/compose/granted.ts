@@ -23,8 +23,7 @@ const HIDDEN_FILE: Limit = { ...LIMITS.settings, max: 64 * 1024 };
 const ID_MAX = 2 ** 31 - 1;
 
 type Grant =
-  | ServerMount
-  | { readonly target: string; readonly content: string; readonly access: FileAccess };
+  ServerMount | { readonly target: string; readonly content: string; readonly access: FileAccess };
 
 export function readGranted(service: ComposeValue, context: ComposeContext): Granted {
   const grants = (['secrets', 'configs'] as const).flatMap((kind) =>

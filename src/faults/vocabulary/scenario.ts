@@ -123,13 +123,7 @@ export interface RoundStep {
 }
 
 export type ScenarioStep =
-  | InjectStep
-  | HealStep
-  | AwaitStep
-  | PromoteStep
-  | RaceStep
-  | TransferStep
-  | RoundStep;
+  InjectStep | HealStep | AwaitStep | PromoteStep | RaceStep | TransferStep | RoundStep;
 
 /**
  * A node's role at an event. A `lagging-follower` has had a fault in this scenario. Without a leader,

@@ -66,7 +66,7 @@ export async function readCobra(
   };
   /** Returns the start of a record that the next chunk continues. */
   const readRecords = (bytes: Buffer): Buffer => {
-    for (let at = 0; at < bytes.length; ) {
+    for (let at = 0; at < bytes.length;) {
       const letter = String.fromCharCode(bytes[at++] as number);
       if (letter === NEXT_CLIENT && txn === null) {
         session++;

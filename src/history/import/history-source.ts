@@ -3,5 +3,4 @@
 
 /** A path, or a byte stream with a name for error messages. */
 export type HistorySource =
-  | string
-  | { readonly name: string; readonly chunks: AsyncIterable<Uint8Array> };
+  string | { readonly name: string; readonly chunks: AsyncIterable<Uint8Array> };

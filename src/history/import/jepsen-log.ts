@@ -58,7 +58,7 @@ export class JepsenLog implements BlockParser {
   }
 
   lines(bytes: Buffer, start: number, end: number): void {
-    for (let at = start; at < end; ) {
+    for (let at = start; at < end;) {
       const newline = bytes.indexOf(0x0a, at);
       this.#line++;
       this.#read(bytes.subarray(at, newline), { file: this.#file, line: this.#line });

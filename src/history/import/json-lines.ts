@@ -47,7 +47,7 @@ export class JsonLines implements BlockParser {
     const cursor = this.#cursor;
     const reader = this.#reader;
     cursor.bytes = bytes;
-    for (let at = start; at < end; ) {
+    for (let at = start; at < end;) {
       this.#line++;
       cursor.at = at;
       cursor.isLost = false;

@@ -4,11 +4,7 @@ import { type Json, type JsonObject, objectIn } from '../../base/json.ts';
 import { clip } from '../../base/text.ts';
 
 export type AssertionType =
-  | 'always'
-  | 'alwaysOrUnreachable'
-  | 'sometimes'
-  | 'reachable'
-  | 'unreachable';
+  'always' | 'alwaysOrUnreachable' | 'sometimes' | 'reachable' | 'unreachable';
 
 export interface Assertion {
   readonly type: AssertionType;

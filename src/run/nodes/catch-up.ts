@@ -49,7 +49,7 @@ export async function awaitAgreement(
   // A comparison after a scenario has already waited for that node in vain.
   const isSettled = (read: FinalRead): boolean =>
     live.replicas?.hasDiverged(fromMostBehind(read)[0] as NodeId) === true;
-  for (let pauseMs = PAUSE_MS.minimum, disputes = 0; !signal.aborted; ) {
+  for (let pauseMs = PAUSE_MS.minimum, disputes = 0; !signal.aborted;) {
     const [before, isOverdue] = [reads.results, clock.now() >= deadline];
     const recorder = onHome
       ? createRecorder(clock, null, () => undefined)

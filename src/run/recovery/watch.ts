@@ -352,7 +352,7 @@ export class RecoveryWatch {
     // The limits that a repetition has missed. The first one stands if the node returns late.
     const missed: FailedRecovery[] = [];
     try {
-      for (let before = from; ; ) {
+      for (let before = from; ;) {
         await nextPoll(clock, TICK_MS, signal);
         if (signal.aborted || this.#parts.signal.aborted || isFutile()) return null;
         const now = clock.now();

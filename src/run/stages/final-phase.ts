@@ -85,7 +85,7 @@ async function readUntilRecovered(
   if (withinMs > 0 && run.spec.runtime !== 'sim')
     void starvation.watch(cluster.clock, reading.signal);
   try {
-    for (let remaining = generator; ; ) {
+    for (let remaining = generator; ;) {
       const round = await readWhileProgressing(clients, remaining, timeoutMs);
       const isComplete = round.ended && !finalProgress(round.rest)?.abandoned;
       if (isComplete || withinMs === 0 || signals.work.aborted) return round;

@@ -64,7 +64,7 @@ async function askForRoles(
     if (status && status.role !== 'node' && !(MISSING_ROLE in status.details))
       found.set(node, status);
   };
-  for (let endMs = nowMs() + ANSWER_MS; nowMs() < endMs && !signals.run.aborted; ) {
+  for (let endMs = nowMs() + ANSWER_MS; nowMs() < endMs && !signals.run.aborted;) {
     await Promise.all(nodes.map(ask));
     const expectsLeader =
       [...found].some(([node, status]) => hasMemberRole(status, node)) ||

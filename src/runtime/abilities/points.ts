@@ -9,14 +9,7 @@ import type { PowerFate } from '../faults.ts';
 export const CLIENT = '(client)';
 
 export type Protocol =
-  | 'http'
-  | 'http2'
-  | 'postgresql'
-  | 'mysql'
-  | 'redis'
-  | 'mongodb'
-  | 'amqp'
-  | 'opaque';
+  'http' | 'http2' | 'postgresql' | 'mysql' | 'redis' | 'mongodb' | 'amqp' | 'opaque';
 
 /**
  * - `session`: sets up or tests a connection: a handshake, `SET`, `PING`, a bare prepare.

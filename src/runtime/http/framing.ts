@@ -47,7 +47,7 @@ export class HttpFramer {
   }
 
   *push(chunk: Buffer): Generator<Frame> {
-    for (let rest = chunk; rest.length > 0; ) {
+    for (let rest = chunk; rest.length > 0;) {
       const frame = this.#next(rest);
       rest = rest.subarray(frame.bytes.length);
       yield frame;

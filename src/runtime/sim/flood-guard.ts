@@ -98,8 +98,4 @@ export class FloodMeter {
 }
 
 export type Action =
-  | 'sending messages'
-  | 'setting timers'
-  | 'using its disk'
-  | 'writing output'
-  | 'running callbacks';
+  'sending messages' | 'setting timers' | 'using its disk' | 'writing output' | 'running callbacks';

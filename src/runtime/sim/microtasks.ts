@@ -22,7 +22,7 @@ export function createDrain(): () => void {
   if (tickCallback === undefined) {
     throw new HarnessError({
       message: `this JavaScript host (${process.version}) has no process._tickCallback, which simulation needs`,
-      hint: 'use Node.js 20.19 or newer',
+      hint: 'use Node.js 26 or newer',
     });
   }
   return tickCallback;

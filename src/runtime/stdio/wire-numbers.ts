@@ -1,7 +1,6 @@
 // Keeps the numbers in the messages of Maelstrom programs as they were written. JSON.parse rounds
-// integers above 2^53 and turns `1.0` into `1`, and Node.js 20 gives a reviver no source text. Such
-// a number is therefore parsed as a string: a NUL, then its text. A string that already starts with
-// a NUL gets a second one, so the two cannot be confused.
+// integers above 2^53 and turns `1.0` into `1`, so such a number is parsed as a string: a NUL, then
+// its text. A string that already starts with a NUL gets a second one, so the two cannot be confused.
 
 import { canonicalJson, type Json } from '../../base/json.ts';
 

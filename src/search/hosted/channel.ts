@@ -6,8 +6,7 @@ import { decodeError, encodeError, type SentError } from './sent-error.ts';
 type Procedures<T> = { readonly [Name in keyof T]: (...args: never[]) => unknown };
 
 type Argument =
-  | { readonly value: unknown }
-  | { readonly signal: number; readonly isAborted: boolean };
+  { readonly value: unknown } | { readonly signal: number; readonly isAborted: boolean };
 
 interface Call {
   readonly kind: 'call';

@@ -34,7 +34,7 @@ export async function simplifyFaults(
 ): Promise<void> {
   for (const simpler of ways) {
     for (let place = 0; place < (attempts.best.plan?.length ?? 0); place++) {
-      for (let taken: number | null = 0; taken !== null && !attempts.ended; ) {
+      for (let taken: number | null = 0; taken !== null && !attempts.ended;) {
         const { best } = attempts;
         const plan = best.plan ?? [];
         const candidates = simpler(plan[place] as PlannedFault).map((fault) => ({

@@ -27,7 +27,7 @@ export async function leaveOut<T>(attempts: Trials, options: LeaveOutOptions<T>)
   const current = (): readonly T[] => items(attempts.best);
   for (let size = current().length; size >= Math.max(1, pieceMin); size = Math.floor(size / 2)) {
     // From the end: what comes late has the least influence on what is left.
-    for (let end = current().length; end > 0 && !attempts.ended; ) {
+    for (let end = current().length; end > 0 && !attempts.ended;) {
       const starts: number[] = [];
       for (let start = end - size; start > -size; start -= size) starts.push(Math.max(0, start));
       const { best } = attempts;

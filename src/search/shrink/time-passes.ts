@@ -12,7 +12,7 @@ const TIME_LIMIT_MS_MIN = 20;
 const GAP_MS_MIN = 20;
 
 export async function cutEnd(attempts: Attempts): Promise<void> {
-  for (let taken: number | null = 0; taken !== null && !attempts.ended; ) {
+  for (let taken: number | null = 0; taken !== null && !attempts.ended;) {
     const { best } = attempts;
     const limits = SHARES.map((share) => Math.ceil(best.timeLimitMs * share));
     const end = attempts.isOfLiveness ? endingSoonerAt : endingAt;
@@ -21,7 +21,7 @@ export async function cutEnd(attempts: Attempts): Promise<void> {
 }
 
 export async function cutStart(attempts: Attempts): Promise<void> {
-  for (let taken: number | null = 0; taken !== null && !attempts.ended; ) {
+  for (let taken: number | null = 0; taken !== null && !attempts.ended;) {
     const { best } = attempts;
     const kept = shorter(
       SHARES.map((share) => Math.ceil(best.timeLimitMs * share)),

@@ -16,13 +16,7 @@ import type { ReasonCode } from '../reasons.ts';
  * - `pending`: it is still to be tried.
  */
 export type TrialStatus =
-  | 'passed'
-  | 'review'
-  | 'violated'
-  | 'inconclusive'
-  | 'not-reached'
-  | 'skipped'
-  | 'pending';
+  'passed' | 'review' | 'violated' | 'inconclusive' | 'not-reached' | 'skipped' | 'pending';
 
 /** A reason why a sweep is not `valid`, even if all of its violations are accepted. */
 export interface SweepGap {
@@ -118,12 +112,7 @@ export type AssessedRun = ExploringRun | ConfirmingRun | ScenarioRun;
 
 /** `shared`: another scenario was the likely reason why its run did not pass. */
 export type RetryCause =
-  | 'shared'
-  | 'missed'
-  | 'no-effect'
-  | 'inconclusive'
-  | 'not-reproduced'
-  | 'next-turn';
+  'shared' | 'missed' | 'no-effect' | 'inconclusive' | 'not-reproduced' | 'next-turn';
 
 export interface FaultFacts {
   readonly status: TrialStatus | undefined;

@@ -41,7 +41,7 @@ export async function buildPayload(host: 'parrot' | 'real'): Promise<Payload> {
       outfile,
       bundle: true,
       platform: 'node',
-      target: 'node20',
+      target: 'node26',
       format: 'esm',
       logLevel: 'error',
     });

@@ -57,7 +57,7 @@ export async function crashRun(project: Project, runtime: string, victim: string
   run.stderr.on('data', (chunk) => {
     progress += chunk;
   });
-  await until(() => /fault +f1/.test(progress) || run.exitCode !== null);
+  await until(() => /fault +f1/.test(progress) || run.nodeChildProcess.exitCode !== null);
   const [server] = processesNaming(`\0${project.folder}\0`, run.pid);
   if (server === undefined) throw new Error(`the server is not running:\n${progress}`);
   const table = readFileSync(`/proc/${server}/mounts`, 'utf8');

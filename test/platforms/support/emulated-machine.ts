@@ -6,10 +6,10 @@ import { execa } from 'execa';
 import { expect } from 'vitest';
 import { root } from '../../support/imports.ts';
 
-/** All but the kernel. */
+/** All but the kernel and Node.js, of which Debian has no supported version. */
 export const PACKAGES = [
   ...['busybox', 'bash', 'dash', 'mount', 'util-linux', 'libc-bin', 'coreutils', 'kmod'],
-  ...['nodejs', 'base-passwd', 'iptables', 'iproute2'],
+  ...['libstdc++6', 'libatomic1', 'base-passwd', 'iptables', 'iproute2'],
 ];
 const PACKAGE_FILES = ['package.json', 'bin', 'dist', 'schemas', 'node_modules/jiti'];
 
@@ -20,6 +20,11 @@ export const unpack = (
   packages: readonly string[],
 ) =>
   execa(join(root, 'scripts/lab/unpack-debian.sh'), [release, architecture, target, ...packages]);
+
+/** `binary` is an official build, which needs only the libraries in `PACKAGES`. */
+export function installNode(folder: string, binary: string): void {
+  cpSync(binary, join(folder, 'root/usr/bin/node'), { dereference: true });
+}
 
 /** Fills /lab from ./emulated and from the folder `sources` beside it. `files` are further texts by name. */
 export function installLab(folder: string, sources: string, files: Record<string, string>): string {

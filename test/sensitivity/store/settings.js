@@ -7,7 +7,7 @@ export const hosts = JSON.parse(process.env.HOSTS);
 
 /** Each shard is a Raft group of SHARD_SIZE consecutive nodes. By default, there is one shard. */
 export const shards = [];
-for (const nodes = Object.keys(hosts); nodes.length > 0; ) {
+for (const nodes = Object.keys(hosts); nodes.length > 0;) {
   shards.push(nodes.splice(0, Number(process.env.SHARD_SIZE ?? nodes.length)));
 }
 export const shard = shards.find((nodes) => nodes.includes(id));

@@ -97,7 +97,7 @@ export function longHistory(plan: LongHistory): History {
   };
   let begun = 0;
   function* client(first: number): Generator<void> {
-    for (let process = first; begun < plan.transactions; ) {
+    for (let process = first; begun < plan.transactions;) {
       begun += 1;
       if (plan.isPlantedAt?.(begun) === true) plant(keys[0]!, keys[1]!);
       const request = Array.from({ length: 1 + random.int(6) }, draw);

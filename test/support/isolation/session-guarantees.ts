@@ -13,11 +13,7 @@
 import { type Member, type World, written } from './world.ts';
 
 type Guarantee =
-  | 'read-your-writes'
-  | 'monotonic-reads'
-  | 'monotonic-writes'
-  | 'writes-follow-reads'
-  | 'pram';
+  'read-your-writes' | 'monotonic-reads' | 'monotonic-writes' | 'writes-follow-reads' | 'pram';
 
 /** Which member was read from, as a bit; INITIAL for nobody. */
 interface Read {

@@ -113,7 +113,7 @@ function interleaved(kind: ObjectKind, plans: readonly Plan[], draw: Draw): Json
   const results: Json[][] = plans.map(() => []);
   const state: number[][] = EMPTY.map(() => []);
   const isOpen = (plan: Plan, txn: number) => results[txn]!.length < plan.operations.length;
-  for (let first = 0; first < plans.length; ) {
+  for (let first = 0; first < plans.length;) {
     if (!isOpen(plans[first]!, first)) {
       first += 1;
       continue;

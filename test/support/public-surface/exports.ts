@@ -2,7 +2,7 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import ts from 'typescript';
+import ts from 'typescript-6';
 
 export function exportLines({ root, manifest }) {
   const entries = entriesOf(manifest, (types) => sourceOf(root, types));

@@ -1,7 +1,7 @@
 // Compares a released type with today's. The compiler's assignability does not suffice: it would
 // reject a union that grew, and any class with private members.
 
-import ts from 'typescript';
+import ts from 'typescript-6';
 import { isOurs } from './exports.ts';
 
 const { Any, Unknown, Undefined, Null, Instantiable, Intersection } = ts.TypeFlags;

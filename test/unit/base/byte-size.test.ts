@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { formatByteSize, parseByteSize } from '../../../src/base/byte-size.ts';
 
@@ -22,9 +22,9 @@ describe('an amount of memory', () => {
     },
   );
 
-  it('reads back as it is written', () => {
+  it('reads back as it is written', async () => {
     const amounts = fc.tuple(fc.nat({ max: 999_999_999 }), fc.nat({ max: 2 }));
-    fc.assert(
+    await fc.assert(
       fc.property(amounts, ([amount, power]) => {
         const bytes = amount * 1024 ** power;
         expect(parseByteSize(formatByteSize(bytes))).toBe(bytes);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   formatDuration,
@@ -37,8 +37,8 @@ describe('durations', () => {
     expect(parseDuration(text)).toBeNull();
   });
 
-  it('reads back what it writes', () => {
-    fc.assert(
+  it('reads back what it writes', async () => {
+    await fc.assert(
       fc.property(fc.nat(100_000_000), (milliseconds) => {
         expect(parseDuration(formatDuration(milliseconds))).toBe(milliseconds);
       }),

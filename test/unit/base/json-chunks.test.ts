@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { writeJsonChunks } from '../../../src/base/json-chunks.ts';
 import { scaled } from '../../support/tiers.ts';
@@ -10,9 +10,9 @@ function chunksOf(value) {
   return chunks;
 }
 
-it('writes the same text as JSON.stringify', () => {
+it('writes the same text as JSON.stringify', async () => {
   const anything = fc.anything({ withDate: true, withMap: true, withNullPrototype: true });
-  fc.assert(
+  await fc.assert(
     fc.property(anything, (value) => void chunksOf([{ value }, value])),
     { numRuns: scaled(2_000) },
   );

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { clip, count, safeJson, sanitize } from '../../../src/base/text.ts';
 
@@ -40,10 +40,10 @@ describe('sanitize', () => {
     expect(sanitize(text)).toBe(text);
   });
 
-  it('leaves nothing that steers a terminal, whatever it is given', () => {
+  it('leaves nothing that steers a terminal, whatever it is given', async () => {
     const anything = fc.string({ unit: 'binary', maxLength: 50 });
     const halves = fc.string({ unit: fc.constantFrom('\ud83d', '\udd11', '\x1b', 'a') });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(anything, halves), (text) => !steersTerminal(sanitize(text))),
       { numRuns: 500 },
     );
@@ -51,8 +51,8 @@ describe('sanitize', () => {
 });
 
 describe('safeJson', () => {
-  it('means the same and holds nothing that steers a terminal', () => {
-    fc.assert(
+  it('means the same and holds nothing that steers a terminal', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue(), fc.string({ unit: 'binary' }), (value, text) => {
         const document = { value, text, hostile: '\x1b\u202e\u2028\x9b\x7f' };
         const written = safeJson(document, 0);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { bisect, type Shown } from '../../../src/campaign/bisect.ts';
 
@@ -16,7 +16,7 @@ describe('bisecting', () => {
         ),
       );
     await fc.assert(
-      fc.asyncProperty(versions, async ([good, luck]) => {
+      fc.property(versions, async ([good, luck]) => {
         const last = luck.length - 1;
         const shown = luck.map((draw, index): Shown => {
           if (draw === 0 && index !== 0 && index !== last) return 'skip';

@@ -11,7 +11,7 @@ import {
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { execa } from 'execa';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { UsageError } from '../../../src/base/errors.ts';
 import { CampaignFolder } from '../../../src/campaign/campaign-folder.ts';
@@ -51,12 +51,12 @@ describe('a campaign goes on', () => {
     resumed?.close();
   });
 
-  it('wherever its journal was cut, and never forgets what is whole', () => {
+  it('wherever its journal was cut, and never forgets what is whole', async () => {
     const folder = CampaignFolder.create(place());
     for (const cell of cells.slice(0, 3)) perform(folder, cell);
     folder.close();
     const whole = readFileSync(journalOf(folder));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: whole.length }), (length) => {
         writeFileSync(journalOf(folder), whole);
         truncateSync(journalOf(folder), length);

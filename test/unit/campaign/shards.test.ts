@@ -2,7 +2,7 @@
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { InputError } from '../../../src/base/errors.ts';
 import { type Blob, makeBlob, readBlob } from '../../../src/campaign/blob.ts';
@@ -39,8 +39,8 @@ function stored(name: string, text: string): string {
 }
 
 describe('shards', () => {
-  it('hold each cell once, whatever their number', () => {
-    fc.assert(
+  it('hold each cell once, whatever their number', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 50 }), (total) => {
         const parts = Array.from({ length: total }, (_, index) =>
           cellsOfShard(mixed.cells, { index: index + 1, total }).map(({ id }) => id),
@@ -67,7 +67,7 @@ describe('shards', () => {
 });
 
 describe('merging', () => {
-  it('eight shards, in any order, gives what one machine gives, cell for cell', () => {
+  it('eight shards, in any order, gives what one machine gives, cell for cell', async () => {
     const results = resultsOf(mixed);
     const whole = summaryOf(mixed, results);
     const blobs = [1, 2, 3, 4, 5, 6, 7, 8].map((index) => {
@@ -75,7 +75,7 @@ describe('merging', () => {
       const part = results.filter(({ id }) => mine.has(id));
       return { path: `b${index}`, blob: blobOf(mixed, part, `${index}/8`) };
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.shuffledSubarray(blobs, { minLength: 8 }), (shuffled) => {
         const merged = mergeBlobs(shuffled);
         expect(merged.results).toEqual(results);
@@ -150,8 +150,8 @@ describe('a blob', () => {
     expect(readBlob(stored('good.json', text)).results).toEqual(resultsOf(plan));
   });
 
-  it('that was cut short anywhere is refused, with its name', () => {
-    fc.assert(
+  it('that was cut short anywhere is refused, with its name', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: text.length - 1 }), (length) => {
         const path = stored('short.json', text.slice(0, length));
         expect(() => readBlob(path)).toThrow(InputError);

@@ -1,6 +1,6 @@
 // Where copies and reads first differ, and which requests wrote the differing elements.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { CopyShape } from '../../../checkers/copy-conflicts.ts';
 import { shortenApart } from '../../../checkers/first-difference.ts';
@@ -44,11 +44,11 @@ describe('the summary of long copies', () => {
     expect(diverged([one, other]).summary.split('for it, ')[1]).toBe(text);
   });
 
-  it('never abbreviates different values to the same text', () => {
+  it('never abbreviates different values to the same text', async () => {
     const edit = fc.tuple(fc.nat(200), fc.constantFrom('', 'y', 'yy', '😀'));
     const textOf = ([at, piece]: [number, string]): string =>
       JSON.stringify(`${'x'.repeat(at)}${piece}`.padEnd(200, 'x'));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(edit.map(textOf), { minLength: 2, maxLength: 4 }), (texts) => {
         expect(new Set(shortenApart(texts)).size).toBe(new Set(texts).size);
       }),

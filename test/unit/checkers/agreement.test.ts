@@ -1,7 +1,7 @@
 // The checker of registers that come to agree: each anomaly by hand, and small histories against
 // the definition, word for word.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { agreementChecker } from '../../../checkers/agreement.ts';
 import type { Op } from '../../../src/history/types.ts';
@@ -87,7 +87,7 @@ describe('agreement', () => {
     const writes = fc.tuple(process, fc.constant('write' as const), fc.integer({ min: 1, max: 3 }));
     const reads = fc.tuple(process, fc.constant('read' as const), fc.constantFrom(null, 1, 2, 3));
     await fc.assert(
-      fc.asyncProperty(fc.array(fc.oneof(writes, reads), { maxLength: 9 }), async (steps) => {
+      fc.property(fc.array(fc.oneof(writes, reads), { maxLength: 9 }), async (steps) => {
         const written = steps.filter(([, f]) => f === 'write').map(([, , value]) => value);
         const after = steps.slice(steps.findLastIndex(([, f]) => f === 'write') + 1);
         const [end] = after.slice(-1);

@@ -1,7 +1,7 @@
 // The checker of requests that are spread: who was drained against the definition, with every
 // moment at which a change can have taken effect; and what balancers tell by hand.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { balanceChecker } from '../../../checkers/balance.ts';
 import type { JsonObject } from '../../../src/base/json.ts';

@@ -1,6 +1,6 @@
 // The etcd model against its brute-force twin, which tries every order and keeps every revision.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { answeredIn } from '../../../checkers/etcd/exchanges.ts';
 import { etcdModel } from '../../../checkers/etcd/model.ts';
@@ -78,7 +78,7 @@ const step = fc.record({
 
 it('agrees with brute force on histories with failed and lost writes', async () => {
   const verdicts = { valid: 0, invalid: 0 };
-  for (const steps of fc.sample(fc.array(step, { minLength: 5, maxLength: 7 }), {
+  for (const steps of await fc.sample(fc.array(step, { minLength: 5, maxLength: 7 }), {
     seed: 1,
     numRuns: 500,
   })) {

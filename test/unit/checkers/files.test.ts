@@ -1,7 +1,7 @@
 // Files in directories: a history for each anomaly, with one as like it as can be that has none;
 // and what files hold against its definition, taken literally.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { filesChecker } from '../../../checkers/files.ts';
 import { linearizable } from '../../../checkers/linearizable/checker.ts';
@@ -177,7 +177,7 @@ describe('the names of a directory', () => {
     const { specialize: _, effect: __, ...literal } = directory();
     const verdicts = new Set<string>();
     await fc.assert(
-      fc.asyncProperty(histories, async ({ history }) => {
+      fc.property(histories, async ({ history }) => {
         const { verdict } = await linearizable({ model: directory() }).check(history, budget);
         verdicts.add(verdict);
         expect((await linearizable({ model: literal }).check(history, budget)).verdict).toBe(

@@ -1,6 +1,6 @@
 // The checker of crowds against the definition: two fetches for one within the time of a lease.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { herdChecker } from '../../../checkers/herd.ts';
 import { agree, budget, operations, small, taking } from './small-histories.ts';

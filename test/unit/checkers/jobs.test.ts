@@ -1,7 +1,7 @@
 // The checker of jobs: a history for each anomaly, and random small ones against the definition: a
 // job is absent, then running, then done, and everybody sees it as it was at some moment of asking.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { jobsChecker } from '../../../checkers/jobs.ts';
 import type { Json } from '../../../src/base/json.ts';

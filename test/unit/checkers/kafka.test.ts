@@ -1,7 +1,7 @@
 // The checker of logs: each anomaly by hand, and small histories against every log that there could
 // be.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { kafkaChecker } from '../../../checkers/kafka.ts';
 import type { Json } from '../../../src/base/json.ts';
@@ -161,7 +161,7 @@ describe('small histories', () => {
 
   it('are invalid where no log explains them, and only there', async () => {
     await fc.assert(
-      fc.asyncProperty(histories, async (steps) => {
+      fc.property(histories, async (steps) => {
         const result = await kafkaChecker.check(historyOf(steps), budget);
         const isExplained = all.some((log) => explains(log, steps));
         expect([steps, result.verdict !== 'invalid']).toEqual([steps, isExplained]);

@@ -1,7 +1,7 @@
 // The checker of who keeps what: each anomaly by hand, and small histories against the definition,
 // pair by pair.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ownershipChecker } from '../../../checkers/ownership.ts';
 import type { Op } from '../../../src/history/types.ts';
@@ -98,7 +98,7 @@ describe('ownership', () => {
       .map(([process, version, isMoving, all]) => told(process, version, all, isMoving));
     const seen = new Set<string>();
     await fc.assert(
-      fc.asyncProperty(fc.array(answer, { minLength: 1, maxLength: 5 }), async (answers) => {
+      fc.property(fc.array(answer, { minLength: 1, maxLength: 5 }), async (answers) => {
         const { verdict } = await ownershipChecker.check(historyOf(answers), budget);
         seen.add(verdict);
         expect(verdict).toBe(isWrong(answers) ? 'invalid' : 'valid');

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { nearestRank, summarizeLatencies } from '../../../checkers/percentiles.ts';
 
@@ -11,8 +11,8 @@ describe('percentiles', () => {
     expect(nearestRank([7], 1)).toBe(7);
   });
 
-  it('leave at most the percentage below, and reach it', () => {
-    fc.assert(
+  it('leave at most the percentage below, and reach it', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.nat(100), { minLength: 1 }),
         fc.integer({ min: 1, max: 100 }),

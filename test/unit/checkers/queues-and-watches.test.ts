@@ -1,6 +1,6 @@
 // Checkers of queues and of watches against all explanations that there are.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { deliveryChecker } from '../../../checkers/delivery.ts';
 import { fifoChecker } from '../../../checkers/fifo.ts';
@@ -68,7 +68,7 @@ describe('queues', () => {
     const direct = linearizable({ model: fifoQueue(), allowEmpty: true });
     const seen = new Set<string>();
     await fc.assert(
-      fc.asyncProperty(histories, async ({ history }) => {
+      fc.property(histories, async ({ history }) => {
         // Drained in the end, as the workload does it.
         const index = history.length;
         const drain = { process: 9, f: 'dequeue', time: index * 1e6 };

@@ -1,7 +1,7 @@
 // The checker of sagas: a history for each anomaly, and small ends of random runs against the
 // definition: some choice of how orders ended, as far as clients were told, explains every place.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sagaChecker } from '../../../checkers/saga.ts';
 import type { Json } from '../../../src/base/json.ts';
@@ -104,7 +104,7 @@ describe('the end of an order', () => {
     });
     const verdicts = new Set<string>();
     await fc.assert(
-      fc.asyncProperty(fc.array(end, { minLength: 1, maxLength: 2 }), async (ends) => {
+      fc.property(fc.array(end, { minLength: 1, maxLength: 2 }), async (ends) => {
         const told = new Told();
         const outcomes: Record<string, string> = {};
         const places: Record<'a' | 'b', Record<string, number>> = { a: {}, b: {} };

@@ -1,6 +1,6 @@
 // The checker of searches against its definitions, taken literally, on random histories.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { searchChecker } from '../../../checkers/search.ts';
 import type { Json } from '../../../src/base/json.ts';

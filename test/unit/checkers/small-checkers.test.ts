@@ -2,7 +2,7 @@
 // operations. What a checker computes in one pass is asked here of every operation, or of every
 // pair.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { causalReverseChecker } from '../../../checkers/causal-reverse.ts';
 import { counterChecker } from '../../../checkers/counter.ts';
@@ -232,7 +232,7 @@ test.each([
     value,
   }));
   await fc.assert(
-    fc.asyncProperty(operations(any), async ({ history }) => {
+    fc.property(operations(any), async ({ history }) => {
       const { verdict } = await checker.check(history, budget);
       expect(['valid', 'invalid', 'unknown']).toContain(verdict);
     }),

@@ -1,6 +1,6 @@
 // Random histories of a few operations, for checkers to be held against their definitions.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import type { Checker } from '../../../checkers/checker.ts';
 import type { Json } from '../../../src/base/json.ts';
@@ -86,7 +86,7 @@ export async function agree(
 ): Promise<void> {
   const seen = new Set<string>();
   await fc.assert(
-    fc.asyncProperty(histories, async ({ history, done }) => {
+    fc.property(histories, async ({ history, done }) => {
       const { verdict } = await checker.check(history, budget);
       const broken = isBroken(done);
       const expected = broken === 'unknown' ? 'unknown' : broken ? 'invalid' : 'valid';

@@ -1,7 +1,7 @@
 // The checker of reads that may be behind: by hand, and small histories against the definition: of
 // all orders in which writes can have taken effect, that which suits the reader best counts.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { stalenessChecker } from '../../../checkers/staleness.ts';
 import type { Json } from '../../../src/base/json.ts';

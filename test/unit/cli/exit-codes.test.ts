@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   CapabilityError,
@@ -47,9 +47,9 @@ describe('exit codes', () => {
     expect(worstExitCode([])).toBe(2);
   });
 
-  it('no outcome hides a violation, and only valid runs alone are a success', () => {
+  it('no outcome hides a violation, and only valid runs alone are a success', async () => {
     const code = fc.constantFrom(...(Object.values(exitCodes) as ExitCode[]));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(code, { minLength: 1 }), (codes) => {
         const worst = worstExitCode(codes);
         expect(codes).toContain(worst);

@@ -1,7 +1,7 @@
 // Whatever an interface looks like, a mapping of it does what a client in TypeScript does: random
 // interfaces, each served, mapped and asked by hand.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { ClientMaker } from '../../../src/clients/client-maker.ts';
 import {
@@ -209,7 +209,7 @@ async function history(
 
 it('a mapping gives the same history as a client in TypeScript', async () => {
   await fc.assert(
-    fc.asyncProperty(apis, steps, async (api, story) => {
+    fc.property(apis, steps, async (api, story) => {
       const mapped = await history(httpClient(mappingOf(api)), api, story);
       expect(mapped).toEqual(await history(clientByHand(api), api, story));
     }),

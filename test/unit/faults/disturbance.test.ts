@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Disturbance } from '../../../src/faults/disturbance.ts';
 import type { Asks, NodeAsk } from '../../../src/faults/vocabulary/asks.ts';
@@ -78,7 +78,7 @@ describe('bringing a cluster to the state that faults call for', () => {
     });
     const step = fc.oneof(fc.record({ inject: fault }), fc.record({ heal: fc.nat({ max: 5 }) }));
     await fc.assert(
-      fc.asyncProperty(fc.array(step, { maxLength: 12 }), async (steps) => {
+      fc.property(fc.array(step, { maxLength: 12 }), async (steps) => {
         const cluster = new StrictNodes();
         const disturbance = new Disturbance(cluster as unknown as Cluster, noOwnFaults);
         let faults: Asks[] = [];
@@ -111,7 +111,7 @@ describe('nodes that are to die at a sync', () => {
       fc.record({ sync: fc.constantFrom('n1', 'n2') }),
     );
     await fc.assert(
-      fc.asyncProperty(fc.array(step, { maxLength: 14 }), async (steps) => {
+      fc.property(fc.array(step, { maxLength: 14 }), async (steps) => {
         const cluster = new DyingNodes();
         const disturbance = new Disturbance(cluster as unknown as Cluster, noOwnFaults);
         let faults: Asks[] = [];

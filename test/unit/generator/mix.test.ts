@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createRandom } from '../../../src/base/random.ts';
 import { limit } from '../../../src/generator/limit.ts';
@@ -30,8 +30,8 @@ describe('mix', () => {
     expect(counts(fs.map((op) => op.f))['a']).toBeLessThan(560);
   });
 
-  it('gives everything its parts have, in any order, and ends', () => {
-    fc.assert(
+  it('gives everything its parts have, in any order, and ends', async () => {
+    await fc.assert(
       fc.property(fc.integer(), fc.array(fc.nat(8), { maxLength: 5 }), (seed, sizes) => {
         const parts = sizes.map((size, index) => limit(size, endless(`f${index}`)));
         const ops = invocations(mix(createRandom(seed), parts), {

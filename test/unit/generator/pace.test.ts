@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createRandom } from '../../../src/base/random.ts';
 import { closedLoop } from '../../../src/generator/closed-loop.ts';
@@ -31,8 +31,8 @@ function gapsOf(moments: readonly number[]): readonly number[] {
 }
 
 describe('stagger', () => {
-  it('begins at once and holds the rate, with uniform and with exponential gaps', () => {
-    fc.assert(
+  it('begins at once and holds the rate, with uniform and with exponential gaps', async () => {
+    await fc.assert(
       fc.property(
         fc.integer(),
         fc.constantFrom<Gaps>('uniform', 'exponential'),
@@ -57,8 +57,8 @@ describe('stagger', () => {
     expect(Math.max(...exponential)).toBeGreaterThan(40 * MS);
   });
 
-  it('does not move or redraw an operation because it is asked again before it is due', () => {
-    fc.assert(
+  it('does not move or redraw an operation because it is asked again before it is due', async () => {
+    await fc.assert(
       fc.property(fc.integer(), fc.integer({ min: 5, max: 50 }), (seed, nagMs) => {
         expect(times(10, 'exponential', seed, nagMs * MS)).toEqual(times(10, 'exponential', seed));
       }),

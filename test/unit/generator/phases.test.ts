@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createRandom } from '../../../src/base/random.ts';
 import { limit } from '../../../src/generator/limit.ts';
@@ -13,8 +13,8 @@ import { imperfect, invocations, perfect, simulate } from './simulate.ts';
 const endless = (f: string) => repeat(once({ f }));
 
 describe('phases', () => {
-  it('begin when every operation of the one before is complete', () => {
-    fc.assert(
+  it('begin when every operation of the one before is complete', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.nat(6), { minLength: 1, maxLength: 4 }),
         fc.array(fc.integer({ min: 1, max: 100 }), { minLength: 1 }),

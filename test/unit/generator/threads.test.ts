@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { any } from '../../../src/generator/any.ts';
 import { delay } from '../../../src/generator/delay.ts';
@@ -140,8 +140,8 @@ describe('each-thread and each-process', () => {
     ]);
   });
 
-  it('give each thread exactly its share, whatever the workers do', () => {
-    fc.assert(
+  it('give each thread exactly its share, whatever the workers do', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 6 }),
         fc.array(fc.nat(50)),

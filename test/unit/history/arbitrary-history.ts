@@ -1,7 +1,7 @@
 // Random histories that a recorder could have written: every process has at most one operation
 // outstanding, and a process whose operation is indeterminate is retired.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Json } from '../../../src/base/json.ts';
 import type { Op, OpType } from '../../../src/history/types.ts';
 

@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { InputError } from '../../../src/base/errors.ts';
 import { formatOp, parseHistoryLine, readHistoryFile } from '../../../src/history/jsonl.ts';
@@ -44,8 +44,8 @@ describe('the canonical line', () => {
     );
   });
 
-  it('reads back as the same op', () => {
-    fc.assert(
+  it('reads back as the same op', async () => {
+    await fc.assert(
       fc.property(arbitraryHistory(), (history) => {
         const path = written(history.map((op) => `${formatOp(op)}\n`).join(''));
         expect(readHistoryFile(path)).toEqual(history);

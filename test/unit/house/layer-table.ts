@@ -90,6 +90,7 @@ export const layers: readonly Layer[] = [
       'node:http',
       'node:http2',
       'node:https',
+      'node:module',
       'node:net',
       'node:crypto',
       'node:path',

@@ -1,6 +1,6 @@
 // Files are read through src/base/input, which applies a limit. This lists the exceptions.
 
-import ts from 'typescript';
+import ts from 'typescript-6';
 import { describe, expect, it } from 'vitest';
 import { parse, parsed, productFolders, sourcesIn } from '../../support/imports.ts';
 

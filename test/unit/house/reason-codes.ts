@@ -1,7 +1,7 @@
 // Outside src/verdict, code may report or display a reason for `unknown`, but not decide by its code.
 // Nor may it choose the code of anything that was not tested.
 
-import ts from 'typescript';
+import ts from 'typescript-6';
 import { describe, expect, it } from 'vitest';
 import { limitLabels } from '../../../src/verdict/limits.ts';
 import { reasons } from '../../../src/verdict/reasons.ts';

@@ -1,6 +1,6 @@
 // The knowledge of a server is in its folder, so the shared code never decides by a server's name.
 
-import ts from 'typescript';
+import ts from 'typescript-6';
 import { describe, expect, it } from 'vitest';
 import { servers } from '../../../src/registry/servers.ts';
 import { parse, parsed, sourcesIn } from '../../support/imports.ts';

@@ -1,7 +1,7 @@
 // House rules that a machine can keep: who may touch time and randomness, how files are named.
 
 import { basename } from 'node:path';
-import ts from 'typescript';
+import ts from 'typescript-6';
 import { describe, expect, it } from 'vitest';
 import { parse, parsed, productFolders, readSource, sourcesIn } from '../../support/imports.ts';
 
@@ -221,6 +221,11 @@ describe('files', () => {
   it('of tests get their temporary folders where somebody removes them', () => {
     const made = sourcesIn('test').filter((path) => /\bmkdtemp(Sync)?\(/.test(readSource(path)));
     expect(made).toEqual(['test/support/temporary-folder.ts']);
+  });
+
+  it('of tests await their properties, which would otherwise check nothing', () => {
+    const isFloating = (path: string): boolean => /^\s*fc\.assert\(/m.test(readSource(path));
+    expect(sourcesIn('test').filter(isFloating)).toEqual([]);
   });
 
   it('do not depend on a directory beside the checkout', () => {

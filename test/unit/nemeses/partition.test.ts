@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Cut, cutLinks, type PartitionShape } from '../../../nemeses/partition/shapes.ts';
 import { createRandom } from '../../../src/base/random.ts';
@@ -34,8 +34,8 @@ function sizes(count: number, links: Cut): readonly number[] {
 }
 
 describe('a partition', () => {
-  it('of any shape and size cuts only links that exist, each once', () => {
-    fc.assert(
+  it('of any shape and size cuts only links that exist, each once', async () => {
+    await fc.assert(
       fc.property(
         fc.constantFrom(...shapes),
         fc.integer({ min: 2, max: 12 }),
@@ -71,8 +71,8 @@ describe('a partition', () => {
     expect(unknown.note).toBe('no leader was known: a node at random instead');
   });
 
-  it('as a majority ring shows every node a majority, no two the same, and seeing is mutual', () => {
-    fc.assert(
+  it('as a majority ring shows every node a majority, no two the same, and seeing is mutual', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 4, max: 15 }), fc.integer(), (count, seed) => {
         const ring = hears(count, cut('majority-ring', count, seed));
         const views = [...ring.values()].map((heard) => heard.join());

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { chooseTargets } from '../../../nemeses/parts/targets.ts';
 import { createRandom } from '../../../src/base/random.ts';
@@ -66,8 +66,8 @@ describe('targets', () => {
     expect(nobody.note).toBe('no node was coordinator: a node at random instead');
   });
 
-  it('are nodes that run, as long as there are enough', () => {
-    fc.assert(
+  it('are nodes that run, as long as there are enough', async () => {
+    await fc.assert(
       fc.property(fc.subarray(nodes), fc.integer(), (running, seed) => {
         const chosen = choose({ select: 'minority' }, { ...view, running }, seed).nodes;
         expect(chosen).toHaveLength(2);

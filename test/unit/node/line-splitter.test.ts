@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createLineSplitter, LINE_LENGTH_MAX } from '../../../src/node/line-splitter.ts';
 
 describe('the line splitter', () => {
-  it('gives the same lines however the stream is cut into chunks', () => {
-    fc.assert(
+  it('gives the same lines however the stream is cut into chunks', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.string({ unit: 'binary' })), fc.array(fc.nat()), (lines, cuts) => {
         const clean = lines.map((line) => line.replaceAll('\n', ' '));
         const stream = clean.map((line) => `${line}\n`).join('');

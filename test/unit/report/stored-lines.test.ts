@@ -2,7 +2,7 @@
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { rangeOf, readJsonLines } from '../../../src/history/json-lines.ts';
 import { linesBefore, linesFrom } from '../../../src/history/text-lines.ts';
@@ -22,7 +22,7 @@ function write(lines, name = 'lines.jsonl') {
   return path;
 }
 
-it('splits the lines at any byte, also those longer than a chunk', () => {
+it('splits the lines at any byte, also those longer than a chunk', async () => {
   const line = fc.constantFrom('', 'a', 'é€', 'x'.repeat(16_383), '€'.repeat(20_000));
   const property = fc.property(fc.array(line), fc.nat(), (lines, choice) => {
     const path = write(lines);
@@ -32,10 +32,10 @@ it('splits the lines at any byte, also those longer than a chunk', () => {
     expect(all.map(({ text }) => text)).toEqual(lines.filter((text) => text !== ''));
     expect(all.filter(({ offset }) => offset < position)).toHaveLength(before.length);
   });
-  fc.assert(property, runs);
+  await fc.assert(property, runs);
 });
 
-it('finds a span of time among equal times and damaged lines', () => {
+it('finds a span of time among equal times and damaged lines', async () => {
   const property = fc.property(fc.array(fc.nat(9)), fc.nat(9), fc.nat(4), (times, from, length) => {
     const path = write(times.sort().flatMap((time) => (time % 3 ? { time } : [{ time }, '{"ti'])));
     const found = [];
@@ -43,7 +43,7 @@ it('finds a span of time among equal times and damaged lines', () => {
     readJsonLines(path, ({ time }) => found.push(time) > 0, rangeOf(path, { from, to }));
     expect(found).toEqual(times.filter((time) => time >= from && time <= to));
   });
-  fc.assert(property, runs);
+  await fc.assert(property, runs);
 });
 
 it('keeps a sample that was written after later ones', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Line, plainText, span } from '../../../src/report/line.ts';
 import { wrapLine } from '../../../src/report/wrap.ts';
@@ -46,11 +46,11 @@ describe('a line on a terminal', () => {
     expect(wrapLine(line, 20)).toEqual([line]);
   });
 
-  it('keeps every word, its style and the order, and breaks no word', () => {
+  it('keeps every word, its style and the order, and breaks no word', async () => {
     const word = fc.stringMatching(/^[a-z]{1,12}$/);
     const gap = fc.constantFrom(' ', '  ');
     const text = fc.array(fc.tuple(word, gap), { minLength: 1 }).map((all) => all.flat().join(''));
-    fc.assert(
+    await fc.assert(
       fc.property(text, text, fc.integer({ min: 14, max: 60 }), (one, other, columns) => {
         const lines = wrapLine([one, span('strong', other)], columns);
         const words = (line: Line) =>

@@ -1,7 +1,7 @@
 // What a run is made of can be read back, whatever of it was given: else nobody could repeat it.
 
 import { readFileSync } from 'node:fs';
-import ts from 'typescript';
+import ts from 'typescript-6';
 import { expect, it } from 'vitest';
 import { parsed } from '../../support/imports.ts';
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createRandom } from '../../../src/base/random.ts';
 import type { HttpError } from '../../../src/runtime/abilities/exchanges.ts';
@@ -131,12 +131,12 @@ it('passes an oversized head', () => {
   expect(exchange(request, OK)).toEqual([request, OK]);
 });
 
-it('never changes or delays data without a fault', () => {
+it('never changes or delays data without a fault', async () => {
   const parts = fc.constantFrom(GET, OK, CHUNKS, EXPECT, 'PUT / HTTP/1.1\r\n', '\r\n', '\xff');
   const text = fc
     .array(fc.oneof(parts, parts, fc.string()), { maxLength: 3 })
     .map((all) => all.join(''));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 60 }), fc.array(fc.tuple(text, text)), (size, pairs) => {
       const { exchange } = connection(size);
       exchange(GET);

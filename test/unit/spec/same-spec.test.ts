@@ -2,7 +2,7 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sanitize } from '../../../src/base/text.ts';
 import { flagName } from '../../../src/cli/command.ts';
@@ -162,7 +162,7 @@ function repeated(spec, config = null) {
 /** Checks the property, and that most requests were accepted rather than refused by all. */
 async function forRequests(requests, numRuns, compare) {
   let accepted = 0;
-  const property = fc.asyncProperty(requests, async (request) => {
+  const property = fc.property(requests, async (request) => {
     const result = await specOfLibrary(request).catch((error) => error);
     const fromFlags = specOfArguments(argumentsOf(request));
     if (result instanceof Error) {

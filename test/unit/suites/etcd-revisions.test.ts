@@ -114,7 +114,7 @@ it('ends with a watch from the last change on every client', () => {
   ])
     work.generator.update(context, { type: 'ok', f: 'write', value: { revision, changes } });
   const watches = new Set<string>();
-  for (let step = work.final().next(context); step.kind === 'op'; ) {
+  for (let step = work.final().next(context); step.kind === 'op';) {
     const { op, rest } = step;
     if (op.f === 'final-watch') watches.add(`${op.process} from ${op.value.at}`);
     step = rest.update(context, { ...op, type: 'ok' }).next(context);

@@ -1,7 +1,7 @@
 // The client of the pg-boss suite when its connection closes during an operation.
 
 import pg from 'pg';
-import PgBoss from 'pg-boss';
+import { PgBoss } from 'pg-boss';
 import { afterEach, expect, it, vi } from 'vitest';
 import { startBoss } from '../../../suites/pg-boss/boss.ts';
 import config from '../../../suites/pg-boss/ordeal.config.ts';
@@ -26,7 +26,10 @@ it('disconnects and sends no job if it is closed while connecting', async () => 
 
 it('does not report a failed fetch as an empty queue', async () => {
   vi.spyOn(PgBoss.prototype, 'start').mockResolvedValue();
-  const query = vi.fn().mockRejectedValueOnce(new Error('Connection terminated'));
+  const query = vi
+    .fn()
+    .mockResolvedValueOnce({ rows: [{ name: 'k1', table: 'job', policy: 'standard' }] })
+    .mockRejectedValueOnce(new Error('Connection terminated'));
   const boss = await startBoss({ query });
   await expect(boss.fetch('k1')).rejects.toThrow('Connection terminated');
 

@@ -1,6 +1,6 @@
 // The rules of the gate, as examples and as properties of random outcomes.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { withKnown } from '../../../src/campaign/applied-known.ts';
 import { gateCell } from '../../../src/campaign/cell-gate.ts';
@@ -291,8 +291,8 @@ describe('for any outcome', () => {
     });
   const anyOutcome = fc.oneof(anyRun.map(outcomeOfRun), anySweep.map(outcomeOfSweep));
 
-  it('adding a gap never improves the status', () => {
-    holds(anyOutcome, anyGap, anyPolicy, (outcome, gap, policy) => {
+  it('adding a gap never improves the status', async () => {
+    await holds(anyOutcome, anyGap, anyPolicy, (outcome, gap, policy) => {
       const before = gate(outcome, policy).status;
       const after = gate(merge([outcome, { ...PASSED, gaps: [gap] }]), policy).status;
       // These two claim that a violation is absent, which an inconclusive outcome cannot show.
@@ -301,16 +301,16 @@ describe('for any outcome', () => {
     });
   });
 
-  it('an entry without reasons never removes a gap', () => {
-    holds(anyOutcome, few(anyEntry, 4), (outcome, entries) => {
+  it('an entry without reasons never removes a gap', async () => {
+    await holds(anyOutcome, few(anyEntry, 4), (outcome, entries) => {
       const gated = gate(outcome, policyWith(...entries.map(({ reasons, ...rest }) => rest)));
       expect(gated.gaps).toEqual(sortReasons(outcome.gaps));
       if (outcome.gaps.length > 0) expect(gateOf(gated.status)).not.toBe('valid');
     });
   });
 
-  it('the order and grouping of merges do not matter', () => {
-    holds(anyOutcome, anyOutcome, anyOutcome, anyPolicy, (a, b, c, policy) => {
+  it('the order and grouping of merges do not matter', async () => {
+    await holds(anyOutcome, anyOutcome, anyOutcome, anyPolicy, (a, b, c, policy) => {
       const decisive = (outcome) => [gate(outcome, policy).status, outcome.isWhole, outcome.ending];
       for (const parts of [
         [c, b, a],
@@ -324,8 +324,8 @@ describe('for any outcome', () => {
   it.each([
     ['sweep', anySweep, outcomeOfSweep, endOfSweep],
     ['run', anyRun, outcomeOfRun, endOfResults],
-  ])('a %s has the same exit code alone and as a cell', (_, anyResults, outcomeOf, endOf) => {
-    holds(anyResults, anyPolicy, (results, policy) => {
+  ])('a %s has the same exit code alone and as a cell', async (_, anyResults, outcomeOf, endOf) => {
+    await holds(anyResults, anyPolicy, (results, policy) => {
       const alone = gate(outcomeOf(results), policy);
       const stored = JSON.parse(JSON.stringify(endOf(results)));
       const { exitCode, cells } = summaryOf(plan, [ran(cell.id, stored)], today, [

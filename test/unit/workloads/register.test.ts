@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../../src/base/json.ts';
 import { createRandom } from '../../../src/base/random.ts';
@@ -81,8 +81,8 @@ describe('the register workload', () => {
     expect(Math.abs(share('cas') - 0.2)).toBeLessThan(0.03);
   });
 
-  it('writes no value twice to a key, and gives no key more operations than it may have', () => {
-    fc.assert(
+  it('writes no value twice to a key, and gives no key more operations than it may have', async () => {
+    await fc.assert(
       fc.property(
         fc.integer(),
         fc.integer({ min: 1, max: 6 }),

@@ -1,9 +1,9 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { TouchedKeys } from '../../../workloads/touched-keys.ts';
 
-it('lists the same keys as a set, in the same order', () => {
-  fc.assert(
+it('lists the same keys as a set, in the same order', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.integer({ min: 1, max: 12 }), { size: 'medium' }), (numbers) => {
       const keys = numbers.map((number) => `k${number}`);
       const touched = new TouchedKeys();

@@ -68,7 +68,7 @@ async function bundle(name: string, plugins: Plugin[]): Promise<string> {
     splitting: true,
     packages: 'external',
     platform: 'node',
-    target: 'node20',
+    target: 'node26',
     format: 'esm',
     outExtension: { '.js': '.mjs' },
     plugins,

@@ -87,7 +87,7 @@ export class CallExplorer implements Explorer {
     await idlePolls.watch(() => stepper.sleep(IDLE_MS));
     const search = new PointSearch(table, stepper, (request) => this.#act(stepper, request));
     // A service that gets coarse paths loses its points, so the search is repeated.
-    for (let coarse = -1; coarse < this.#calls.interleaved.length && !stepper.isCutShort; ) {
+    for (let coarse = -1; coarse < this.#calls.interleaved.length && !stepper.isCutShort;) {
       coarse = this.#calls.interleaved.length;
       await search.run();
       await this.#measureLags({ stepper, symptoms }, actAll);
@@ -265,7 +265,7 @@ export class CallExplorer implements Explorer {
     let served: Op | null = null;
     if (session.trial.length === 0) return;
     // A second fault may come during the recovery from the first.
-    for (let faults = 0; faults < session.trial.length; ) {
+    for (let faults = 0; faults < session.trial.length;) {
       faults = session.trial.length;
       await session.idle();
       await this.#calls.idle();

@@ -60,7 +60,7 @@ export class FileExplorer implements Explorer {
       for (const variant of stepper.work.probes?.variants() ?? [])
         if (!stepper.isOver) await stepper.next(variant);
       const limit = (): number => (files.untorn.length > 0 ? UNTORN_OPERATIONS : BARREN_OPERATIONS);
-      for (let barren = 0; barren < limit() && !stepper.isOver; ) {
+      for (let barren = 0; barren < limit() && !stepper.isOver;) {
         const before = table?.size;
         await load.operate(BATCH);
         barren = table?.size === before ? barren + BATCH : 0;

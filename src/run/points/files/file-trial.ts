@@ -56,7 +56,7 @@ export class FileTrial {
     await session.idle();
     if (first.effect === 'sync-error' && !first.isEarly) await this.#exposeFailedSync(point);
     // A second fault may come during the recovery from the first.
-    for (let faults = 0; faults < session.trial.length; ) {
+    for (let faults = 0; faults < session.trial.length;) {
       faults = session.trial.length;
       await this.#recover(point.node);
     }

@@ -137,7 +137,7 @@ export class Aftermath {
     const { stepper } = this.#sampler;
     const patienceMs = this.#session.table === null ? PATIENCE_MS.final : PATIENCE_MS.tentative;
     const restartMs = stepper.live.recovery?.limitMs ?? runDefaults.recoverWithinMs;
-    for (const from = stepper.now; !(await holds()); ) {
+    for (const from = stepper.now; !(await holds());) {
       const elapsedMs = (stepper.now - from) / 1e6;
       if (stepper.isStopped || elapsedMs >= (isExcused() ? restartMs : patienceMs)) return false;
       await stepper.sleep(Math.round(PAUSE_MS + elapsedMs / 3));

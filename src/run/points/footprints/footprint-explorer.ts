@@ -142,7 +142,7 @@ export class FootprintExplorer implements Explorer {
   async discover(driving: Driving): Promise<void> {
     await driving.stepper.sleep(IDLE_MS);
     // A service that gets coarse paths loses its points, so the search is repeated.
-    for (let coarse = -1; coarse < this.#calls.interleaved.length; ) {
+    for (let coarse = -1; coarse < this.#calls.interleaved.length;) {
       coarse = this.#calls.interleaved.length;
       this.#search = new FootprintSearch(this.#session, this.#begin(driving));
       await this.#search.run(this.#variants);

@@ -217,7 +217,7 @@ export class Sampler {
   async #learn(variant: Variant): Promise<Model | string> {
     const known = this.modelOf(variant);
     if (typeof known !== 'string') return known;
-    for (let [samples, failures] = [0, 0]; samples < SAMPLES; ) {
+    for (let [samples, failures] = [0, 0]; samples < SAMPLES;) {
       if (this.writesOf(variant) === undefined) await this.findWrites(variant);
       if (this.writesOf(variant) && (await this.#sample(variant, samples === 0))) samples++;
       else if (++failures > FAILURES_MAX)

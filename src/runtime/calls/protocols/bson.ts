@@ -48,7 +48,7 @@ const UNCOUNTED_BYTES: Readonly<Record<number, number>> = {
 
 export function readDocument(bytes: Buffer): Map<string, BsonValue> {
   const fields = new Map<string, BsonValue>();
-  for (let at = 4; at < bytes.length && bytes[at] !== 0; ) {
+  for (let at = 4; at < bytes.length && bytes[at] !== 0;) {
     const type = bytes[at]!;
     const [name, start] = readCString(bytes, at + 1);
     at = endOfValue(bytes, type, start);

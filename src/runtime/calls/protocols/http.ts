@@ -115,7 +115,7 @@ function isOpenEnded({ headers }: HttpHead): boolean {
 
 function joinChunks(body: Buffer): Buffer {
   const chunks: Buffer[] = [];
-  for (let at = 0; at < body.length; ) {
+  for (let at = 0; at < body.length;) {
     const start = body.indexOf('\n', at) + 1;
     const size = Number.parseInt(body.toString('latin1', at, start), 16);
     if (!(size > 0)) break;

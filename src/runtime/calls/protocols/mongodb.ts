@@ -193,7 +193,7 @@ function readMessage(data: Buffer): Message | null {
 function readSections(body: Buffer): BsonDocument {
   let command: BsonDocument = new Map();
   const sequences = new Map<string, BsonValue>();
-  for (let at = 0; at + 5 <= body.length; ) {
+  for (let at = 0; at + 5 <= body.length;) {
     const section = body.subarray(at + 1, at + 1 + body.readUInt32LE(at + 1));
     if (body[at] === 0) command = readDocument(section);
     else {

@@ -110,7 +110,7 @@ export class PostgresParser implements Parser {
     if ('cf'.includes(first.type) || (first.type === 'S' && this.#copy?.hasBegun))
       return this.#endCopy(first);
     const messages = [first];
-    for (let last = first; 'PBDEC'.includes(last.type); ) {
+    for (let last = first; 'PBDEC'.includes(last.type);) {
       const next = readMessage(data, last.end);
       if (next === null && data.length === WINDOW_BYTES) break;
       if (next === null || !hasArrived(data, next.end)) return null;

@@ -30,7 +30,7 @@ export function splitStatements(text: string, dialect: SqlDialect): SqlTokens[] 
   const statements: SqlTokens[] = [];
   let [start, tokens, offsets]: [number, string[], number[]] = [0, [], []];
   let hasBody = false;
-  for (let at = 0; at < text.length; ) {
+  for (let at = 0; at < text.length;) {
     const [token, end] = readToken(text, at, dialect);
     if (token === ';' && !hasBody) {
       if (tokens.length > 0) statements.push({ start, tokens, offsets });

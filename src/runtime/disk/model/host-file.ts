@@ -47,7 +47,7 @@ export class HostFile extends BackingFile {
   }
 
   write(data: Buffer, offset: number): void {
-    for (let done = 0; done < data.length; ) {
+    for (let done = 0; done < data.length;) {
       done += writeSync(this.#open(), data, done, data.length - done, offset + done);
     }
     this.#size = Math.max(this.#size, offset + data.length);

@@ -78,7 +78,7 @@ export class Ranges {
   #span(start: number, end: number): [first: number, next: number] {
     const ranges = this.#ranges;
     let first = 0;
-    for (let high = ranges.length; first < high; ) {
+    for (let high = ranges.length; first < high;) {
       const middle = (first + high) >>> 1;
       if ((ranges[middle] as Range)[1] > start) high = middle;
       else first = middle + 1;

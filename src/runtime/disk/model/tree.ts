@@ -210,7 +210,7 @@ export class Tree {
       return;
     }
     this.#changedLayout(file);
-    for (let offset = start; offset < Math.min(end, content.size); ) {
+    for (let offset = start; offset < Math.min(end, content.size);) {
       const data = content.read(offset, Math.min(end - offset, PAGE_BYTES - (offset % PAGE_BYTES)));
       const zeros = ZEROS.subarray(0, data.length);
       if (!data.equals(zeros)) this.write(file, zeros, offset);

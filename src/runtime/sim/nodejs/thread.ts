@@ -25,7 +25,7 @@ import type { InspectorOptions, NodeOptions } from './types.ts';
 const BLOCKING_MS_MAX = 250;
 const CLOSING_TURN_MS_MAX = 10_000;
 const INTERRUPTIONS = { intervalMs: 1_000, max: 30 } as const;
-/** V8 enforces it, except that Node.js 24 may not stop a tight allocation loop. */
+/** V8 enforces it, but may not stop a tight allocation loop. */
 const HEAP_MB = 1_024;
 /** If one collection overshoots the heap limit by 16 MB, V8 aborts all threads. */
 const YOUNG_MB = 24;

@@ -3,7 +3,7 @@
 
 import type { NodeKind } from '../../implementation.ts';
 
-export const TESTED_MAJORS: readonly number[] = [20, 22, 24, 26];
+export const TESTED_MAJORS: readonly number[] = [26];
 
 /** What to tell the user before nodes of this kind are simulated. */
 export function versionNotes({ kind }: Pick<NodeKind, 'kind'>): readonly string[] {

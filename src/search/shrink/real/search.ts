@@ -223,7 +223,7 @@ class Search {
 
   async #reduce(start: Tally): Promise<Tally> {
     const visited = new Set<Tally>();
-    for (let best = start; ; ) {
+    for (let best = start; ;) {
       visited.add(best);
       this.#options.onKept?.(best);
       let smaller: Tally | undefined;

@@ -124,7 +124,7 @@ export class Excerpts {
 
 /** The plan without each half, then without each quarter, and so on down to single faults. */
 export function* withFewerFaults(plan: FaultPlan): Generator<readonly FaultPlan[]> {
-  for (let size = plan.length; size > 1; ) {
+  for (let size = plan.length; size > 1;) {
     size = Math.ceil(size / 2);
     const length = Math.ceil(plan.length / size);
     yield Array.from({ length }, (_, piece) => plan.toSpliced(piece * size, size)).reverse();

@@ -61,7 +61,7 @@ export function plantedHistory({ seed, anomalies, isObserved, values }: Planting
   };
   /** Starts these requests on random clients, and leaves the last ones outstanding. */
   const load = (count: number, request: () => Request): void => {
-    for (let begun = 0; begun < count; ) {
+    for (let begun = 0; begun < count;) {
       const process = random.int(CLIENTS);
       if (!running.has(process) && ++begun) running.set(process, perform(process, request()));
       advance(process);

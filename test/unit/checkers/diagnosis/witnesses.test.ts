@@ -1,7 +1,7 @@
 // The operations that a report prints for a finding are a violation by themselves. A value whose writer
 // is merely omitted is never the reason.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Checker, CheckResult } from '../../../../checkers/checker.ts';
 import { convergenceChecker } from '../../../../checkers/convergence.ts';
@@ -422,7 +422,7 @@ describe.each([
     });
 
     it('is a violation for an anomaly', async () => {
-      const small = fc.sample(smallHistories(kind), { numRuns: scaled(1_600), seed: 1 });
+      const small = await fc.sample(smallHistories(kind), { numRuns: scaled(1_600), seed: 1 });
       const long = planted(60, (bugs, seed) => plantedLists(seed, bugs, 3)).map(convert);
       let count = 0;
       for (const [nth, history] of [...small, ...long].entries()) {

@@ -1,6 +1,6 @@
 // The cycle search against a deliberately dumb one that lists every cycle of a small graph.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Cycle, findCycles, kindOfCycle } from '../../../../checkers/elle/cycles.ts';
 import { EdgeList, PROCESS, REALTIME, RW, WR, WW } from '../../../../checkers/elle/edge-list.ts';
@@ -108,8 +108,8 @@ function search(
 }
 
 describe.each(['none', 'process', 'realtime'] as const)('with time order %s', (order) => {
-  test('finds the shortest cycle of each kind that says something about the models', () => {
-    fc.assert(
+  test('finds the shortest cycle of each kind that says something about the models', async () => {
+    await fc.assert(
       fc.property(graphs, ({ spans, edges }) => {
         // For process order, one process does all transactions one after the other.
         const history =
@@ -148,8 +148,8 @@ describe.each(['none', 'process', 'realtime'] as const)('with time order %s', (o
     );
   });
 
-  test('every edge of a found cycle is an edge of the graph', () => {
-    fc.assert(
+  test('every edge of a found cycle is an edge of the graph', async () => {
+    await fc.assert(
       fc.property(graphs, ({ spans, edges }) => {
         const table = readTransactions(historyOf(spans), 'list-append');
         const all = [...edges, ...timeEdges(table, order === 'process' ? 'none' : order)];
@@ -172,7 +172,7 @@ describe.each(['none', 'process', 'realtime'] as const)('with time order %s', (o
 /** The nodes that lie on cycles together with a node, directly or through others. */
 function componentOf(cycles: readonly { readonly nodes: readonly number[] }[], node: number) {
   const component = new Set([node]);
-  for (let grown = true; grown; ) {
+  for (let grown = true; grown;) {
     grown = false;
     for (const { nodes } of cycles) {
       if (!nodes.some((one) => component.has(one))) continue;

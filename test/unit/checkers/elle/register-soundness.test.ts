@@ -1,6 +1,6 @@
 // What the assumptions of a model prove, they prove against that model only.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   checkRegisterModels,
@@ -123,9 +123,9 @@ test('a read of what nobody wrote rules out everything, whatever was assumed', (
   expect(report.not).toContain('read-uncommitted');
 });
 
-test('models that are ruled out have no serial order', () => {
+test('models that are ruled out have no serial order', async () => {
   const ruledOut = { serializable: 0, strict: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(smallHistories('rw-register'), (history) => {
       const { not, alsoNot } = checkRegisterModels(history);
       const out = [...not, ...alsoNot];

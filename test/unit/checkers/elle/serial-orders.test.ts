@@ -1,6 +1,6 @@
 // The checkers against every serial order of small histories.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { checkListAppend } from '../../../../checkers/elle/list-append.ts';
 import { checkRwRegister } from '../../../../checkers/elle/rw-register.ts';
@@ -14,8 +14,8 @@ const models = [
 ] as const;
 
 describe.each(models)('%s', (model, strict) => {
-  test('a list-append history is invalid exactly when no serial order explains it', () => {
-    fc.assert(
+  test('a list-append history is invalid exactly when no serial order explains it', async () => {
+    await fc.assert(
       fc.property(smallHistories('list-append'), (history) => {
         const report = checkListAppend(history, { consistency: [model] });
         const explained = hasSerialOrder(history, 'list-append', strict);
@@ -25,8 +25,8 @@ describe.each(models)('%s', (model, strict) => {
     );
   });
 
-  test('a register history that is called invalid has no serial order', () => {
-    fc.assert(
+  test('a register history that is called invalid has no serial order', async () => {
+    await fc.assert(
       fc.property(smallHistories('rw-register'), (history) => {
         const { verdict, counts } = checkRwRegister(history, { consistency: [model] });
         const explained = hasSerialOrder(history, 'rw-register', strict);
@@ -36,16 +36,16 @@ describe.each(models)('%s', (model, strict) => {
     );
   });
 
-  test('the histories compared are of both sorts', () => {
-    const sample = fc.sample(smallHistories('list-append'), { seed: 5, numRuns: 400 });
+  test('the histories compared are of both sorts', async () => {
+    const sample = await fc.sample(smallHistories('list-append'), { seed: 5, numRuns: 400 });
     const explained = sample.filter((history) => hasSerialOrder(history, 'list-append', strict));
     expect(explained.length).toBeGreaterThan(80);
     expect(explained.length).toBeLessThan(320);
   });
 });
 
-test('with linearizable and sequential keys, what is called invalid has no strict serial order', () => {
-  fc.assert(
+test('with linearizable and sequential keys, what is called invalid has no strict serial order', async () => {
+  await fc.assert(
     fc.property(smallHistories('rw-register'), (history) => {
       const { verdict, counts } = checkRwRegister(history, {
         linearizableKeys: true,

@@ -1,6 +1,6 @@
 // Small random histories of databases that are more or less isolated, for comparing checkers.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Json } from '../../../../src/base/json.ts';
 import type { History, Op, OpType } from '../../../../src/history/types.ts';
 

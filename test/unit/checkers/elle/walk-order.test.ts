@@ -1,6 +1,6 @@
 // Random components: where the order says that no walk leads from one node to another, none does.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { CycleKind } from '../../../../checkers/elle/cycle-kinds.ts';
 import { RW, WR, WW } from '../../../../checkers/elle/edge-list.ts';
@@ -26,10 +26,10 @@ const edges = fc.array(
   { maxLength: 14 },
 );
 
-test('a walk that the order excludes does not exist, and most that do not exist are excluded', () => {
+test('a walk that the order excludes does not exist, and most that do not exist are excluded', async () => {
   let excluded = 0;
   let missed = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(nodes, edges, (moments, drawn) => {
       const size = moments.length;
       const kept = drawn

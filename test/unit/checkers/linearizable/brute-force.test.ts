@@ -1,6 +1,6 @@
 // Every procedure is held against the definition of linearizability on small random histories.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { checkSync as checkLinearizableSync } from '../../../../checkers/linearizable/check.ts';
 import type { Model } from '../../../../checkers/linearizable/model.ts';
@@ -33,11 +33,11 @@ function agree(columns: OperationColumns, model: Model<unknown>): boolean {
 describe('registers against brute force', () => {
   for (const strict of [false, true]) {
     for (const domain of [0, 2, 3]) {
-      it(`agrees on ${domain || 'unique'} values${strict ? ', strict' : ''}`, () => {
+      it(`agrees on ${domain || 'unique'} values${strict ? ', strict' : ''}`, async () => {
         const model = casRegister({ strict }) as Model<unknown>;
         let valid = 0;
         const runs = histories(350);
-        fc.assert(
+        await fc.assert(
           fc.property(fc.integer(), fc.constantFrom(0, 20, 50), (seed, infoPercent) => {
             const draw = drawsFrom(seed);
             const drafts = registerDrafts(draw, { operations: 1 + draw(8), domain, infoPercent });
@@ -55,10 +55,10 @@ describe('registers against brute force', () => {
 
 describe('every model against brute force', () => {
   for (const subject of SUBJECTS) {
-    it(`agrees on ${subject.model.name}`, () => {
+    it(`agrees on ${subject.model.name}`, async () => {
       let valid = 0;
       const runs = 40 + histories(160);
-      fc.assert(
+      await fc.assert(
         fc.property(fc.integer(), (seed) => {
           if (agree(historyOf(subject, drawsFrom(seed), 7), subject.model)) valid++;
         }),

@@ -1,7 +1,7 @@
 // The procedures that need no search: a legal and an illegal history of each, which of them
 // decided, and what it names.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { checkSync as checkLinearizableSync } from '../../../../checkers/linearizable/check.ts';
 import type { Model } from '../../../../checkers/linearizable/model.ts';
@@ -143,10 +143,10 @@ describe('a key–value store in which every state has one maker', () => {
     expect(judge(kv(), operations('ax')).result).toMatchObject({ conflict: [3] });
   });
 
-  it('names operations that are illegal by themselves', () => {
+  it('names operations that are illegal by themselves', async () => {
     const subject = SUBJECTS[1] as (typeof SUBJECTS)[number];
     let shown = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer(), (seed) => {
         const columns = historyOf(subject, drawsFrom(seed), 9);
         const result = checkLinearizableSync(columns, subject.model, { methods: ['kv'] });

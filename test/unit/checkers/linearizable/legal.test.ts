@@ -35,7 +35,7 @@ function legalHistory(subject: Subject, draw: Draw, size: number, width: number,
   const { values } = builder;
   const answers: (Json | undefined)[] = [];
   let state = model.initial();
-  for (let i = 0; i < size; ) {
+  for (let i = 0; i < size;) {
     const { f, input } = subject.draft(draw);
     const right = subject.answer?.(state as never, f);
     const operation = { f, key: undefined, input, output: right, outcome: 'ok' } as const;

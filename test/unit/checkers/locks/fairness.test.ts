@@ -1,6 +1,6 @@
 // Who came first is served first: stories, and the count against a plain one.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { fairnessChecker } from '../../../../checkers/fairness.ts';
 import type { JsonObject } from '../../../../src/base/json.ts';
@@ -57,7 +57,7 @@ describe('nobody is overtaken', () => {
 test('counts as a plain count does', async () => {
   let most = 0;
   await fc.assert(
-    fc.asyncProperty(fc.integer({ min: 0, max: 1e9 }), async (seed) => {
+    fc.property(fc.integer({ min: 0, max: 1e9 }), async (seed) => {
       const operations = randomQueue(seed);
       const result = await judge(fairnessChecker({ overtakenMax: null }), operations);
       const expected = mostOvertaken(operations);

@@ -1,7 +1,7 @@
 // Tokens that grow, and a store that never goes back: stories, and the checker against every order
 // there is.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { fencingChecker } from '../../../../checkers/fencing.ts';
 import type { JsonObject } from '../../../../src/base/json.ts';
@@ -103,7 +103,7 @@ describe('the store never goes back', () => {
 test('of the store: agrees with the definition, tried out in every order', async () => {
   let wrong = 0;
   await fc.assert(
-    fc.asyncProperty(fc.integer({ min: 0, max: 1e9 }), async (seed) => {
+    fc.property(fc.integer({ min: 0, max: 1e9 }), async (seed) => {
       const operations = randomStore(seed);
       const expected = isFenced(operations);
       if (!expected) wrong++;
@@ -118,7 +118,7 @@ test('of the store: agrees with the definition, tried out in every order', async
 test('of tokens: agrees with a comparison of all pairs', async () => {
   let wrong = 0;
   await fc.assert(
-    fc.asyncProperty(fc.integer({ min: 0, max: 1e9 }), async (seed) => {
+    fc.property(fc.integer({ min: 0, max: 1e9 }), async (seed) => {
       const operations = randomLocks(seed);
       const expected = tokensGrow(operations);
       if (!expected) wrong++;

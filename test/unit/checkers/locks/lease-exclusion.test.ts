@@ -1,7 +1,7 @@
 // Leases that two clients can prove at one moment: stories, and the checker against a look at every
 // moment.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { RATE_BOUND_PPM } from '../../../../checkers/lease-bounds.ts';
 import { leaseExclusionChecker } from '../../../../checkers/lease-exclusion.ts';
@@ -56,7 +56,7 @@ describe('what a client can prove', () => {
 test('agrees with a look at every moment', async () => {
   let wrong = 0;
   await fc.assert(
-    fc.asyncProperty(fc.integer({ min: 0, max: 1e9 }), async (seed) => {
+    fc.property(fc.integer({ min: 0, max: 1e9 }), async (seed) => {
       const operations = randomLocks(seed);
       const { verdict } = await judge(leaseExclusionChecker, operations);
       const most = mostProvers(operations);

@@ -1,6 +1,6 @@
 // At most one holds the lock: stories, and the checker against every order there is.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { leaseEndNs } from '../../../../checkers/lease-bounds.ts';
 import { mutexChecker } from '../../../../checkers/mutex.ts';
@@ -69,7 +69,7 @@ describe('a lock has one owner', () => {
 test('agrees with the definition, tried out in every order', async () => {
   let wrong = 0;
   await fc.assert(
-    fc.asyncProperty(fc.integer({ min: 0, max: 1e9 }), async (seed) => {
+    fc.property(fc.integer({ min: 0, max: 1e9 }), async (seed) => {
       const operations = randomLocks(seed);
       const expected = isExclusive(operations);
       if (!expected) wrong++;

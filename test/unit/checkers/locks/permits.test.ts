@@ -1,6 +1,6 @@
 // More holders than permits: stories, and the checker against a look at every moment.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { permitsChecker } from '../../../../checkers/permits.ts';
 import { scaled } from '../../../support/tiers.ts';
@@ -49,7 +49,7 @@ describe('a permit', () => {
 test('agrees with a look at every moment', async () => {
   const seen = new Set<string>();
   await fc.assert(
-    fc.asyncProperty(fc.integer({ min: 0, max: 1e9 }), async (seed) => {
+    fc.property(fc.integer({ min: 0, max: 1e9 }), async (seed) => {
       const all = randomLocks(seed);
       const { verdict } = await judge(permitsChecker, all);
       const isHeldAt = (moment: number) => (asked: Done) => {

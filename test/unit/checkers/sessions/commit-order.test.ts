@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { readTransactions } from '../../../../checkers/elle/transactions.ts';
 import { sessionChecks } from '../../../../checkers/sessions/index.ts';
@@ -13,9 +13,9 @@ import { sessionHistories } from './histories.ts';
 describe('commit orders of Biswas and Enea', () => {
   test.each(['read-committed', 'read-atomic', 'causal'] as const)(
     '%s is what trying every order says',
-    (model) => {
+    async (model) => {
       const verdicts = { valid: 0, invalid: 0, unknown: 0 };
-      fc.assert(
+      await fc.assert(
         fc.property(sessionHistories, (history) => {
           const world = worldOf(history);
           const holds = world !== null && hasCommitOrder(world, model);
@@ -67,8 +67,8 @@ describe('transactions with so many reads that they are looked up by key', () =>
     expect(checkSessionIsolation(fractured, model).verdict).toBe('invalid');
   });
 
-  test.each(['read-committed', 'read-atomic'] as const)('%s ignores repetitions', (model) => {
-    for (const history of fc.sample(sessionHistories, { numRuns: scaled(800), seed: 1 })) {
+  test.each(['read-committed', 'read-atomic'] as const)('%s ignores repetitions', async (model) => {
+    for (const history of await fc.sample(sessionHistories, { numRuns: scaled(800), seed: 1 })) {
       const repeated = history.map((op) => {
         if (!Array.isArray(op.value)) return op;
         const value = op.value.flatMap((mop) => new Array(mop[0] === 'r' ? 140 : 1).fill(mop));

@@ -146,11 +146,7 @@ export function hasCommitOrder(
 }
 
 export type Guarantee =
-  | 'read-your-writes'
-  | 'monotonic-reads'
-  | 'monotonic-writes'
-  | 'writes-follow-reads'
-  | 'pram';
+  'read-your-writes' | 'monotonic-reads' | 'monotonic-writes' | 'writes-follow-reads' | 'pram';
 
 /** Terry et al. (1994): an order of the versions of each key in which nobody goes back. */
 export function keeps({ txns, session, readBy }: World, guarantee: Guarantee): boolean {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { readTransactions } from '../../../../checkers/elle/transactions.ts';
 import { sessionChecks } from '../../../../checkers/sessions/index.ts';
@@ -96,9 +96,9 @@ describe('session guarantees', () => {
     });
   });
 
-  test.each(guarantees)('%s is what trying every order says', (guarantee) => {
+  test.each(guarantees)('%s is what trying every order says', async (guarantee) => {
     const verdicts = { valid: 0, invalid: 0, unknown: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(sessionHistories, (history) => {
         const { verdict } = judge(history, guarantee);
         verdicts[verdict] += 1;

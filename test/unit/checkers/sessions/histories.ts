@@ -1,6 +1,6 @@
 // Small random histories of sessions, in which every read shows some version that there is.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Json } from '../../../../src/base/json.ts';
 import type { History, Op } from '../../../../src/history/types.ts';
 

@@ -2,7 +2,7 @@
 // means anything. For backslashes and operators, Compose differs: see differential.test.ts.
 
 import { execFileSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { splitCommand } from '../../../../src/base/split-command.ts';
 import { scaled } from '../../../support/tiers.ts';
@@ -28,8 +28,8 @@ function byUs(text: string): readonly string[] | null {
   }
 }
 
-it('splits as sh does', () => {
-  fc.assert(
+it('splits as sh does', async () => {
+  await fc.assert(
     fc.property(texts, (text) => {
       expect(byUs(text)).toEqual(byShell(text));
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { ClockSkew } from '../../../../nemeses/clock/skew.ts';
 import { findNemesis, nemeses } from '../../../../nemeses/index.ts';
@@ -32,8 +32,8 @@ describe('a fault plan', () => {
     ]);
   });
 
-  it('is in order, within the time limit, and one fault of a family at a time', () => {
-    fc.assert(
+  it('is in order, within the time limit, and one fault of a family at a time', async () => {
+    await fc.assert(
       fc.property(fc.integer(), fc.integer({ min: 0, max: 120_000 }), (seed, timeLimitMs) => {
         const faults = plan(seed, timeLimitMs, nemeses);
         expect(faults.map((fault) => fault.id)).toEqual(faults.map((_, i) => `f${i + 1}`));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { nemeses } from '../../../../nemeses/index.ts';
 import { createRandom } from '../../../../src/base/random.ts';
@@ -44,8 +44,8 @@ describe('the intensity of faults', () => {
     ]);
   });
 
-  it('keeps to its ranges, and takes some of what was asked for, in its order', () => {
-    fc.assert(
+  it('keeps to its ranges, and takes some of what was asked for, in its order', async () => {
+    await fc.assert(
       fc.property(fc.integer(), fc.subarray(all, { minLength: 1 }), (seed, asked) => {
         const drawn = drawIntensity(createRandom(seed), asked);
         expect(drawn.nemeses.length).toBeGreaterThan(0);

@@ -1,6 +1,6 @@
 // What is written can be read back, and is the same history.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { InputError } from '../../../../src/base/errors.ts';
 import type { Json } from '../../../../src/base/json.ts';
@@ -77,7 +77,7 @@ describe('a history written as Jepsen EDN', () => {
 
   it('reads back as the same ops', async () => {
     await fc.assert(
-      fc.asyncProperty(arbitraryHistory(), async (history) => {
+      fc.property(arbitraryHistory(), async (history) => {
         const imported = await readHistory(sourceOf(written(history, 'jepsen-edn')), {
           as: 'ops',
           isKeyed: isKeyed(history),
@@ -90,7 +90,7 @@ describe('a history written as Jepsen EDN', () => {
 
   it('reads back any value, escapes and all', async () => {
     await fc.assert(
-      fc.asyncProperty(arbitraryJson, async (value) => {
+      fc.property(arbitraryJson, async (value) => {
         const history: History = [{ index: 0, time: 0, type: 'invoke', process: 0, f: 'x', value }];
         const imported = await readHistory(sourceOf(written(history, 'jepsen-edn')), {
           as: 'ops',
@@ -129,7 +129,7 @@ describe('a history written as whole operations', () => {
 
   it('reads back as the same operations in the same order', async () => {
     await fc.assert(
-      fc.asyncProperty(arbitraryHistory(), async (history) => {
+      fc.property(arbitraryHistory(), async (history) => {
         const imported = await readHistory(sourceOf(written(history, 'operations')), {
           format: 'operations',
         });

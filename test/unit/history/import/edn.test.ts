@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../../../src/base/json.ts';
 import { EdnError, parseEdn } from '../../../../src/history/import/edn.ts';
@@ -120,9 +120,9 @@ describe('EDN', () => {
     expect(caught).toMatchObject({ at, message });
   });
 
-  it('never fails in any other way', () => {
+  it('never fails in any other way', async () => {
     const text = fc.string({ unit: fc.constantFrom(...'[](){}#_^\\";:,. 019aeNM/+-\nu') });
-    fc.assert(
+    await fc.assert(
       fc.property(text, (candidate) => {
         try {
           return parseEdn(candidate).length >= 0;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../../../src/base/json.ts';
 import { ExactNumbers } from '../../../../src/history/import/exact-numbers.ts';
@@ -65,8 +65,8 @@ describe('numbers that a double does not hold', () => {
     expect(() => check(text)).not.toThrow();
   });
 
-  it('are never among what JSON.stringify writes', () => {
-    fc.assert(
+  it('are never among what JSON.stringify writes', async () => {
+    await fc.assert(
       fc.property(arbitraryJson, (value) => check(JSON.stringify(value))),
       {
         numRuns: scaled(2000),

@@ -1,6 +1,6 @@
 // Lines with extra fields stay on the byte scanners, with the results and errors of JSON.parse.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { createRandom } from '../../../../src/base/random.ts';
 import { ColumnsBuilder } from '../../../../src/history/columns.ts';
@@ -103,14 +103,14 @@ describe.each([
     return Buffer.from(lines.join(''));
   }
 
-  test('are all scanned, also with more names than the cache holds', () => {
+  test('are all scanned, also with more names than the cache holds', async () => {
     const name = fc.oneof(
       fc.constantFrom(...NAMES),
       fc.nat().map((id) => `field ${id}`),
     );
     const field = fc.tuple(name, fc.oneof(jsonText, fc.constantFrom(...LONG_NUMBERS)));
     for (const seed of [1, 2]) {
-      const extras = fc.sample(fc.array(field), { seed, numRuns: 150 });
+      const extras = await fc.sample(fc.array(field), { seed, numRuns: 150 });
       const { counts } = compare(format, fileOf(extras, seed));
       expect(counts).toEqual({ lines: 150, transactions: f === 'txn' ? 150 : 0 });
     }
@@ -123,14 +123,14 @@ describe.each([
     }
   });
 
-  test('are read as JSON.parse reads duplicate names and damaged fields', () => {
+  test('are read as JSON.parse reads duplicate names and damaged fields', async () => {
     const name = fc.constantFrom(...NAMES, ...MEANINGFUL_NAMES);
     const value = fc.oneof(jsonText, mutated(jsonText), fc.constantFrom('true', '1', '"info"'));
     const field = fc.tuple(fc.oneof(name, name, mutated(name)), value);
     const property = fc.property(fc.array(field, { maxLength: 2 }), fc.nat(), (extra, seed) => {
       compare(format, fileOf([extra, extra], seed));
     });
-    fc.assert(property, { numRuns: scaled(1200), seed: 1 });
+    await fc.assert(property, { numRuns: scaled(1200), seed: 1 });
   });
 
   test('are read the same after any byte of a cached label or a value changes', () => {

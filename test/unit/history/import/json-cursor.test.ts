@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../../../src/base/json.ts';
 import { JsonCursor } from '../../../../src/history/import/json-cursor.ts';
@@ -22,10 +22,10 @@ function parsed(text: string): Json | undefined {
 }
 
 describe('a cursor over JSON', () => {
-  it('takes nothing that JSON.parse reads otherwise', () => {
+  it('takes nothing that JSON.parse reads otherwise', async () => {
     const texts = fc.oneof(jsonText, mutated(jsonText), mutated(plainJsonText));
     let taken = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(texts, (text) => {
         const value = scanned(text);
         if (value === undefined) return;

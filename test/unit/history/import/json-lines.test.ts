@@ -1,7 +1,7 @@
 // The two ways of reading a line of JSON, by bytes and by JSON.parse, come to the same columns or
 // the same complaint.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ColumnsBuilder } from '../../../../src/history/columns.ts';
 import { OpsSink } from '../../../../src/history/import/event-sinks.ts';
@@ -138,9 +138,9 @@ const NAMELESS = '{"client":0,"key":"k0","f":"","arg":null,"ret":0,"call":0,"ret
 const NAMELESS_EVENT = '{"index":0,"time":0,"type":"invoke","process":0,"f":"","value":null}';
 
 describe('reading a line by bytes or by JSON.parse', () => {
-  it('comes to the same for whole operations', () => {
+  it('comes to the same for whole operations', async () => {
     let taken = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(fc.oneof(anyOperation, mutated(anyOperation)), { maxLength: 3 }),
         (lines) => {
@@ -152,9 +152,9 @@ describe('reading a line by bytes or by JSON.parse', () => {
     expect(taken).toBeGreaterThan(scaled(1000));
   });
 
-  it("comes to the same for Ordeal's events", () => {
+  it("comes to the same for Ordeal's events", async () => {
     let taken = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(ordealText, mutated(ordealText)), (line) => {
         taken += compare(ordeal, [line]);
       }),
@@ -163,9 +163,9 @@ describe('reading a line by bytes or by JSON.parse', () => {
     expect(taken).toBeGreaterThan(scaled(500));
   });
 
-  it("comes to the same for Jepsen's events", () => {
+  it("comes to the same for Jepsen's events", async () => {
     let taken = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(fc.oneof(jepsenText, mutated(jepsenText)), { maxLength: 2 }),
         (lines) => {

@@ -1,7 +1,7 @@
 // Random JSON text: the same value written in every way that JSON allows, so that a reader of bytes
 // meets blanks, escapes, exponents and characters beyond ASCII wherever they may stand.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Json } from '../../../../src/base/json.ts';
 import { arbitraryJson } from '../arbitrary-history.ts';
 

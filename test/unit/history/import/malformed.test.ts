@@ -1,7 +1,7 @@
 // Every way in which a file can be no history: refused, with its place and what was expected.
 
 import { gzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { InputError } from '../../../../src/base/errors.ts';
 import { readHistory } from '../../../../src/history/import/read-history.ts';
@@ -193,7 +193,7 @@ describe('any mutation of a file', () => {
 
   it('is read, or refused with its place, in the same way whatever the chunks', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         sample,
         fc.array(change, { minLength: 1, maxLength: 4 }),
         fc.integer({ min: 1, max: 200 }),

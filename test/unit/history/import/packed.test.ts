@@ -1,6 +1,6 @@
 // The byte scanners and the packed history against the general readers, which build objects.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Json } from '../../../../src/base/json.ts';
 import { createRandom } from '../../../../src/base/random.ts';
@@ -95,7 +95,7 @@ test.each([
   ]);
 });
 
-test('any events are packed without loss', () => {
+test('any events are packed without loss', async () => {
   const json = fc.oneof(fc.integer(), fc.jsonValue({ maxDepth: 2 }), fc.array(fc.nat(1)));
   const mop = fc.tuple(
     fc.constantFrom('r', 'r', 'w', 'append', 'poll'),
@@ -124,7 +124,7 @@ test('any events are packed without loss', () => {
     expect(packed.toArray()).toEqual(ops.map((op) => (op.time === 0 ? { ...op, time: 0 } : op)));
     expect(countEvents(packed)).toEqual(countEvents(ops));
   });
-  fc.assert(property, { numRuns: scaled(600) });
+  await fc.assert(property, { numRuns: scaled(600) });
 });
 
 test('events and transactions cross pages, and a transaction may be larger than one', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Op } from '../../../../src/history/types.ts';
 import { ByteReader, ByteWriter } from '../../../../src/report/html/format/bytes.ts';
@@ -22,8 +22,8 @@ import { MessageBuilder } from '../../../../src/report/stored/message-builder.ts
 import { OperationBuilder } from '../../../../src/report/stored/operation-builder.ts';
 
 describe('numbers as bytes', () => {
-  it('come back as they were, up to 2⁵³ - 1', () => {
-    fc.assert(
+  it('come back as they were, up to 2⁵³ - 1', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.maxSafeNat()), fc.array(fc.integer()), (plain, signed) => {
         const writer = new ByteWriter();
         for (const value of plain) writer.varint(value);

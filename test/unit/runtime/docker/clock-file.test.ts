@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { ClockSetting } from '../../../../src/runtime/abilities/clocks.ts';
 import {
@@ -36,8 +36,8 @@ describe('the file for libfaketime', () => {
     expect(clockFileText(drift, 1_000_000)).toBe('-50.000000 x1.050000\n');
   });
 
-  it('gives the offset that the setting asks for, at any time and whenever the process began', () => {
-    fc.assert(
+  it('gives the offset that the setting asks for, at any time and whenever the process began', async () => {
+    await fc.assert(
       fc.property(settings, fc.nat(1e7), fc.nat(1e6), (setting, ageMs, laterMs) => {
         const startMs = setting.sinceMs - ageMs;
         const realMs = setting.sinceMs + laterMs;
@@ -47,8 +47,8 @@ describe('the file for libfaketime', () => {
     );
   });
 
-  it('is right after one correction where the start was guessed wrong', () => {
-    fc.assert(
+  it('is right after one correction where the start was guessed wrong', async () => {
+    await fc.assert(
       fc.property(settings, fc.integer({ min: -500, max: 500 }), (setting, error) => {
         fc.pre(Math.abs(setting.ratePpm - 1_000_000) > 1_000);
         const startMs = setting.sinceMs - 100_000;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createDemultiplexer } from '../../../../src/runtime/docker/demultiplex.ts';
 
@@ -22,9 +22,9 @@ function decode(chunks: readonly Buffer[]): { stdout: string; stderr: string } {
 }
 
 describe('frames of the engine', () => {
-  it('are taken apart, wherever the stream is cut into chunks', () => {
+  it('are taken apart, wherever the stream is cut into chunks', async () => {
     const frames = fc.array(fc.tuple(fc.constantFrom('stdout', 'stderr'), fc.string()));
-    fc.assert(
+    await fc.assert(
       fc.property(frames, fc.array(fc.integer({ min: 1, max: 20 })), (list, sizes) => {
         const bytes = Buffer.concat((list as Frame[]).map(encode));
         const chunks: Buffer[] = [];

@@ -47,7 +47,7 @@ export function play(
     for (const { bytes } of decoder.flush(from)) passed[from] += bytes.toString('latin1');
   };
   for (const [from, sent] of turns) {
-    for (let at = 0; at < sent.length; ) {
+    for (let at = 0; at < sent.length;) {
       const chunk = Buffer.from(sent.slice(at, at + sizes[chunks++ % sizes.length]!), 'latin1');
       at += chunk.length;
       received += chunk.length;

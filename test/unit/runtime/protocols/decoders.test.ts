@@ -4,7 +4,7 @@
 // afterwards: PostgreSQL's sessions are serializable, and MariaDB's COMMIT gets error 1317.
 
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { confirmation } from '../../../../src/runtime/calls/protocols/amqp-frames.ts';
 import { WINDOW_BYTES } from '../../../../src/runtime/calls/protocols/parser.ts';
@@ -82,10 +82,10 @@ it('names the calls of each conversation', async () => {
 });
 
 describe.each(Object.entries(CONVERSATIONS))('%s', (_, turns) => {
-  it('gives the same calls and injected errors under any split', () => {
+  it('gives the same calls and injected errors under any split', async () => {
     const whole = play(turns, { rejects: true });
     const recorded = sentIn(turns.map(([from, sent, passed]) => [from, passed ?? sent]));
-    fc.assert(
+    await fc.assert(
       fc.property(splits, (sizes) => {
         const { calls, lines, passed } = play(turns, { sizes, rejects: true });
         expect(passed).toEqual(recorded);
@@ -101,9 +101,9 @@ describe.each(Object.entries(CONVERSATIONS))('%s', (_, turns) => {
     expect(calls.filter(({ canFail }) => canFail)).toEqual([]);
   });
 
-  it('gives names and shapes that do not depend on values or passwords', () => {
+  it('gives names and shapes that do not depend on values or passwords', async () => {
     const expected = JSON.stringify(play(turns).calls);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.stringMatching(/^\w{7}$/), (value) => {
         const changed = turns.map(
           ([from, sent]): Turn => [from, sent.replace(/planted|hunter2/g, value)],
@@ -114,12 +114,12 @@ describe.each(Object.entries(CONVERSATIONS))('%s', (_, turns) => {
     );
   });
 
-  it('passes damaged data unchanged', () => {
+  it('passes damaged data unchanged', async () => {
     const edits = fc.array(
       fc.tuple(fc.nat(), fc.nat(), fc.nat(2), fc.uint8Array({ maxLength: 2 })),
       { maxLength: 4 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(splits, fc.noBias(edits), fc.boolean(), (sizes, changes, flushes) => {
         const damaged = [...turns];
         for (const [index, offset, removed, added] of changes) {

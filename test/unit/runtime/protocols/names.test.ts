@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { keyPattern, pathPattern } from '../../../../src/runtime/calls/protocols/names.ts';
 import type { Label } from '../../../../src/runtime/calls/protocols/parser.ts';
@@ -68,9 +68,9 @@ it('gives different shapes to different statements', () => {
   expect(new Set(shapes).size).toBe(4);
 });
 
-it('ignores the content of every kind of string', () => {
+it('ignores the content of every kind of string', async () => {
   const unit = fc.constantFrom(...'\'"`\\;#\n()', '$$', '--', '/*', ' from x ');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit }), (value) => {
       const escaped = value.replace(/['"\\]/g, '\\$&');
       const expected = labelOf('select 1 from t');

@@ -1,12 +1,12 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Json } from '../../../../src/base/json.ts';
 import { copyJson } from '../../../../src/runtime/sim/copy-json.ts';
 import { MessageShapeError } from '../../../../src/runtime/sim/errors.ts';
 
-test('a copy is what a trip over the wire as JSON gives', () => {
+test('a copy is what a trip over the wire as JSON gives', async () => {
   const values = fc.jsonValue({ noUnicodeString: false } as object) as fc.Arbitrary<Json>;
-  fc.assert(
+  await fc.assert(
     fc.property(values, (value) => {
       const copied = copyJson(value);
       expect(copied).toEqual(JSON.parse(JSON.stringify(value)));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { createRandom } from '../../../../src/base/random.ts';
 import { DamageAtlas } from '../../../../src/runtime/sim/atlas.ts';
@@ -14,9 +14,9 @@ function disk(parts: Partial<DiskProfile> = {}, seed = 1, damageable = 1): SimDi
 const append = (text: string) => ({ type: 'append', text }) as const;
 const replace = (text: string) => ({ type: 'replace', text }) as const;
 
-test('what was synced survives a crash; of the rest of a file some prefix does', () => {
+test('what was synced survives a crash; of the rest of a file some prefix does', async () => {
   const texts = fc.array(fc.string({ maxLength: 5 }), { maxLength: 8 });
-  fc.assert(
+  await fc.assert(
     fc.property(texts, texts, fc.nat(), (before, after, seed) => {
       const under = disk({}, seed);
       for (const text of before) under.change('log', append(text));
@@ -31,11 +31,11 @@ test('what was synced survives a crash; of the rest of a file some prefix does',
   );
 });
 
-test('texts that are left for later come to the same, through syncs, tears and damage', () => {
+test('texts that are left for later come to the same, through syncs, tears and damage', async () => {
   const change = fc.record({ type: fc.constantFrom('append', 'replace'), text: fc.string() });
   const steps = fc.array(fc.oneof(change, change, fc.constantFrom('sync', 'crash', 'read')));
   const troubles = { failSyncPpm: 200_000, lieSyncPpm: 100_000, bitFlipPpm: 200_000 };
-  fc.assert(
+  await fc.assert(
     fc.property(steps, fc.nat(), (all, seed) => {
       const [eager, lazy] = [disk(troubles, seed), disk(troubles, seed)];
       for (const step of [...all, 'crash', 'read'] as const) {

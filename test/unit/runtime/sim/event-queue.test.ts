@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { EventQueue, type SimEvent } from '../../../../src/runtime/sim/event-queue.ts';
 
@@ -46,8 +46,8 @@ function stepsOf({ push, pop, cancel }: (typeof mixes)[number]) {
   return fc.array(any, { maxLength: 500, size: 'max' });
 }
 
-test.each(mixes)('pops by time, then by scheduling, as a sorted list does: $name', (mix) => {
-  fc.assert(
+test.each(mixes)('pops by time, then by scheduling, as a sorted list does: $name', async (mix) => {
+  await fc.assert(
     fc.property(stepsOf(mix), (list) => {
       const queue = new EventQueue();
       const dumb = new DumbQueue();

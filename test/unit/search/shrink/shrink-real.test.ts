@@ -1,7 +1,7 @@
 // Shrinks runs of fake clusters, whose failure rates and durations are known.
 
 import { setImmediate } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { scenarioOf } from '../../../../nemeses/index.ts';
 import { scenarioNamed } from '../../../../nemeses/scenario/catalog.ts';
@@ -129,23 +129,19 @@ describe('the search', () => {
     expect(begun.length).toBeLessThan(22);
   });
 
-  it('leaves exactly the necessary faults, wherever the witness is', () =>
-    fc.assert(
-      fc.asyncProperty(
-        fc.subarray(idsOf(stored)),
-        fc.integer({ min: 1, max: 8 }),
-        async (ids, jobs) => {
-          const { spec, peak } = await shrink((each) => has(each, ...ids), { jobs });
-          expect(idsOf(spec)).toEqual(ids);
-          expect(peak).toBeLessThanOrEqual(jobs);
-        },
-      ),
+  it('leaves exactly the necessary faults, wherever the witness is', async () =>
+    await fc.assert(
+      fc.property(fc.subarray(idsOf(stored)), fc.integer({ min: 1, max: 8 }), async (ids, jobs) => {
+        const { spec, peak } = await shrink((each) => has(each, ...ids), { jobs });
+        expect(idsOf(spec)).toEqual(ids);
+        expect(peak).toBeLessThanOrEqual(jobs);
+      }),
       { numRuns: scaled(400) },
     ));
 
-  it('keeps to its limits, and never keeps a plan that cannot fail', () =>
-    fc.assert(
-      fc.asyncProperty(
+  it('keeps to its limits, and never keeps a plan that cannot fail', async () =>
+    await fc.assert(
+      fc.property(
         fc.record({ seed: fc.nat(), budgetMs: fc.nat(3e6), runsMax: fc.nat(300) }),
         fc.nat(10),
         async (limits, tenths) => {

@@ -1,7 +1,7 @@
 // Ranges of keys: whatever the keys are, each is in one range, and every cut leaves something on
 // both sides.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import {
   byKey,
@@ -15,16 +15,16 @@ import {
 
 const sorted = fc.array(fc.integer({ min: 0, max: 20 })).map((keys) => keys.sort(byKey));
 
-it('merges lists into what sorting all of them gives', () => {
-  fc.assert(
+it('merges lists into what sorting all of them gives', async () => {
+  await fc.assert(
     fc.property(fc.array(sorted), (lists) => {
       expect(merge(lists)).toEqual(lists.flat().sort(byKey));
     }),
   );
 });
 
-it('has each key in one of the ranges, in their order', () => {
-  fc.assert(
+it('has each key in one of the ranges, in their order', async () => {
+  await fc.assert(
     fc.property(sorted, sorted, fc.integer({ min: 1, max: 6 }), (keys, sampled, count) => {
       const ranges = rangesOf(sampled, count);
       expect(ranges.length).toBeLessThanOrEqual(count);
@@ -33,8 +33,8 @@ it('has each key in one of the ranges, in their order', () => {
   );
 });
 
-it('cuts a range so that both halves have something, unless all keys are equal', () => {
-  fc.assert(
+it('cuts a range so that both halves have something, unless all keys are equal', async () => {
+  await fc.assert(
     fc.property(sorted, fc.integer({ min: 2, max: 5 }), (keys, count) => {
       const cut = halfway(sample(keys, count));
       expect(cut === null).toBe(new Set(keys).size < 2);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../../../src/base/json.ts';
 import { MaelstromError } from '../../../../src/node/errors.ts';
@@ -215,8 +215,8 @@ describe('snapshots', () => {
     }),
   );
 
-  it('a machine restored from one, over the wire, goes on exactly as the original', () => {
-    fc.assert(
+  it('a machine restored from one, over the wire, goes on exactly as the original', async () => {
+    await fc.assert(
       fc.property(fc.array(command, { maxLength: 40 }), fc.nat(40), (commands, cut) => {
         const settings = { sessionsMax: 3, bugs: new Set<string>() };
         const original = new KvMachine(settings);

@@ -1,6 +1,6 @@
 // Who gets the next request, by the promise of each scheme.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createRandom } from '../../../../src/base/random.ts';
 import { type Backend, choose } from '../../../../systems/load-balancer/schemes.ts';
@@ -14,8 +14,8 @@ const several = (minimum: number) =>
   fc.array(fc.integer({ min: minimum, max: 6 }), { minLength: 2, maxLength: 7 });
 
 describe('choose', () => {
-  it('weighted: nobody is ever a whole turn away from its part', () => {
-    fc.assert(
+  it('weighted: nobody is ever a whole turn away from its part', async () => {
+    await fc.assert(
       fc.property(several(1), (weights) => {
         const backends = backendsOf(weights, 'weight');
         const all = weights.reduce((sum, weight) => sum + weight, 0);
@@ -29,8 +29,8 @@ describe('choose', () => {
     );
   });
 
-  it('least-connections: nobody has fewer', () => {
-    fc.assert(
+  it('least-connections: nobody has fewer', async () => {
+    await fc.assert(
       fc.property(several(0), fc.integer(), (open, seed) => {
         const chosen = choose('least-connections', backendsOf(open, 'open'), createRandom(seed));
         expect(chosen.open).toBe(Math.min(...open));
@@ -38,8 +38,8 @@ describe('choose', () => {
     );
   });
 
-  it('two-choices: never the one who has most', () => {
-    fc.assert(
+  it('two-choices: never the one who has most', async () => {
+    await fc.assert(
       fc.property(several(0), fc.integer(), (open, seed) => {
         const most = Math.max(...open);
         fc.pre(open.indexOf(most) === open.lastIndexOf(most));

@@ -10,7 +10,7 @@ it('shares no ballot with others, and uses none twice', () => {
   const used = new Set<number>();
   for (const id of MEMBERS) {
     const proposer = proposerOf(id);
-    for (let ballot = 0; ballot < 20; ) {
+    for (let ballot = 0; ballot < 20;) {
       const next = proposer.prepare(ballot);
       expect(next).toBeGreaterThan(ballot);
       expect(used).not.toContain(next);

@@ -114,7 +114,7 @@ export class TestCluster {
 
   /** Delivers messages until none is left. */
   async settle(): Promise<void> {
-    for (let quiet = 0; quiet < 3; ) {
+    for (let quiet = 0; quiet < 3;) {
       const message = this.#wire.shift();
       if (message === undefined) {
         quiet++;

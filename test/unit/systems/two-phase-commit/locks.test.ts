@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { LockTable } from '../../../../systems/two-phase-commit/locks.ts';
 
@@ -62,13 +62,13 @@ test('of equal ages the name decides, so that one of two always gives way', () =
   expect(told.at(-1)).toBe('n1.1.1 granted');
 });
 
-test('whatever is asked for in whatever order, it all comes to an end and no two conflict', () => {
+test('whatever is asked for in whatever order, it all comes to an end and no two conflict', async () => {
   const request = fc.record({
     attempt: fc.integer({ min: 0, max: 7 }),
     key: fc.constantFrom('x', 'y', 'z'),
     mode: fc.constantFrom('read' as const, 'write' as const),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(request, { maxLength: 60 }), (requests) => {
       const held = new Map<string, Map<string, string>>();
       const wanted = new Map<string, { key: string; mode: string }>();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { checksum } from '../../../../systems/wire/checksum.ts';
 import { CorruptRecordError, frame, unframe } from '../../../../systems/wire/framing.ts';
@@ -19,16 +19,16 @@ describe('checksum', () => {
 });
 
 describe('records', () => {
-  it('come back as they were', () => {
-    fc.assert(
+  it('come back as they were', async () => {
+    await fc.assert(
       fc.property(records, (texts) => {
         expect(unframe(texts.map(frame).join(''))).toEqual({ records: texts, torn: false });
       }),
     );
   });
 
-  it('wherever the text is cut, those that are whole come back, and nothing else', () => {
-    fc.assert(
+  it('wherever the text is cut, those that are whole come back, and nothing else', async () => {
+    await fc.assert(
       fc.property(records, fc.nat(), (texts, at) => {
         const text = texts.map(frame).join('');
         const cut = text.slice(0, at % (text.length + 1));
@@ -41,8 +41,8 @@ describe('records', () => {
     );
   });
 
-  it('a flipped bit anywhere in synced records is found, or changes nothing', () => {
-    fc.assert(
+  it('a flipped bit anywhere in synced records is found, or changes nothing', async () => {
+    await fc.assert(
       fc.property(records, fc.nat(), fc.nat(6), (texts, at, bit) => {
         const text = texts.map(frame).join('');
         const position = at % text.length;

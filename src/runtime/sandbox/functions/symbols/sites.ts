@@ -22,7 +22,7 @@ export function instructionsOf(
   if (start === undefined || size > MAX_DECODED_BYTES) return null;
   const code = file.read(start, size);
   const instructions = new Map<number, Instruction>();
-  for (let offset = 0; offset < size; ) {
+  for (let offset = 0; offset < size;) {
     const instruction = decoder.decode(code, offset, address);
     if (instruction === null) return null;
     instructions.set(offset, instruction);

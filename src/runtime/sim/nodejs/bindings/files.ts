@@ -14,12 +14,7 @@ import { binding, boundCopy, type Internal, load, replace, replaceIfPresent } fr
 import type { Kernel } from './kernel.ts';
 
 /** The class of requests, and functions with which the module loaders only read. */
-const UNCHANGED = [
-  'FSReqCallback',
-  'getFormatOfExtensionlessFile',
-  'internalModuleReadJSON',
-  'legacyMainResolve',
-];
+const UNCHANGED = ['FSReqCallback', 'getFormatOfExtensionlessFile', 'legacyMainResolve'];
 const PUBLIC_NAMES: Readonly<Record<string, string>> = {
   StatWatcher: 'fs.watchFile',
   FSEvent: 'fs.watch',
@@ -46,7 +41,6 @@ export function installFiles(kernel: Kernel): void {
   replaceIfPresent(fs, TREE_FUNCTIONS);
   installJobs(router, runner);
   speedUpLoading(fs, native, router);
-  if ('internalModuleReadJSON' in native) redirectRequire(router);
   if (runner.view.aliases.length > 0) loadByLocalPaths(router);
   // The originals read the host's file in native code.
   const openAsBlobSync = (path: string, options?: { type?: string }): Blob =>
@@ -61,18 +55,6 @@ export function installFiles(kernel: Kernel): void {
       for (const [name, value] of Object.entries<string>(variables)) process.env[name] ??= value;
     },
   });
-}
-
-/** In Node.js 20, `require` has captured the original function that looks for a file. */
-function redirectRequire(router: Router): void {
-  const { Module } = load('internal/modules/cjs/loader');
-  const { internalModuleStat } = binding('fs');
-  const original = Module._stat;
-  const { emitWarning } = process;
-  // The setter warns that it is experimental.
-  process.emitWarning = () => undefined;
-  Module._stat = (path: string) => (router.isOrdinary(path) ? original : internalModuleStat)(path);
-  process.emitWarning = emitWarning;
 }
 
 /** Makes `/app/lib.js` the same module as `./lib.js`, with the same `package.json`. */

@@ -56,7 +56,7 @@ export function* runProgram(main: () => void, { channel, loop }: KernelParts): S
   return exit(self.exitCode ?? 0);
 }
 
-/** Node.js 20 has no such promise, and sets the exit code in an `exit` listener instead. */
+/** Whether a top-level `await` of the main module is still pending. */
 function isMainUnsettled(): boolean {
   const { privateSymbols, getPromiseDetails, constants } = boundCopy('util');
   const promise = (globalThis as Internal)[privateSymbols.entry_point_promise_private_symbol];

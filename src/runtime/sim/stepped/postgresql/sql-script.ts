@@ -33,7 +33,7 @@ export function splitScript(script: string, file: string): Statement[] {
   let sql = '';
   // Open parentheses, and blocks of a BEGIN ATOMIC body.
   let depth = 0;
-  for (let at = 0; at < script.length; ) {
+  for (let at = 0; at < script.length;) {
     TOKEN.lastIndex = at;
     const token = TOKEN.exec(script)?.[0] ?? script.slice(at);
     at = token === '/*' ? endOfComment(script, at, file) : at + token.length;

@@ -1,6 +1,6 @@
 // Explanations: what is named contradicts itself, and the text says what a person needs.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { checkSync as checkLinearizableSync } from '../../../../../checkers/linearizable/check.ts';
 import { linearizable } from '../../../../../checkers/linearizable/checker.ts';
@@ -40,10 +40,10 @@ const STALE = historyFrom(
 );
 
 describe('an explanation', () => {
-  it('names operations that are illegal by themselves', () => {
+  it('names operations that are illegal by themselves', async () => {
     const model = casRegister({ strict: true }) as Model<unknown>;
     let shown = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer(), fc.constantFrom(0, 2, 3), (seed, domain) => {
         const draw = drawsFrom(seed);
         const drafts = registerDrafts(draw, { operations: 9, domain, infoPercent: 20 });
@@ -63,8 +63,8 @@ describe('an explanation', () => {
 
   it.each(SUBJECTS.map((subject) => ({ name: subject.model.name, subject })))(
     'of a $name is illegal by itself',
-    ({ subject }) => {
-      fc.assert(
+    async ({ subject }) => {
+      await fc.assert(
         fc.property(fc.integer(), (seed) => {
           const columns = historyOf(subject, drawsFrom(seed), 8);
           const result = checkLinearizableSync(columns, subject.model);

@@ -1,7 +1,7 @@
 // Moments of rest: the state that is given is the one in which every order of what came before
 // ends.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { checkSync as checkLinearizableSync } from '../../../../../checkers/linearizable/check.ts';
 import { explain } from '../../../../../checkers/linearizable/explain/explain.ts';
@@ -46,10 +46,10 @@ function isRelevant<State>(columns: OperationColumns, model: Model<State>, row: 
 describe('a moment of rest', () => {
   it.each(SUBJECTS.map((subject) => ({ name: subject.model.name, subject })))(
     'of a $name has the one state in which every order of what came before ends',
-    ({ subject }) => {
+    async ({ subject }) => {
       const model = subject.model as Model<unknown>;
       let found = 0;
-      fc.assert(
+      await fc.assert(
         fc.property(fc.integer(), (seed) => {
           const columns = historyOf(subject, drawsFrom(seed), 7);
           const nameOf = model.identify ?? ((state: unknown) => JSON.stringify(state));

@@ -1,7 +1,7 @@
 // Checking while events arrive: the verdict and the first violating response are those of the whole
 // history.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Model } from '../../../../../checkers/linearizable/model.ts';
 import { casRegister } from '../../../../../checkers/linearizable/models/register.ts';
@@ -20,10 +20,10 @@ function expectIndex(index: number, expected: number, history: History): void {
 describe('online checking', () => {
   for (const strict of [false, true]) {
     for (const domain of [0, 3]) {
-      it(`finds the first violation of ${domain || 'unique'} values${strict ? ', strict' : ''}`, () => {
+      it(`finds the first violation of ${domain || 'unique'} values${strict ? ', strict' : ''}`, async () => {
         const model = casRegister({ strict }) as Model<unknown>;
         let violations = 0;
-        fc.assert(
+        await fc.assert(
           fc.property(fc.integer(), (seed) => {
             const draw = drawsFrom(seed);
             const infoPercent = [0, 20, 50][draw(3)] as number;
@@ -43,8 +43,8 @@ describe('online checking', () => {
 
   it.each(SUBJECTS.map((subject) => ({ name: subject.model.name, subject })))(
     'finds the first violation of a $name',
-    ({ subject }) => {
-      fc.assert(
+    async ({ subject }) => {
+      await fc.assert(
         fc.property(fc.integer(), (seed) => {
           const columns = historyOf(subject, drawsFrom(seed), 9);
           const history = eventsOf(columns);
@@ -58,9 +58,9 @@ describe('online checking', () => {
   );
 
   /** Random histories in which operations take long, and some never return. */
-  const eachSlowHistory = (judge: (history: History, violation: number) => void) => {
+  const eachSlowHistory = async (judge: (history: History, violation: number) => void) => {
     const model = casRegister({ strict: true }) as Model<unknown>;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer(), (seed) => {
         const draw = drawsFrom(seed);
         const domain = [0, 2, 3][draw(3)] as number;
@@ -82,9 +82,9 @@ describe('online checking', () => {
   };
   const strictRegister = () => casRegister({ strict: true }) as Model<unknown>;
 
-  it('never calls a legal history illegal, however impatient', () => {
+  it('never calls a legal history illegal, however impatient', async () => {
     let missed = 0;
-    eachSlowHistory((history, violation) => {
+    await eachSlowHistory((history, violation) => {
       const limits = { patienceNs: 2, lossNs: 2 };
       const found = onlineVerdict(history, strictRegister(), limits).verdict === 'invalid';
       if (violation < 0) expect(found).toBe(false);
@@ -95,9 +95,9 @@ describe('online checking', () => {
 
   it.each([1, 2, 4])(
     'sees every violation within one and a quarter of its patience of %i, whatever hangs or returns late',
-    (patienceNs) => {
+    async (patienceNs) => {
       let late = 0;
-      eachSlowHistory((history, violation) => {
+      await eachSlowHistory((history, violation) => {
         const online = new OnlineLinearizability(strictRegister(), { patienceNs, lossNs: 1000 });
         const end = (history.at(-1)?.time ?? 0) + 2 * patienceNs;
         let seenAt = -1;

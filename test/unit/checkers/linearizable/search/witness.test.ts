@@ -1,7 +1,7 @@
 // What the checker shows must hold by itself: an order explains the history, a conflict is illegal
 // on its own, and the shortest failing prefix is the shortest.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { checkSync as checkLinearizableSync } from '../../../../../checkers/linearizable/check.ts';
 import { failingRowOf } from '../../../../../checkers/linearizable/explain/explain.ts';
@@ -40,10 +40,10 @@ function prefixUntil(columns: OperationColumns, row: number): OperationColumns {
 }
 
 describe('a witness', () => {
-  it('explains registers with unique values', () => {
+  it('explains registers with unique values', async () => {
     const model = casRegister() as Model<unknown>;
     let shown = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer(), (seed) => {
         const columns = registerHistory(seed, 0);
         const result = checkLinearizableSync(columns, model, { witness: true });
@@ -58,9 +58,9 @@ describe('a witness', () => {
   });
 
   for (const subject of SUBJECTS) {
-    it(`explains ${subject.model.name}`, () => {
+    it(`explains ${subject.model.name}`, async () => {
       let shown = 0;
-      fc.assert(
+      await fc.assert(
         fc.property(fc.integer(), (seed) => {
           const columns = historyOf(subject, drawsFrom(seed), 8);
           const options = { witness: true, methods: ['depth-first'] } as const;
@@ -90,10 +90,10 @@ describe('an order that nobody asked for', () => {
 });
 
 describe('a conflict', () => {
-  it('is illegal by itself', () => {
+  it('is illegal by itself', async () => {
     const model = casRegister() as Model<unknown>;
     let shown = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer(), (seed) => {
         const columns = registerHistory(seed, 0);
         const result = checkLinearizableSync(columns, model);
@@ -112,9 +112,9 @@ describe('a conflict', () => {
 describe('a conflict of objects that need no search', () => {
   it.each(SUBJECTS.map((subject) => ({ name: subject.model.name, subject })))(
     'of a $name is illegal by itself',
-    ({ subject }) => {
+    async ({ subject }) => {
       const named = ['kv', 'queue', 'stack', 'log'];
-      fc.assert(
+      await fc.assert(
         fc.property(fc.integer(), (seed) => {
           const columns = historyOf(subject, drawsFrom(seed), 9);
           const result = checkLinearizableSync(columns, subject.model);
@@ -132,10 +132,10 @@ describe('a conflict of objects that need no search', () => {
 
 describe('the failing return', () => {
   for (const method of ['depth-first', 'breadth-first'] as const) {
-    it(`ends the shortest failing prefix, ${method}`, () => {
+    it(`ends the shortest failing prefix, ${method}`, async () => {
       const model = casRegister({ strict: true }) as Model<unknown>;
       let shown = 0;
-      fc.assert(
+      await fc.assert(
         fc.property(fc.integer(), (seed) => {
           const columns = registerHistory(seed, 3);
           const result = checkLinearizableSync(columns, model, { methods: [method] });

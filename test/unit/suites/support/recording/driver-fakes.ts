@@ -59,7 +59,9 @@ export const mongodb: Fake = async (note, inTurn) => {
   replace(prototype, 'close', async () => undefined);
   replace(prototype, 'connect', async function () {
     const { hosts, credentials, tls } = this.options;
-    note('connect', hosts[0].port, credentials, tls);
+    // The driver redacts the user and the password in JSON.
+    const login = credentials && [credentials.username, credentials.password];
+    note('connect', hosts[0].port, credentials, login, tls);
     await inTurn(hosts[0].host);
     return this;
   });

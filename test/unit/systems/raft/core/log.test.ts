@@ -1,6 +1,6 @@
 // The log against a plain list of what it should hold.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { RaftLog } from '../../../../../systems/raft/core/log.ts';
 import type { Entry } from '../../../../../systems/raft/core/types.ts';
@@ -69,8 +69,8 @@ describe('the log in its array', () => {
     fc.record({ do: fc.constant('reset' as const), by: fc.integer({ min: 1, max: 3 }) }),
   );
 
-  it('holds what a list of all entries ever would, from the offset on', () => {
-    fc.assert(
+  it('holds what a list of all entries ever would, from the offset on', async () => {
+    await fc.assert(
       fc.property(fc.array(action, { maxLength: 30 }), (actions) => {
         const log = logOf();
         // terms[i] is the term at index i; what is compacted or skipped stays in the list.

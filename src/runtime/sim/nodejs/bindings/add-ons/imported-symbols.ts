@@ -36,7 +36,7 @@ function elfImports(file: Buffer): string[] | null {
 
 function machOImports(file: Buffer): string[] | null {
   let command = 32;
-  for (let left = file.readUInt32LE(16); file.readUInt32LE(command) !== MACH_O.symbolTable; ) {
+  for (let left = file.readUInt32LE(16); file.readUInt32LE(command) !== MACH_O.symbolTable;) {
     const size = file.readUInt32LE(command + 4);
     if (--left <= 0 || size === 0) return null;
     command += size;

@@ -2,7 +2,6 @@
 
 import { constants } from 'node:fs';
 import { FileFailure, fail } from '../../../files/calls.ts';
-import { createFileHandle } from './file-handle.ts';
 import type { Router } from './router.ts';
 import {
   attempt,
@@ -57,13 +56,14 @@ export function dataOperations(router: Router, runner: StepRunner): Record<strin
   };
 }
 
+/** The native half of a `FileHandle`. */
 export function fileHandleOf(router: Router, runner: StepRunner, fd: number): object {
-  return createFileHandle(
+  return {
     fd,
-    () => runner.promise(close(router, fd)),
-    () => runner.block(close(router, fd)),
-    () => runner.promise(attempt(router.call('read', fd, CHUNK_BYTES, -1))),
-  );
+    close: () => runner.promise(close(router, fd)),
+    closeSync: () => runner.block(close(router, fd)),
+    getAsyncId: () => fd,
+  };
 }
 
 /** The error of a failed read names the path `shown`. */

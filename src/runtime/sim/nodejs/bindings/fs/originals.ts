@@ -30,7 +30,7 @@ export class Originals {
     this.#exists = exists;
     const inPlace = view.routes.filter(({ path, local }) => path === local);
     for (const { local = '/' } of [...view.aliases, ...inPlace]) {
-      for (let path = local; path !== '/'; ) {
+      for (let path = local; path !== '/';) {
         path = posix.dirname(path);
         if (toContainer(view.aliases, path) === path && exists(path)) this.#ancestors.add(path);
       }
@@ -81,7 +81,7 @@ export class Originals {
 
   #hasChanged(local: string, root: string): boolean {
     if (this.#changes.extentOf(local) !== undefined) return true;
-    for (let child = local; child.length > root.length; ) {
+    for (let child = local; child.length > root.length;) {
       const parent = posix.dirname(child);
       const extent = this.#changes.extentOf(parent);
       if (extent === 'all' || (extent === 'entries' && !this.#exists(child))) return true;
