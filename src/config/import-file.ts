@@ -1,7 +1,8 @@
 // Loads a user's module, written in TypeScript or not, so that its `ordeal` is the one that runs.
-// Node.js does it by itself where it strips types; before that, jiti does.
+// jiti compiles it. Node.js's own type stripping refuses much that configs use: enums, imports without
+// an extension, files in node_modules, and `import` in a CommonJS project such as `npm init` creates.
 
-import * as nodeModule from 'node:module';
+import { createRequire, type ResolveHookSync, registerHooks } from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { TransformOptions, TransformResult } from 'jiti';
@@ -24,17 +25,6 @@ function moduleUrl(name: string): string {
   return new URL(runsFromSources ? `../library/${name}.ts` : `./${name}.mjs`, import.meta.url).href;
 }
 
-/** Of newer versions of Node.js than those that its types here are for. */
-interface Resolved {
-  readonly url: string;
-  readonly shortCircuit?: boolean;
-}
-type Resolve = (name: string, context: object, next: (name: string) => Resolved) => Resolved;
-const { registerHooks } = nodeModule as {
-  readonly registerHooks?: (hooks: { readonly resolve: Resolve }) => void;
-};
-const { typescript } = process.features as { readonly typescript?: unknown };
-
 let areHooksSet = false;
 
 /** The output of each compilation in this thread. */
@@ -45,18 +35,16 @@ export function compiledModules(): ReadonlyMap<string, string> {
   return new Map(compiled);
 }
 
-/** What a module exports. Rejects with whatever it throws, or what is wrong with its text. */
+/** Returns a module's exports. Rejects with the error that it throws, or with its syntax error. */
 export async function importFile(
   path: string,
   precompiled?: ReadonlyMap<string, string>,
 ): Promise<Readonly<Record<string, unknown>>> {
-  if (typescript !== undefined && typescript !== false && registerHooks !== undefined) {
-    if (!areHooksSet) registerHooks({ resolve: findOurs });
-    areHooksSet = true;
-    return import(pathToFileURL(path).href);
-  }
+  // jiti leaves JavaScript modules to Node.js, and those may import this package too.
+  if (!areHooksSet) registerHooks({ resolve: findOurs });
+  areHooksSet = true;
   // With import(), Node.js would first scan all of jiti's CommonJS bundle for its exports.
-  const { createJiti } = nodeModule.createRequire(import.meta.url)('jiti') as typeof import('jiti');
+  const { createJiti } = createRequire(import.meta.url)('jiti') as typeof import('jiti');
   const virtualModules = await ourModules(precompiled);
   const alias = Object.fromEntries(
     DATA_PATHS.map((data) => [`${OURS}/${data}`, join(packageRoot(), data)]),
@@ -86,9 +74,9 @@ async function ourModules(
   return modules;
 }
 
-const findOurs: Resolve = (name, _context, next) => {
+const findOurs: ResolveHookSync = (name, context, next) => {
   const url = MODULES.get(name) ?? dataUrl(name);
-  return url === null ? next(name) : { url, shortCircuit: true };
+  return url === null ? next(name, context) : { url, shortCircuit: true };
 };
 
 function dataUrl(name: string): string | null {

@@ -71,3 +71,23 @@ describe('ordeal doctor', () => {
     }
   });
 });
+
+it.each([{}, { type: 'commonjs' }, { type: 'module' }])(
+  'loads a config with any TypeScript syntax, in a project with %j',
+  async (manifest) => {
+    const folder = projectWith({
+      'package.json': JSON.stringify(manifest),
+      'names.ts': `export enum Name { Store = 'own-store' }\nexport interface Unused {}`,
+      'define.mjs': `export { defineSystem } from 'ordeal';`,
+      'ordeal.config.ts': `import { command, defineConfig, httpClient } from 'ordeal';
+import { defineSystem } from './define.mjs';
+import { Name, Unused } from './names';
+const client = httpClient({ set: { add: { post: '/{key}/{value}' }, read: { get: '/{key}' } } });
+const node = () => ({ run: command('true'), ports: { http: 80 } });
+export default defineConfig({ systems: [defineSystem({ name: Name.Store, node, client, workloads: ['set'] })] });`,
+    });
+    const { exitCode, stdout, stderr } = await startOrdeal(['list', 'systems'], {}, folder);
+    expect({ exitCode, stderr }).toEqual({ exitCode: 0, stderr: '' });
+    expect(stdout).toContain('own-store');
+  },
+);
