@@ -1,4 +1,4 @@
-// The heap that parsed input may fill. V8 aborts the process beyond it, so readers check first.
+// The heap that long-lived values may fill. V8 aborts the process beyond it, so callers check first.
 
 import { getHeapStatistics } from 'node:v8';
 import { RefusedInputError } from './limits.ts';

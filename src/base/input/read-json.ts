@@ -1,8 +1,7 @@
 // Parses JSON from files. V8 aborts the process if a value overflows the heap, and code that walks
 // a deep value overflows the stack, so the text is measured first.
 
-import { getHeapStatistics } from 'node:v8';
-import { overHeap } from './heap-limit.ts';
+import { heapLimitBytes, overHeap } from './heap-limit.ts';
 import { LIMITS, type Limit, overLimit } from './limits.ts';
 import { reading, readText } from './read-file.ts';
 
@@ -25,7 +24,7 @@ export function readJsonText(path: string, limit: Limit): string {
 /** Throws a `RefusedInputError` if the text is nested too deeply, or cannot fit in the heap. */
 export function checkJsonSize(text: string, name: string): void {
   if (text.length <= LIMITS.jsonDepth.max) return;
-  const heapBytesMax = getHeapStatistics().heap_size_limit;
+  const heapBytesMax = heapLimitBytes();
   let heapBytes = 0;
   let depth = 0;
   for (let at = 0; at < text.length; at++) {

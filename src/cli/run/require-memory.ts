@@ -1,9 +1,9 @@
 // Refuses to load all of a stored run if that would exhaust the heap, which crashes the process.
 
 import { join } from 'node:path';
-import { getHeapStatistics } from 'node:v8';
 import { InputError } from '../../base/errors.ts';
 import { fileSize } from '../../base/file-size.ts';
+import { heapLimitBytes } from '../../base/input/heap-limit.ts';
 import { formatNumber } from '../../base/text.ts';
 
 export interface MemoryNeed {
@@ -19,7 +19,7 @@ export interface MemoryNeed {
 export function requireMemory(
   directory: string,
   { task, factors, alternative }: MemoryNeed,
-  limitBytes: number = getHeapStatistics().heap_size_limit,
+  limitBytes: number = heapLimitBytes(),
 ): void {
   const neededBytes = Object.entries(factors).reduce(
     (sum, [file, factor]) => sum + factor * fileSize(join(directory, file)),

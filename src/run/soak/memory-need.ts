@@ -5,6 +5,7 @@ import { getHeapStatistics } from 'node:v8';
 import { needsArray } from '../../../checkers/accepts-events.ts';
 import type { Checker } from '../../../checkers/checker.ts';
 import { windowedCheckOf } from '../../../checkers/windows/windowed-check.ts';
+import { heapLimitBytes } from '../../base/input/heap-limit.ts';
 import { formatNumber, sentenceList } from '../../base/text.ts';
 import { LONG_HISTORY_EVENTS } from '../../history/long-history.ts';
 import type { RunSpec } from '../types.ts';
@@ -35,7 +36,8 @@ export function bytesPerEvent(checkers: readonly Checker[]): number {
 export function availableBytes(): number {
   // The free memory of the system is not used, because it may exclude the page cache.
   const physical = Math.min(totalmem(), process.constrainedMemory() || Infinity);
-  return Math.min(getHeapStatistics().total_available_size, physical - process.memoryUsage.rss());
+  const freeHeap = Math.max(0, heapLimitBytes() - getHeapStatistics().used_heap_size);
+  return Math.min(freeHeap, physical - process.memoryUsage.rss());
 }
 
 export function describeBytes(bytes: number): string {

@@ -4,7 +4,7 @@
 // histories are checked without one, which saves its start-up time.
 
 import { statSync } from 'node:fs';
-import { getHeapStatistics } from 'node:v8';
+import { heapLimitBytes } from '../../../base/input/heap-limit.ts';
 import { readHead } from '../../../base/input/read-file.ts';
 import { compressionOf, MAGIC_BYTES } from '../../../history/import/decompress.ts';
 import { openSource } from '../../../history/import/source.ts';
@@ -19,7 +19,7 @@ const COMPRESSED_BYTES_MAX = 2 ** 20;
 export async function needsIsolation(
   paths: readonly string[],
   memoryBytesMax: number,
-  heapBytesMax: number = getHeapStatistics().heap_size_limit,
+  heapBytesMax: number = heapLimitBytes(),
 ): Promise<boolean> {
   // Even on a short history, a search may use all of its budget.
   if (heapBytesMax < memoryBytesMax) return true;

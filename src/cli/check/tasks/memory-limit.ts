@@ -1,8 +1,8 @@
 // Enforces `--memory` in a child process, and explains why such a process ran out of memory.
 
-import { getHeapStatistics } from 'node:v8';
 import { Worker } from 'node:worker_threads';
 import { formatByteSize } from '../../../base/byte-size.ts';
+import { heapLimitBytes } from '../../../base/input/heap-limit.ts';
 import { formatNumber } from '../../../base/text.ts';
 
 const MARKER = 'ordeal: --memory exceeded';
@@ -43,7 +43,7 @@ export function outOfMemoryReason(
     return 'out of memory: the check exceeded the size limit of a JavaScript collection; check a shorter history';
   }
   if (/heap out of memory|javascript OOM/i.test(stderr)) {
-    const limitMiB = Math.round(getHeapStatistics().heap_size_limit / 2 ** 20);
+    const limitMiB = Math.round(heapLimitBytes() / 2 ** 20);
     return `out of memory: the check exceeded the Node.js heap limit of ${formatNumber(limitMiB)} MiB; raise it, for example with NODE_OPTIONS=--max-old-space-size=${2 * limitMiB}`;
   }
   const remedy = 'use a machine or container with more memory, or check a shorter history';
