@@ -2,11 +2,13 @@
 
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { compose as composeFile, start } from '../../dist/ordeal.mjs';
 import { startOrdeal } from '../cli/support/ordeal.ts';
 import { projectWith } from '../support/project-files.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 import { nightlyTest } from '../support/tiers.ts';
 import { describeWithEngine, engine } from './support/engine.ts';
 import { resourcesOf } from './support/resources.ts';
@@ -32,9 +34,11 @@ describeWithEngine('a stack', () => {
   afterAll(() => vi.unstubAllEnvs());
 
   it('passes the vitest example', async () => {
+    const report = join(temporaryFolder('vitest'), 'report.json');
     const words = ['run', '--root', 'examples/vitest', '--no-cache', '--reporter=json'];
-    const { stdout } = await execa('vitest', words, { preferLocal: true });
-    expect(JSON.parse(stdout)).toMatchObject({ success: true, numPassedTests: 2 });
+    await execa('vitest', [...words, `--outputFile=${report}`], { preferLocal: true });
+    const results = JSON.parse(readFileSync(report, 'utf8'));
+    expect(results).toMatchObject({ success: true, numPassedTests: 2 });
   });
 
   it('runs commands, reports faults without effect, and stops once', async () => {
