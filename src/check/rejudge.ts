@@ -11,7 +11,7 @@ import { subjectsOf } from '../causes/subjects.ts';
 import type { RunRecords } from '../causes/types.ts';
 import { fileLines } from '../history/file-bytes.ts';
 import { readHistoryFile } from '../history/jsonl.ts';
-import { openHistory } from '../history/long-history.ts';
+import { LONG_HISTORY_EVENTS, openHistory } from '../history/long-history.ts';
 import { ReplyCheck } from '../history/replies.ts';
 import type { Op } from '../history/types.ts';
 import type { Registry } from '../registry/registry.ts';
@@ -22,7 +22,7 @@ import { workloadOf } from '../run/parts.ts';
 import type { CheckResults } from '../run/run-checkers.ts';
 import { recordsOf } from '../run/run-records.ts';
 import { checkRecorded } from '../run/soak/check-recorded.ts';
-import { availableBytes } from '../run/soak/memory-need.ts';
+import { availableBytes, BYTES_PER_EVENT } from '../run/soak/memory-need.ts';
 import { readHealedFaults } from '../run/stored-faults.ts';
 import {
   mayGoOn,
@@ -86,7 +86,7 @@ export async function rejudgeRun(
   const options = { allowTruncated: before === null, onWarning: warn, onEvent };
   const history = fitsEasily(path, budget)
     ? readHistoryFile(path, options)
-    : openHistory(path, options);
+    : openHistory(path, options, eventsInMemoryMax());
   const run = withDoubts(stored, doubtReplies(replies));
   observer?.judging(history.length / 2, USUAL_EFFORT);
   const onViolation =
@@ -158,6 +158,11 @@ function leftByKilledRun(directory: string): Pick<JudgedRun, 'live' | 'measured'
     live: {},
     measured: { ...NO_MEASUREMENTS, doubts, faults: readHealedFaults(directory) },
   };
+}
+
+/** In a small heap, the events may take half of it, and the checkers need the rest. */
+function eventsInMemoryMax(): number {
+  return Math.min(LONG_HISTORY_EVENTS, Math.ceil(availableBytes() / 2 / BYTES_PER_EVENT));
 }
 
 /** A loaded history is checked faster than one in windows, and has a result for more models. */
