@@ -251,7 +251,7 @@ export class CallTracker {
 
   /** After a fault, an action's calls may outlast it, so they teach nothing. */
   #learn({ role, protocol }: HeldCall, name: CallName, isHead: boolean): void {
-    const { trial, table } = this.#session;
+    const { trial, table, injections } = this.#session;
     if (trial.length > 0 || role === 'commit' || role === 'rollback') return;
     if (protocol === 'opaque' || !this.learnsJobs) return;
     if (!this.background.isKnown(name)) {
@@ -260,7 +260,10 @@ export class CallTracker {
         point.kind === 'calls' &&
         point.phase === phase &&
         [point.call, ...point.path].some((each) => callKey(each) === key);
-      table?.forget(contains('action'), 1);
+      // Such a call may also come after the trial. As a head, it would hide the action's points.
+      const isOfAction = contains('action');
+      if (injections.length > 0 && table?.seen.some(({ point }) => isOfAction(point))) return;
+      table?.forget(isOfAction, 1);
       if (isHead) table?.forget(contains('start'));
     }
     this.background.learn(name, isHead);
