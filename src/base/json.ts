@@ -25,6 +25,12 @@ export function extended<Base extends object, const More extends object>(
   return whole as Base & More;
 }
 
+/** One line of JSON, also for Node.js's `readline`, which ends a line at U+2028 and U+2029 too. */
+export function jsonLine(value: object): string {
+  const text = JSON.stringify(value);
+  return `${text.replaceAll('\u2028', '\\u2028').replaceAll('\u2029', '\\u2029')}\n`;
+}
+
 /** JSON text with object keys sorted, equal for equal values. */
 export function canonicalJson(value: Json): string {
   if (value === null || typeof value !== 'object') return JSON.stringify(value);

@@ -6,7 +6,7 @@ import { createProcessRuntime } from '../runtime/process/runtime.ts';
 
 const NODE_MINIMUM = 26;
 /**
- * A run of some minutes with its logs; an image takes about 105 MB, wherever the engine keeps it.
+ * A run of some minutes with its logs; an image takes about 170 MB, wherever the engine keeps it.
  */
 const DISK_BYTES_MIN = 512 * 1024 ** 2;
 

@@ -57,7 +57,9 @@ export class Connection {
     const { host: hostname, port } = addressOf(links, node);
     const { vhost, ...login } = loginOf(links);
     const protocol = links.tls ? 'amqps' : 'amqp';
-    const socket = { ...links.tls?.(node), noDelay: true, signal: this.#socket.signal };
+    // Without a name, amqplib 0.10 sends the IP address as one, which Node.js refuses.
+    const tls = links.tls && { servername: 'unnamed.invalid', ...links.tls(node) };
+    const socket = { ...tls, noDelay: true, signal: this.#socket.signal };
     const noteError = (error: unknown): void => {
       this.error ??= error;
     };

@@ -3,7 +3,7 @@
 
 import type { ChildProcessWithoutNullStreams } from 'node:child_process';
 import { type ClockTimer, createRealClock } from '../../base/clock.ts';
-import type { Json, JsonObject } from '../../base/json.ts';
+import { type Json, type JsonObject, jsonLine } from '../../base/json.ts';
 import { clip } from '../../base/text.ts';
 import { createLineSplitter } from '../../node/line-splitter.ts';
 import { fail, info, type Outcome, ok } from '../../system/outcome.ts';
@@ -134,7 +134,7 @@ export class ClientLife {
   }
 
   #tell(message: Message): void {
-    this.#child.stdin.write(`${JSON.stringify(message)}\n`);
+    this.#child.stdin.write(jsonLine(message));
   }
 
   #read(line: string): void {

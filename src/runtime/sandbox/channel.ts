@@ -2,6 +2,7 @@
 
 import { debugLog } from '../../base/debug.ts';
 import { HarnessError, messageOf } from '../../base/errors.ts';
+import { jsonLine } from '../../base/json.ts';
 import { createLineSplitter } from '../../node/line-splitter.ts';
 import { withDeadline } from '../host/with-deadline.ts';
 import type { AgentAnswer } from './agent-main.ts';
@@ -78,7 +79,7 @@ export class Channel<Notice extends object> {
 
   /** Sends a message that has no answer. */
   protected notify(message: object): void {
-    if (!this.#closed && this.#lost === null) this.#line.write(`${JSON.stringify(message)}\n`);
+    if (!this.#closed && this.#lost === null) this.#line.write(jsonLine(message));
   }
 
   /** `waitMs` is how long the request itself may wait, which does not count toward the deadline. */
@@ -95,7 +96,7 @@ export class Channel<Notice extends object> {
       if (this.#lost !== null) reject(new Error(this.#lost));
       this.#waiting.set(id, { resolve, reject });
       if (this.#closed) reject(new Error('its agent was closed'));
-      else this.#line.write(`${JSON.stringify({ ...request, id })}\n`);
+      else this.#line.write(jsonLine({ ...request, id }));
     });
     try {
       return await withDeadline(answer, this.answerDeadlineMs + waitMs, what);

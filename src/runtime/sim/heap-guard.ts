@@ -3,6 +3,7 @@
 
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
+import { heapLimitBytes } from '../../base/input/heap-limit.ts';
 import { formatNumber } from '../../base/text.ts';
 
 /** Above this share of the limit, a full collection shows how much of the heap is garbage. */
@@ -12,6 +13,9 @@ const LIVE_SHARE_MAX = 0.7;
 /** V8 also aborts, with any heap limit, when one array outgrows about 850 MiB. */
 const TURN_GROWTH_MIB_MAX = 512;
 
+/** Read once, because node code runs with a trap on `process.env`. */
+const LIMIT_BYTES = heapLimitBytes();
+
 let collectGarbage: (() => void) | null = null;
 
 export function usedHeapBytes(): number {
@@ -20,10 +24,9 @@ export function usedHeapBytes(): number {
 
 /** Describes the shortage, or returns null if there is none. */
 export function heapShortage(): string | null {
-  const { used_heap_size: usedBytes, heap_size_limit: limitBytes } = getHeapStatistics();
-  if (usedBytes < limitBytes * COLLECT_SHARE) return null;
-  if (liveHeapBytes() < limitBytes * LIVE_SHARE_MAX) return null;
-  const limitMiB = formatNumber(Math.round(limitBytes / 2 ** 20));
+  if (usedHeapBytes() < LIMIT_BYTES * COLLECT_SHARE) return null;
+  if (liveHeapBytes() < LIMIT_BYTES * LIVE_SHARE_MAX) return null;
+  const limitMiB = formatNumber(Math.round(LIMIT_BYTES / 2 ** 20));
   return `the heap of ${limitMiB} MiB is nearly full (NODE_OPTIONS=--max-old-space-size sets the limit)`;
 }
 

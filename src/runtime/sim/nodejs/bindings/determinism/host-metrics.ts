@@ -25,7 +25,7 @@ export function installHostMetrics(kernel: Kernel): void {
     availableMemory: () => FREE_BYTES,
     constrainedMemory: () => 0,
     cpuUsage,
-    ...('threadCpuUsage' in process && { threadCpuUsage: cpuUsage }),
+    threadCpuUsage: cpuUsage,
   });
   wrap(process, 'resourceUsage', (call) => ({ ...zeroed(call()), maxRSS: USAGE.rss / 1024 }));
   beforeLoad('os', () => installOs(kernel));
