@@ -137,7 +137,7 @@ function isStateChange(
   isHeldByStaleCopy: boolean,
   evidence: Evidence,
 ): boolean {
-  const reads = staleReadsOf(repair);
+  const reads = agreeingReads(repair);
   if (repair.fits.length < 2 || reads.length < 2) return false;
   const { agreeing, serving } = countNodes(repair, reads, evidence);
   const isUnanimous = serving > 1 && agreeing >= serving;
@@ -148,6 +148,14 @@ function isStateChange(
   return (
     evidence.nodeOf(repair.failure) === undefined && (agreeing >= CLIENTS_MIN || lastsToEnd(repair))
   );
+}
+
+/** The supposedly stale reads. Of a register, only those of the most frequent value agree. */
+function agreeingReads(repair: Repair): readonly Step[] {
+  const reads = staleReadsOf(repair);
+  if (!repair.history.isOverwritten) return reads;
+  const byValue = [...groupBy(reads, ({ sees }) => sees).values()];
+  return byValue.sort((a, b) => b.length - a.length)[0] ?? [];
 }
 
 /** Whether the value that came back has one write, which a client or proxy can have sent again. */
