@@ -66,14 +66,8 @@ export function fileHandleOf(router: Router, runner: StepRunner, fd: number): ob
   };
 }
 
-/** The error of a failed read names the path `shown`. */
-export function readFile(
-  router: Router,
-  file: Path | number,
-  flags: number,
-  shown?: Path,
-): Steps<Buffer> {
-  return using(router, file, flags, 0o666, (fd) => reported('read', readAll(router, fd), shown));
+export function readFile(router: Router, file: Path | number, flags: number): Steps<Buffer> {
+  return using(router, file, flags, 0o666, (fd) => reported('read', readAll(router, fd)));
 }
 
 export function* writeFile(

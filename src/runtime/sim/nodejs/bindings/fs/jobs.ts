@@ -20,7 +20,7 @@ export function installJobs(router: Router, runner: StepRunner): void {
     runner.start(steps, (value) => done(null, ...results(value)), done);
   replaceIfPresent(native, {
     ReadFileJob: defineJob((done, path: Path, flags: number) =>
-      start(readFile(router, path, flags, path), done, (bytes) => [bytes, NOTHING_LEFT]),
+      start(readFile(router, path, flags), done, (bytes) => [bytes, NOTHING_LEFT]),
     ),
     WriteFileJob: defineJob(
       (done, path: Path, flags: number, mode: number, data: ArrayBufferView) =>
