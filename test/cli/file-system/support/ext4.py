@@ -79,14 +79,17 @@ def run_past_sync(root, seed):
 
 
 def crash_on_ext4(template, seed):
-    """Returns the tree at the last sync, and the tree after a power loss at that point."""
+    """Returns the tree at the last sync, the tree after a power loss then, and the files with a zeroed range."""
     with mounted(template, f'{template}-live') as live:
         os.rmdir(f'{live}/lost+found')
         sync_path(live)
         sequence = run_until_sync(live, seed, SettledSequence)
         with mounted(f'{live}.image', f'{template}-crashed') as crashed:
             sequence.end()
-            return snapshot(live), snapshot(crashed)
+            written = snapshot(live)
+            files = [path for path in written if written[path][0] == 'file']
+            zeroed = [path for path in files if os.lstat(f'{live}/{path}').st_ino in sequence.zeroed]
+            return written, snapshot(crashed), zeroed
 
 
 def equal_bytes(data, other):
@@ -111,7 +114,7 @@ def compare(template, root, seed):
     actual = snapshot(root)
     always, ever = {}, {}
     for _ in range(RUNS):
-        written, tree = crash_on_ext4(template, seed)
+        written, tree, zeroed = crash_on_ext4(template, seed)
         kept = survivors(written, actual)
         for key, mask in survivors(written, tree).items():
             always[key] = always.get(key, mask) & mask
@@ -120,9 +123,11 @@ def compare(template, root, seed):
             break
     everything = survivors(written, written)
     files = [('bytes', path) for path in written if written[path][0] == 'file']
+    # Linux 7.3 loses the edges of a zeroed range, which earlier kernels and the model keep.
+    varying = [(part, path) for path in zeroed for part in ('content', 'bytes')]
     return dict(
         wronglyLost=[f'seed {seed}: {key}' for key in kept if always[key] & ~kept[key]],
-        wronglyKept=[f'seed {seed}: {key}' for key in kept if kept[key] & ~ever[key]],
+        wronglyKept=[f'seed {seed}: {key}' for key in kept if kept[key] & ~ever[key] and key not in varying],
         hasDurableData=any(always[key] for key in files),
         hasLostData=any(everything[key] & ~always[key] & ~kept[key] for key in files),
     )

@@ -10,6 +10,7 @@ FILES = ['a', 'b', 'c', 'd/a', 'd/b', 'e/a', 'd/d/a']
 DIRECTORIES = ['d', 'e', 'd/d']
 # Allocate, allocate and keep the size, punch a hole, zero a range.
 ALLOCATIONS = [0, 0x01, 0x03, 0x10]
+ZEROING = 0x12
 WEIGHTS = dict(
     open=5, close=1, write=8, read=3, truncate=2, allocate=2, map=2, direct=1, sync_write=1,
     rewrite=1, replace=1, rename=3, rename_directory=1, link=1, symlink=1, unlink=2, mkdir=2,
@@ -76,6 +77,7 @@ class Sequence:
         self.root = root
         self.random = random.Random(seed)
         self.writes = 0
+        self.zeroed = set()
         os.mkdir(f'{root}/d')
         self.files = [os.open(f'{root}/a', os.O_RDWR | os.O_CREAT, 0o644)]
 
@@ -138,7 +140,10 @@ class Sequence:
 
     def allocate(self):
         start, length = ctypes.c_long(self.offset()), ctypes.c_long(1 + self.offset())
-        checked(libc.fallocate(self.file(), self.random.choice(ALLOCATIONS), start, length))
+        file, mode = self.file(), self.random.choice(ALLOCATIONS)
+        checked(libc.fallocate(file, mode, start, length))
+        if mode & ZEROING:
+            self.zeroed.add(os.fstat(file).st_ino)
 
     def map(self):
         file = self.file()
