@@ -59,7 +59,7 @@ describeWithEngine('the installed package', () => {
       const report = fileURLToPath(new URL(link, pathToFileURL(join(folder, 'gate.html'))));
       expect(readFileSync(report, 'utf8')).toContain('<title>invalid');
       const [, repeat] = /Repeat {2}npx --no ordeal (.*)/.exec(stdout);
-      expect(await ordeal(repeat, 1)).toContain('nonlinearizable');
+      expect(await ordeal(repeat, 1)).toContain('Reads are stale');
     });
   });
 });
