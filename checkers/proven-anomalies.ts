@@ -21,6 +21,11 @@ const PROVEN: ReadonlyMap<string, readonly string[]> = new Map([
   ['balance', ['wrong-answer']],
 ]);
 
+/** Whether a final read can resolve some of this checker's anomalies. */
+export function awaitsFinalReads(checker: string): boolean {
+  return PROVEN.has(baseName(checker));
+}
+
 /** `finalIndex` is the position of the first final read. A set that one of them read is complete. */
 export function isProven(checker: string, { kind, ops }: Anomaly, finalIndex: number): boolean {
   const name = baseName(checker);

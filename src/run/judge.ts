@@ -6,7 +6,7 @@ import { diagnoseResults } from '../../checkers/diagnosis/diagnose.ts';
 import { judgeLiveness } from '../../checkers/liveness.ts';
 import { NODE_READS } from '../../checkers/node-reads.ts';
 import { PANIC } from '../../checkers/panic.ts';
-import { isProven } from '../../checkers/proven-anomalies.ts';
+import { awaitsFinalReads, isProven } from '../../checkers/proven-anomalies.ts';
 import { RECOVERY, recoveryChecker } from '../../checkers/recovery.ts';
 import { REPLICAS } from '../../checkers/replicas.ts';
 import { RESTART } from '../../checkers/restart.ts';
@@ -23,6 +23,7 @@ import { withCheckWarnings } from '../verdict/check-warnings.ts';
 import { reasonOf } from '../verdict/reasons.ts';
 import {
   endedEarly,
+  haveFinalReadsFailed,
   isCheckable,
   wasCutShort,
   wasInterrupted,
@@ -190,8 +191,10 @@ async function checkHistory(
     check(work.checkers, events, budget, windowEventsOf(spec));
   const found = await checkEvents(history);
   const results = await checkDespiteRelayedErrors(history, measured.faults, found, checkEvents);
+  const lacksReads = (name: string): boolean =>
+    haveFinalReadsFailed(measured) && awaitsFinalReads(name);
   const isPremature = (name: string): boolean =>
-    (endedEarly(measured) || Boolean(stopped)) &&
+    (endedEarly(measured) || Boolean(stopped) || lacksReads(name)) &&
     name !== stopped?.checker &&
     work.checkers.some((checker) => checker.name === name && needsCompleteRun(checker, work));
   const checked = [

@@ -28,12 +28,16 @@ export function wasCutShort(run: Doubted): boolean {
   return wasInterrupted(run) || run.doubts.some(({ endedRun }) => endedRun);
 }
 
+export function haveFinalReadsFailed(run: Doubted): boolean {
+  return has(run, 'final-reads-failed');
+}
+
 /** Whether the run was cut short, or a failure prevented some of its final reads. */
 export function endedEarly(run: Pick<RunResults, 'doubts' | 'faults' | 'phasesNs'>): boolean {
   const isDown = run.faults.some(({ recovery }) => recovery?.outcome === 'not-recovered');
   const hasFailed =
     has(run, 'no-recovery') || run.doubts.some(({ code }) => reasonOf(code).endsRun);
-  const lacksReads = run.phasesNs.final === undefined || has(run, 'final-reads-failed');
+  const lacksReads = run.phasesNs.final === undefined || haveFinalReadsFailed(run);
   return wasCutShort(run) || ((isDown || hasFailed) && lacksReads);
 }
 

@@ -140,16 +140,18 @@ it.each([
   ['a stale read', [], {}, 'unknown'],
   ['a stale read before failed final reads', [], { final: 9 }, 'unknown'],
   ['a loss in the only final read that succeeded', [], { final: 2 }, 'invalid'],
-])('after a failed recovery, %s gives its verdict', async (_, value, phasesNs, verdict) => {
+])('after failed final reads, %s gives its verdict', async (_, value, phasesNs, verdict) => {
   const events = [
     { type: 'invoke', f: 'add', value: 1 },
     { type: 'ok', f: 'add', value: 1 },
     { type: 'invoke', f: 'read' },
     { type: 'ok', f: 'read', value },
   ].map((event, index) => ({ ...event, index, time: index, process: 0 }));
-  const doubts = ['no-recovery', 'final-reads-failed'].map((code) => ({ code, text: code }));
-  const run = runWith([setFullChecker({ linearizable: false })], {}, { doubts, phasesNs });
-  expect((await concludeHistory(events, run, budget)).verdict).toBe(verdict);
+  for (const codes of [['no-recovery', 'final-reads-failed'], ['final-reads-failed']]) {
+    const doubts = codes.map((code) => ({ code, text: code }));
+    const run = runWith([setFullChecker({ linearizable: false })], {}, { doubts, phasesNs });
+    expect((await concludeHistory(events, run, budget)).verdict, codes.join()).toBe(verdict);
+  }
 });
 
 it('is unknown if a refused feature may have caused a violation, also in a later check', async () => {
