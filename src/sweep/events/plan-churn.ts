@@ -19,13 +19,13 @@ import type { PlannedEvents } from './plan-events.ts';
 import { churnMsOf, scenarioPoint } from './scenario-points.ts';
 
 /**
- * How often a gate runs churn. Three runs take about a fifth of the time of its other scenarios. With
+ * How often a gate runs churn. Three runs are about a quarter of the work of a real server's gate. With
  * simulated node programs, a run takes less than half a second.
  */
 const RUNS = { usual: 3, hosted: 24 };
 /** More than a real cluster performs in the time of one run. */
 const ROUNDS = 40;
-/** Beyond `core`, one run of churn follows this many faults at events, which take three times as long. */
+/** Beyond `core`, one run of churn follows this many faults at events, so that those get most of the time. */
 const EVENTS_PER_RUN = 9;
 
 /** Replaces churn by its runs. `--only` may name any of them. */
