@@ -260,7 +260,8 @@ export class CallTracker {
         point.kind === 'calls' &&
         point.phase === phase &&
         [point.call, ...point.path].some((each) => callKey(each) === key);
-      // Such a call may also come after the trial. As a head, it would hide the action's points.
+      // An action's call can even outlast the trial. If it counted as the start of a job, the later
+      // calls of that action would too, and its points would not be reached again.
       const isOfAction = contains('action');
       if (injections.length > 0 && table?.seen.some(({ point }) => isOfAction(point))) return;
       table?.forget(isOfAction, 1);
