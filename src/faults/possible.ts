@@ -72,10 +72,11 @@ export function runtimesFor(nemesis: Nemesis, kind: KindName): readonly RuntimeN
       sampledNeeds({ ...nemesis, draw }, createRandom(0), nodeNames({ nodes: 5 })),
       kind,
     );
-  const started = supporting().filter((runtime) => runtime !== 'attach');
-  // An attached system has no members, versions or zones either.
+  const hasPods = (runtime: RuntimeName): boolean => ['attach', 'kubernetes'].includes(runtime);
+  const started = supporting().filter((runtime) => !hasPods(runtime));
+  // Pods have no relay, and their systems no members, versions or zones.
   if (nemesis.procedure !== undefined || nemesis.needsZones) return started;
-  return supporting(nemesis.drawWithoutRelay).includes('attach') ? [...started, 'attach'] : started;
+  return [...started, ...supporting(nemesis.drawWithoutRelay).filter(hasPods)];
 }
 
 /** The abilities that the faults of a nemesis can need. */

@@ -48,14 +48,19 @@ export async function chooseRuntime(
   asker: Asker,
 ): Promise<ChosenRuntime> {
   for (const kind of kinds) checkAttachment(kind, name);
+  const isDeployed = kinds.some((kind) => kind.kind === 'server' && kind.attachment !== undefined);
+  if (name === 'auto' && isDeployed)
+    return { runtime: createAttachRuntime('kubernetes'), why: 'the config deploys pods' };
   // Reports an invalid setting before any image is built.
-  if (name !== 'sim' && name !== 'attach') subnetRange();
+  if (name !== 'sim' && !isDeployed) subnetRange();
   switch (name) {
+    case 'kubernetes':
+      return { runtime: createAttachRuntime(name), why: null };
     case 'attach':
-      if (asker.mayAttach) return { runtime: createAttachRuntime(), why: null };
+      if (asker.mayAttach) return { runtime: createAttachRuntime(name), why: null };
       throw new CapabilityError({
         message: 'the attach runtime does not support this command, which needs fresh clusters',
-        hint: 'use `ordeal run --runtime attach`',
+        hint: 'use `ordeal run --runtime attach`; for pods, a deploy command gives fresh clusters (docs/clusters/kubernetes.md)',
       });
     case 'process':
       return await chooseProcess(kinds, asker, null);

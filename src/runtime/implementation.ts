@@ -64,7 +64,7 @@ export interface ServerImplementation {
   readonly kind: 'server';
   /** Where the user says what a node runs: `ordeal.config.ts:12`. */
   readonly place?: string;
-  /** Set if the nodes are already running. They then have no processes to start. */
+  /** Set if the nodes are already running, or are pods. They then have no processes to start. */
   readonly attachment?: Attachment;
   /** Describes one node, or helper; only `Deployment` calls it. */
   node(place: ServerPlace): ServerNode;
@@ -111,7 +111,7 @@ export interface RestartPolicy {
 }
 
 /** The runtimes that can run servers. Only `sim` uses virtual time. */
-export type ServerRuntime = 'docker' | 'process' | 'sim' | 'attach';
+export type ServerRuntime = 'docker' | 'process' | 'sim' | 'attach' | 'kubernetes';
 
 /** What is known of a node before it is started. */
 export interface ServerPlace {

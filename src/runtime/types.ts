@@ -37,7 +37,7 @@ export type { Connection } from './abilities/messages.ts';
 export type { Address } from './abilities/servers.ts';
 
 /** The runtime in which nodes run. */
-export type RuntimeName = 'docker' | 'process' | 'sim' | 'attach';
+export type RuntimeName = 'docker' | 'process' | 'sim' | 'attach' | 'kubernetes';
 
 /** What a runtime may or may not be able to do. */
 export type Ability =

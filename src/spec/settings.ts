@@ -61,7 +61,10 @@ const fileOrJson: ValueKind<string | object> = {
 const SETTINGS: {
   readonly [Name in SettingName]-?: Setting<Exclude<RunSettings[Name], undefined>>;
 } = {
-  runtime: { flag: '--runtime', ...oneOf('auto', 'docker', 'process', 'sim', 'attach') },
+  runtime: {
+    flag: '--runtime',
+    ...oneOf('auto', 'docker', 'process', 'sim', 'attach', 'kubernetes'),
+  },
   nodes: { flag: '--nodes', ...integerFrom(1) },
   nodeNames: { flag: '--node-names', ...list },
   image: { flag: '--image', ...text },

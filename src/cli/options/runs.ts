@@ -12,7 +12,7 @@ import { outRow } from './common.ts';
  */
 export const storedVerdicts = ['valid', 'invalid', 'unknown', 'partial', 'damaged'] as const;
 
-const runtimes = ['docker', 'process', 'sim', 'attach'] as const;
+const runtimes = ['docker', 'process', 'sim', 'attach', 'kubernetes'] as const;
 
 const DAY_MS = 24 * 3_600_000;
 

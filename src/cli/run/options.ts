@@ -26,7 +26,7 @@ import {
 import { consistencyModelNames, consistencyModels } from './consistency-models.ts';
 import { helpGroups } from './help-groups.ts';
 
-const runtimeChoices = ['auto', 'docker', 'process', 'sim', 'attach'] as const;
+const runtimeChoices = ['auto', 'docker', 'process', 'sim', 'attach', 'kubernetes'] as const;
 
 const { CLUSTER, LOAD, FAULTS, CHECKS, SIMULATION, OUTPUT, MAELSTROM, COMPATIBILITY } = helpGroups;
 

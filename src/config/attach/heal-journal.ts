@@ -2,13 +2,13 @@
 // project, so that `ordeal clean` finds it from any directory after Ordeal was killed.
 
 import { existsSync, mkdirSync, readdirSync, renameSync, writeFileSync } from 'node:fs';
-import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { messageOf } from '../../base/errors.ts';
 import { LIMITS } from '../../base/input/limits.ts';
 import { readText } from '../../base/input/read-file.ts';
 import { ownerName, stateOfOwner } from '../../base/owner.ts';
 import { randomSeed } from '../../base/random.ts';
+import { stateDirectory } from '../../base/state-directory.ts';
 
 export interface HealEntry {
   readonly system: string;
@@ -71,6 +71,5 @@ export function pendingText({ system, nemesis, node, command, directory }: HealE
 }
 
 function journalDirectory(): string {
-  const state = process.env['XDG_STATE_HOME'] || join(homedir(), '.local', 'state');
-  return join(state, 'ordeal', 'pending-heals');
+  return join(stateDirectory(), 'pending-heals');
 }

@@ -1,6 +1,7 @@
 // The ability to reach nodes that are ordinary servers, with ports and processes.
 
 import type { NodeId } from '../../node/types.ts';
+import type { SecretKey } from '../attachment.ts';
 import type { ForgetClients } from './forget-clients.ts';
 
 export interface Servers {
@@ -17,6 +18,8 @@ export interface Servers {
   isListening(node: NodeId, port: string, timeoutMs: number): Promise<boolean>;
   /** For messages about a port on which the node does not listen. */
   ports(node: NodeId): Promise<NodePorts>;
+  /** A value of `PodSelection.secrets`, as this cluster has it. The run conceals it. */
+  secret?(key: SecretKey): string;
   /** Why a node is down, if something else than Ordeal starts it. A clause. */
   whyDown?(node: NodeId): string | undefined;
   /**

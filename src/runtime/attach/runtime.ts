@@ -1,4 +1,4 @@
-// The runtime for a cluster that is already running.
+// The runtimes for nodes that Ordeal does not start itself: a running cluster, or deployed pods.
 
 import { assert } from '../../base/errors.ts';
 import { ABILITIES, offered } from '../deployment/abilities.ts';
@@ -6,6 +6,7 @@ import type { Implementation, NodeKind } from '../implementation.ts';
 import type { Capabilities, Capability, Runtime } from '../types.ts';
 import type { AttachBackend } from './backend.ts';
 import { hostBackend } from './host-backend.ts';
+import { deploymentBackend } from './kubernetes/namespace/deployment-backend.ts';
 import { podBackend } from './kubernetes/pod-backend.ts';
 
 const NOT_OURS: Capability = {
@@ -15,13 +16,13 @@ const NOT_OURS: Capability = {
     'add a command for this fault to nemeses (docs/reference/attach.md), or pass --nemesis none',
 };
 
-export function createAttachRuntime(): Runtime {
+export function createAttachRuntime(name: 'attach' | 'kubernetes'): Runtime {
   return {
-    name: 'attach',
+    name,
     async capabilities(kind) {
       const refused = Object.fromEntries(ABILITIES.map((each) => [each, NOT_OURS])) as Capabilities;
       const found = { ...refused, ...(await backendOf(kind).capabilities()) };
-      return { ...refused, ...offered('attach', kind.kind, found) };
+      return { ...refused, ...offered(name, kind.kind, found) };
     },
     start: (spec, signal) => backendOf(spec.implementation).start(spec, signal),
   };
@@ -30,5 +31,6 @@ export function createAttachRuntime(): Runtime {
 export function backendOf(nodes: Implementation | NodeKind): AttachBackend {
   const attachment = nodes.kind === 'server' ? nodes.attachment : undefined;
   assert(attachment !== undefined, 'the attach runtime is chosen only for attached nodes');
-  return attachment.kind === 'hosts' ? hostBackend(attachment) : podBackend(attachment);
+  if (attachment.kind === 'hosts') return hostBackend(attachment);
+  return attachment.kind === 'deployment' ? deploymentBackend(attachment) : podBackend(attachment);
 }

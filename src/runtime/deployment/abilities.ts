@@ -14,25 +14,32 @@ const HOSTED: readonly KindName[] = ['server', 'program'];
 const SERVER: readonly KindName[] = ['server'];
 
 /** The kinds of node that each runtime supports. Of attached servers, only pods have abilities. */
-export const EVERYWHERE: Support = { docker: HOSTED, process: ALL, sim: ALL, attach: SERVER };
-const STARTED: Support = { ...EVERYWHERE, attach: [] };
-const SERVERS: Support = { docker: SERVER, process: SERVER, sim: SERVER, attach: [] };
-const SIMULATED: Support = { docker: [], process: [], sim: ALL, attach: [] };
+export const EVERYWHERE: Support = {
+  docker: HOSTED,
+  process: ALL,
+  sim: ALL,
+  attach: SERVER,
+  kubernetes: SERVER,
+};
+const NOWHERE: Support = { docker: [], process: [], sim: [], attach: [], kubernetes: [] };
+const STARTED: Support = { ...EVERYWHERE, attach: [], kubernetes: [] };
+const SERVERS: Support = { ...NOWHERE, docker: SERVER, process: SERVER, sim: SERVER };
+const SIMULATED: Support = { ...NOWHERE, sim: ALL };
 const CLOCKS: Support = { ...STARTED, process: HOSTED };
 const DISKS: Support = { ...SERVERS, sim: HOSTED };
 
 const STORAGE = {
-  'power-loss': { docker: HOSTED, process: HOSTED, sim: HOSTED, attach: [] },
+  'power-loss': { ...NOWHERE, docker: HOSTED, process: HOSTED, sim: HOSTED },
   'kill-at-sync': DISKS,
   'disk-faults': DISKS,
-  'wipe-disks': DISKS,
+  'wipe-disks': { ...DISKS, kubernetes: SERVER },
   'file-faults': SERVERS,
   'restore-files': SERVERS,
 } satisfies Partial<Record<AnyAbility, Support>>;
 
 const SUPPORT: Readonly<Record<AnyAbility, Support>> = {
   kill: EVERYWHERE,
-  pause: STARTED,
+  pause: { ...STARTED, kubernetes: SERVER },
   stop: EVERYWHERE,
   'cut-links': EVERYWHERE,
   'lose-messages': EVERYWHERE,

@@ -54,7 +54,7 @@ function* usedSettings(
   deployment: Deployment,
 ): Generator<{ readonly id: NodeId; readonly setting: Setting; readonly executor: Executor }> {
   // Attached nodes have no processes, and so none of these settings.
-  if (deployment.runtime === 'attach') return;
+  if (deployment.runtime === 'attach' || deployment.runtime === 'kubernetes') return;
   for (const node of deployment.all()) {
     if (isStub(deployment, node.id)) continue;
     for (const process of node.processes) {

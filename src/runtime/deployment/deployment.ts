@@ -5,6 +5,7 @@ import { posix } from 'node:path';
 import { assert, UsageError } from '../../base/errors.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { Launch } from '../abilities/launches.ts';
+import { runtimeOf } from '../attachment.ts';
 import type {
   NodeKind,
   RequestedServers,
@@ -42,6 +43,7 @@ const DATA_PATHS: Record<ServerRuntime, (name: string, node: NodeId) => string> 
   process: (name, node) => posix.join(PLANNED_ROOT, node, posix.join('/', name)),
   sim: (name) => posix.resolve('/data', name),
   attach: (name) => name,
+  kubernetes: (name) => name,
 };
 
 export class Deployment {
@@ -133,21 +135,34 @@ function overridden(node: ServerNode, { args, extraArgs = [], env }: StartOverri
   return { ...node, processes };
 }
 
-/** Throws a `UsageError` unless both the nodes and the runtime are for a running cluster, or neither. */
+/** Throws a `UsageError` if the nodes or the runtime are for a running cluster or for pods, but not both. */
 export function checkAttachment(nodes: NodeKind, runtime: ServerRuntime | 'auto'): void {
-  const isAttached = nodes.kind === 'server' && nodes.attachment !== undefined;
-  if (isAttached === (runtime === 'attach')) return;
-  throw new UsageError(
-    isAttached
-      ? {
-          message: `this system is a running cluster: expected --runtime attach, got ${runtime}`,
-          hint: '`ordeal run --runtime attach --dry-run` lists its targets and commands',
-        }
-      : {
-          message: 'the attach runtime needs a system whose config lists running nodes',
-          hint: 'add attach to the config (docs/reference/attach.md), or omit --runtime',
-        },
-  );
+  const needed = nodes.kind === 'server' && nodes.attachment && runtimeOf(nodes.attachment);
+  if (runtime === needed || (runtime === 'auto' && needed === 'kubernetes')) return;
+  if (needed === 'attach') {
+    throw new UsageError({
+      message: `this system is a running cluster: expected --runtime attach, got ${runtime}`,
+      hint: '`ordeal run --runtime attach --dry-run` lists its targets and commands',
+    });
+  }
+  if (needed === 'kubernetes') {
+    throw new UsageError({
+      message: `this system is deployed to Kubernetes: expected --runtime kubernetes, got ${runtime}`,
+      hint: 'omit --runtime',
+    });
+  }
+  if (runtime === 'attach') {
+    throw new UsageError({
+      message: 'the attach runtime needs a system whose config lists running nodes',
+      hint: 'add attach to the config (docs/reference/attach.md), or omit --runtime',
+    });
+  }
+  if (runtime === 'kubernetes') {
+    throw new UsageError({
+      message: 'the kubernetes runtime needs a system whose config has a deploy command',
+      hint: 'add kubernetes to the config (docs/clusters/kubernetes.md), or omit --runtime',
+    });
+  }
 }
 
 type DeployedSpec = Pick<

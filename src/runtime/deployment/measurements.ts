@@ -52,6 +52,9 @@ export const MEASUREMENTS = {
   voters: 'the voters that the system reports before and after',
   version: 'each node’s version and fingerprint before and after its restart',
   point: 'the call or file operation at which the system was stopped',
-} as const satisfies Record<string, string | Record<Exclude<RuntimeName, 'attach'>, string>>;
+} as const satisfies Record<
+  string,
+  string | Record<Exclude<RuntimeName, 'attach' | 'kubernetes'>, string>
+>;
 
 export type Measurement = keyof typeof MEASUREMENTS;

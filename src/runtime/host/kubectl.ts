@@ -25,9 +25,12 @@ const STDERR_WAIT_MS = 500;
 export class Kubectl {
   /** Passed to every call, such as `--context=staging`. */
   readonly flags: readonly string[];
+  readonly #variables: NodeJS.ProcessEnv;
 
-  constructor(flags: readonly string[]) {
+  /** `variables` replace those of this process. An undefined one is removed. */
+  constructor(flags: readonly string[], variables: NodeJS.ProcessEnv = {}) {
     this.flags = flags;
+    this.#variables = variables;
   }
 
   /** Rejects only if kubectl cannot be started. */
@@ -39,7 +42,7 @@ export class Kubectl {
       isDetached = signal === undefined,
     } = options;
     if (signal?.aborted) return Promise.resolve({ stdout: '', failure: 'interrupted' });
-    const child = spawn('kubectl', this.#withFlags(words), { detached: isDetached });
+    const child = this.#spawn(words, isDetached);
     const stdout: Buffer[] = [];
     const stderr: Buffer[] = [];
     let stopped: string | null = null;
@@ -80,15 +83,32 @@ export class Kubectl {
 
   /** Starts a long-running command, which survives a Ctrl-C. Every failure ends in `close`. */
   stream(words: readonly string[]): ChildProcessWithoutNullStreams {
-    const child = spawn('kubectl', this.#withFlags(words), { detached: true });
+    const child = this.#spawn(words, true);
     child.stdin.on('error', () => undefined);
     return child.on('error', () => undefined);
+  }
+
+  #spawn(words: readonly string[], detached: boolean): ChildProcessWithoutNullStreams {
+    const env = { ...process.env, ...this.#variables };
+    return spawn('kubectl', this.#withFlags(words), { detached, env });
   }
 
   /** The words after `--` belong to the command in the container. */
   #withFlags(words: readonly string[]): readonly string[] {
     const end = words.includes('--') ? words.indexOf('--') : words.length;
     return [...words.slice(0, end), ...this.flags, ...words.slice(end)];
+  }
+
+  /** Resolves to its output. Rejects with a `HarnessError` that says "cannot ACTION: REASON". */
+  async require(action: string, words: readonly string[], options?: CallOptions): Promise<string> {
+    const { stdout, failure } = await this.call(words, options);
+    if (failure === null) return stdout;
+    throw new HarnessError({ message: `cannot ${action}: ${failure}` });
+  }
+
+  /** The items of `kubectl get`. */
+  async list<T>(...words: readonly string[]): Promise<readonly T[]> {
+    return (await this.json<{ items?: T[] }>(['get', ...words]))?.items ?? [];
   }
 
   /** Null if kubectl prints nothing. Rejects with a `HarnessError` that has kubectl's reason. */

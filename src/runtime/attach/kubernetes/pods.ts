@@ -20,6 +20,9 @@ interface ContainerState {
 export interface ContainerStatus {
   readonly name: string;
   readonly restartCount: number;
+  readonly ready?: boolean;
+  /** Such as `containerd://4f…`. */
+  readonly containerID?: string;
   readonly state?: ContainerState;
   readonly lastState?: ContainerState;
 }
@@ -39,9 +42,12 @@ export interface Pod {
     readonly name: string;
     readonly uid: string;
     readonly deletionTimestamp?: string;
+    readonly finalizers?: readonly string[];
+    readonly labels?: Readonly<Record<string, string>>;
     readonly annotations?: Readonly<Record<string, string>>;
     readonly ownerReferences?: readonly {
       readonly kind: string;
+      readonly name: string;
       readonly uid: string;
       readonly controller?: boolean;
     }[];
@@ -63,6 +69,9 @@ export interface Pod {
     readonly reason?: string;
     readonly message?: string;
     readonly podIP?: string;
+    readonly hostIP?: string;
+    readonly conditions?: readonly { readonly type: string; readonly status: string }[];
+    readonly initContainerStatuses?: readonly ContainerStatus[];
     readonly podIPs?: readonly { readonly ip: string }[];
     readonly containerStatuses?: readonly ContainerStatus[];
     readonly ephemeralContainerStatuses?: readonly ContainerStatus[];
@@ -92,6 +101,28 @@ export function changesNetwork(needs: Needs): boolean {
 /** False for a pod that is being deleted, was evicted or has finished. */
 export function isLive({ metadata, status: { phase } }: Pod): boolean {
   return metadata.deletionTimestamp === undefined && phase !== 'Failed' && phase !== 'Succeeded';
+}
+
+export function isReady({ status: { conditions = [] } }: Pod): boolean {
+  return conditions.some(({ type, status }) => type === 'Ready' && status === 'True');
+}
+
+export function byName(a: Pod, b: Pod): number {
+  return a.metadata.name.localeCompare(b.metadata.name, 'en', { numeric: true });
+}
+
+/** Why a pod is not ready, as in `pod db-0 is not ready: container db is CrashLoopBackOff`. */
+export function unreadyText(pod: Pod): string {
+  const { initContainerStatuses = [], containerStatuses = [], phase } = pod.status;
+  const unfinished = initContainerStatuses.filter(({ ready }) => !ready);
+  const [first] = [...unfinished, ...containerStatuses.filter(({ ready }) => !ready)];
+  const { waiting, terminated } = first?.state ?? {};
+  const state = waiting?.reason ?? (terminated && `ended with code ${terminated.exitCode}`);
+  const running = unfinished.length > 0 ? 'has not finished' : 'has not passed its probes';
+  const why = first
+    ? `container ${first.name} ${state ? `is ${state}` : running}`
+    : `it is ${phase}`;
+  return `pod ${pod.metadata.name} is not ready: ${why}`;
 }
 
 export function serverName({ metadata, spec }: Pod, { container }: PodAttachment): string {
@@ -138,9 +169,7 @@ export function choosePods(
   needs: Needs,
 ): readonly Pod[] {
   const { selector, namespace, context } = attachment;
-  const pods = all
-    .filter(isLive)
-    .sort((a, b) => a.metadata.name.localeCompare(b.metadata.name, 'en', { numeric: true }));
+  const pods = all.filter(isLive).sort(byName);
   if (pods.length !== count) {
     const names = pods.map(({ metadata }) => metadata.name).join(', ');
     throw new InputError({
