@@ -28,6 +28,7 @@ const OTHER_FORMS: Readonly<Record<string, string>> = {
   nodes: '`node: { services }`',
   clientServices: '`node: { clientServices }`; with groups, also the same',
   peers: '`node: { peers }`',
+  kubernetes: '`node: { kubernetes }`',
   attach: '`node: { attach }`',
   nemeses: 'same, in every runtime',
   'nemeses[].targets': '`draw`',
@@ -62,7 +63,7 @@ export function typescriptForm(path: string): string {
   const [top = ''] = path.split(/\W/);
   if (DATA_OR_HOOK_FIELDS.includes(path)) return 'same, or a function';
   const isShared = [...DATA_FIELDS, ...DATA_OR_HOOK_FIELDS].includes(top);
-  if (isShared || path.startsWith('attach.') || path.startsWith('versions[].services'))
+  if (isShared || /^(attach\.|kubernetes\.|versions\[\]\.services)/.test(path))
     return OTHER_FORMS[path] ?? 'same';
   const [, setting = '', nested] = path.split('.');
   if (top === 'client' && setting !== 'name' && setting in propertiesOf(readyClientSchema))

@@ -11,7 +11,7 @@ import type { Claim, Declarations, SettingClaim } from '../system/claims.ts';
 import { usualNodes } from '../system/node-names.ts';
 import type { ClusterDefinition, ServedDefinition } from './definition.ts';
 import { CLUSTER } from './groups/declared.ts';
-import type { OwnSystem } from './own.ts';
+import { isExternal, type OwnSystem } from './own.ts';
 
 type Field = keyof ClusterDefinition | keyof ServedDefinition<string>;
 type Row = ((own: OwnSystem) => readonly Claim[]) | string;
@@ -116,9 +116,9 @@ function clientSettings(own: OwnSystem, options: JsonObject): readonly SettingCl
   return [...ofClient, ...declared];
 }
 
-function graceSettingOf({ definition: { node }, file }: OwnSystem): string {
-  if ('compose' in node) return 'stop_grace_period';
-  if ('attach' in node) return 'terminationGracePeriodSeconds';
+function graceSettingOf({ definition, file }: OwnSystem): string {
+  if ('compose' in definition.node) return 'stop_grace_period';
+  if (isExternal(definition)) return 'terminationGracePeriodSeconds';
   return /\.ya?ml$/.test(file.path) ? 'node.stopGracePeriod' : 'stop.graceMs';
 }
 

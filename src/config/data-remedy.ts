@@ -5,12 +5,13 @@ import type { Json } from '../base/json.ts';
 import { sanitize } from '../base/text.ts';
 import type { NodeFiles } from '../runtime/types.ts';
 import { COMPOSE_NAMES } from './find-config.ts';
-import type { OwnSystem } from './own.ts';
+import { isExternal, type OwnSystem } from './own.ts';
 
 /** An instruction that ends with the line to write, if the files show the directories. */
 export function dataRemedy(own: OwnSystem, files: readonly NodeFiles[]): string {
   const { definition, file, directoriesFor } = own;
   const isYaml = !/\.[cm]?[jt]s$/.test(file.path);
+  if (isExternal(definition)) return 'keep the data on a persistent volume';
   if (directoriesFor === undefined)
     return `put the data under ${isYaml ? '{data}' : 'a data() directory'}`;
   const found = directoriesFor(files);

@@ -3,7 +3,7 @@
 // that need more than a shape are in check-config.ts.
 
 import type { JsonObject } from '../base/json.ts';
-import { attachSchema } from './attach/schema.ts';
+import { attachSchema, kubernetesSchema } from './attach/schema.ts';
 import { loadSchema } from './default-load.ts';
 import { disksSchema } from './disks.ts';
 import { guaranteeSchemas } from './guarantee.ts';
@@ -230,6 +230,7 @@ export const nodeSchemas = {
     { services: someNames, clientServices: someNames, without: someNames, peers: listOf(port) },
   ),
   attach: object({ attach: attachSchema }),
+  kubernetes: object({ kubernetes: kubernetesSchema }),
   speaks: object({
     speaks: { const: 'maelstrom' },
     program: either(name, nothing),

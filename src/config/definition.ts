@@ -84,6 +84,7 @@ export interface ClusterDefinition extends GuaranteeDefinition, LifecycleDefinit
     | ((place: NodePlace) => NodeDefinition)
     | ComposeDefinition
     | AttachDefinition
+    | KubernetesDefinition
     | ProgramDefinition
     | SpeakerDefinition;
   /**
@@ -459,19 +460,40 @@ export interface AttachDefinition {
     /** `HOST` or `HOST:PORT` by node name. `PORT` replaces the first of `ports`. */
     readonly nodes?: Readonly<Record<string, string>>;
     /** The pods of a selector. */
-    readonly kubernetes?: {
-      readonly context: string;
-      readonly namespace: string;
-      readonly selector: string;
-      /** How many pods the selector must match. Default: 3. */
-      readonly count?: number;
-      /** The server's container. Default: the pod's default container. */
-      readonly container?: string;
-      /** The image of Ordeal's agent. Default: `ordeal-agent:latest`. */
-      readonly agentImage?: string;
-    };
+    readonly kubernetes?: PodsDefinition & { readonly namespace: string };
     /** The ports that clients use. They get the same names as the ports of a Compose service. */
     readonly ports: readonly number[];
+  };
+}
+
+/** The pods that are a system's nodes. In the order of their names, they are `n1`, `n2` … */
+export interface PodsDefinition {
+  /** The kubectl context. There is no default. */
+  readonly context: string;
+  /** A label selector, such as `app=db`. */
+  readonly selector: string;
+  /** How many pods the selector must match. Default: 3. */
+  readonly count?: number;
+  /** The server's container. Default: the pod's default container. */
+  readonly container?: string;
+  /** The image of Ordeal's agent. Default: `ordeal-agent:latest`. */
+  readonly agentImage?: string;
+}
+
+/** Pods that a command deploys into a fresh namespace for each cluster. */
+export interface KubernetesDefinition {
+  readonly kubernetes: PodsDefinition & {
+    /**
+     * A shell command, which runs in the config's directory. Its default context and namespace are
+     * those of the run. It may contain `{namespace}` and `{context}`.
+     */
+    readonly deploy: string;
+    /** The ports that clients use. They get the same names as the ports of a Compose service. */
+    readonly ports: readonly number[];
+    /** Permits one pod on each machine that sees its processes. Crashes and pauses need it. */
+    readonly hostPID?: boolean;
+    /** The Service through which clients connect. Default: they connect to each pod. */
+    readonly service?: string;
   };
 }
 

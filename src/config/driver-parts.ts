@@ -1,5 +1,6 @@
 // Adds the maintenance, invariants, outage step and advice of a server's driver to a user's system.
 
+import { InputError } from '../base/errors.ts';
 import { nodesWithClients } from '../clients/client-nodes.ts';
 import type { ReadyClientMaker } from '../clients/ready/ready-client.ts';
 import type { ServerFacts } from '../clients/ready/server-facts.ts';
@@ -25,6 +26,12 @@ export function withDriverParts(system: System, own: OwnSystem): System {
   const { facts } = clientOf(own);
   const { standbyClientsMax, gateOperationsPerKey } = facts?.client ?? {};
   const needsStep = afterOutage && !system.afterOutage && !('attach' in definition.node);
+  if (needsStep && 'kubernetes' in definition.node) {
+    throw new InputError({
+      message: `${own.placeOfField(definition.name, 'client')}: this client's bootstrap after an outage restarts a server with other arguments, which a pod does not permit`,
+      hint: 'remove that setting; let the deployment recover by itself, or add afterOutage.run',
+    });
+  }
   // The roles of a driver cover all of its deployments, also those with a leader.
   const isLeaderless =
     system.recovery?.topology === 'leaderless' &&

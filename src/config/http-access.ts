@@ -14,7 +14,7 @@ import { usualNodes } from '../system/node-names.ts';
 import { basicAuthSchema } from './basic-auth-schema.ts';
 import { problemsOf } from './changes/check-changes.ts';
 import type { HttpDefinition } from './definition.ts';
-import type { OwnSystem } from './own.ts';
+import { isExternal, type OwnSystem } from './own.ts';
 import { readTls } from './read-tls.ts';
 import { ConfigVariables } from './variables.ts';
 
@@ -51,9 +51,9 @@ export const httpAccessSchema: JsonObject = {
 
 /** The definition must match its schema. Throws an `InputError` that names the line. */
 export function withHttpAccess(own: OwnSystem): OwnSystem {
-  const { http, node: nodes, stubs = {} } = own.definition;
-  // An attached cluster may need a setting that its config lacks, which its requests then report.
-  if (http === undefined && !('attach' in nodes)) return own;
+  const { http, stubs = {} } = own.definition;
+  // An attached or deployed cluster may need a setting that its config lacks, which its requests then report.
+  if (http === undefined && !isExternal(own.definition)) return own;
   const variables = new ConfigVariables(own.folder);
   const entries = [http ?? []].flat().map((entry) => {
     checkEntry(own, entry);

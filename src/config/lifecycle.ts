@@ -101,6 +101,8 @@ function operationsOf(
     if (!nodes.includes(node)) throw new Error(`${type}: expected a node, got ${node}`);
     if (changes !== undefined && own.implementation.kind !== 'server')
       throw new HookError({ message: `${type}: only servers can start with changes` });
+    if (changes !== undefined && 'kubernetes' in own.definition.node)
+      throw new HookError({ message: `${type}: a pod cannot start with changes` });
     return operate(operation, signal);
   };
   return {

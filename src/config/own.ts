@@ -104,6 +104,11 @@ export interface NodeShape {
   readonly place?: string;
 }
 
+/** Whether something other than Ordeal starts the nodes: they are attached, or deployed as pods. */
+export function isExternal({ node }: Pick<SystemDefinition, 'node'>): boolean {
+  return 'attach' in node || 'kubernetes' in node;
+}
+
 export const NODES_DEFAULT = 3;
 
 /** How many nodes it has. */

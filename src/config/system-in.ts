@@ -9,7 +9,8 @@ import type { Registry } from '../registry/registry.ts';
 import { usualNodes } from '../system/node-names.ts';
 import type { System, SystemSource } from '../system/system.ts';
 import { attachedNodes } from './attach/attached-nodes.ts';
-import { attachedSystem } from './attach/attached-system.ts';
+import { attachedSystem, deployedSystem } from './attach/attached-system.ts';
+import { deployedNodes } from './attach/deployed-nodes.ts';
 import { problemsOf } from './changes/check-changes.ts';
 import { withJoiningEnv } from './changes/membership.ts';
 import { withVersions } from './changes/versions.ts';
@@ -22,7 +23,7 @@ import { withHookVariables } from './hook-variables.ts';
 import { withHttpAccess } from './http-access.ts';
 import { checkMaintenance } from './maintenance.ts';
 import { withProgramPaths } from './node-programs.ts';
-import { type NodeShape, nodeCount, type OwnNodes, type OwnSystem } from './own.ts';
+import { isExternal, type NodeShape, nodeCount, type OwnNodes, type OwnSystem } from './own.ts';
 import { describeNode } from './own-node.ts';
 import { systemOf } from './own-system.ts';
 import { type FoundFile, folderOf, placeIn, placeOfField, placeOfPath } from './place-in.ts';
@@ -46,7 +47,9 @@ export function systemIn(
 ): System {
   const { path, text } = file;
   if (definition.disks?.directories !== undefined && !('compose' in definition.node)) {
-    const hint = 'remove it; the data directories of these nodes already have volumes';
+    const hint = isExternal(definition)
+      ? 'remove it; Ordeal adds no volumes to these nodes'
+      : 'remove it; the data directories of these nodes already have volumes';
     throw problemsOf(file, definition.name)(
       ['disks', 'directories'],
       'directories needs a Compose file',
@@ -70,6 +73,7 @@ export function systemIn(
   const { rolePatterns = [] } = own.definition[REQUESTS] ?? {};
   const base = { ...systemOf(own), ...(rolePatterns.length > 0 && { rolePatterns }) };
   const system = withGateWorkloads(withDriverParts(base, own), definition, file);
+  if ('kubernetes' in node) return deployedSystem(system, node);
   return 'attach' in node ? attachedSystem(system, node, own.folder) : system;
 }
 
@@ -120,6 +124,7 @@ function nodesOf(file: FoundFile, definition: SystemDefinition, checkNode: Check
   }
   if ('compose' in node) return composedNodes(file, node, definition);
   if ('attach' in node) return attachedNodes(file, node, definition);
+  if ('kubernetes' in node) return deployedNodes(file, node, definition);
   if ('speaks' in node) {
     const { speaks: _, ...speaker } = node;
     const implementation = { kind: 'speaker', ...speaker } as const;

@@ -4,7 +4,10 @@ import { UsageError } from '../base/errors.ts';
 import { canUseFreshKeys } from '../run/clients/fresh-keys.ts';
 import type { Chosen } from './choose-parts.ts';
 
-export function checkAttached({ request, system, workload, nodes }: Chosen): void {
+export function checkAttached(
+  { request, system, workload, nodes }: Chosen,
+  runtime: 'attach' | 'kubernetes',
+): void {
   const flags = Object.entries({
     '--nodes': nodes !== system.nodes.default,
     '--image': request.image,
@@ -15,11 +18,11 @@ export function checkAttached({ request, system, workload, nodes }: Chosen): voi
   }).flatMap(([flag, isUsed]) => (isUsed ? flag : []));
   if (flags.length > 0) {
     throw new UsageError({
-      message: `the attach runtime does not support ${flags.join(', ')}`,
+      message: `the ${runtime} runtime does not support ${flags.join(', ')}`,
       hint: 'omit these flags; they need nodes that Ordeal starts',
     });
   }
-  if (canUseFreshKeys(workload)) return;
+  if (runtime === 'kubernetes' || canUseFreshKeys(workload)) return;
   throw new UsageError({
     message: `the attach runtime does not support the workload ${workload.name}, which needs an empty system`,
     hint: 'use a workload with keys, such as register, set or list-append, or actions with checks',

@@ -58,7 +58,7 @@ export function makeSpec(
   { runtime, capabilities, seed }: Surroundings,
 ): PlannedRun {
   const { request, inherited, system, nodes, options, finding } = chosen;
-  if (runtime === 'attach') checkAttached(chosen);
+  if (runtime === 'attach' || runtime === 'kubernetes') checkAttached(chosen, runtime);
   const roughness = roughnessOf(request, runtime);
   const { nemeses, notes } =
     chosen.nemeses === null

@@ -1,4 +1,4 @@
-// The default nemeses of an application whose config names none.
+// The default nemeses of an application, or of pods, whose config names none.
 
 import type { System } from './system.ts';
 
@@ -13,7 +13,14 @@ export const APPLICATION_NEMESES: readonly string[] = [
   'http',
 ];
 
+/** The default faults of a run on pods. A gate uses all that the runtime offers. */
+export const POD_NEMESES: readonly string[] = ['partition', 'kill', 'restart'];
+/** The same with `hostPID`. */
+export const SIGNALLED_POD_NEMESES: readonly string[] = ['partition', 'kill', 'pause', 'restart'];
+
+const DEFAULTS = [APPLICATION_NEMESES, POD_NEMESES, SIGNALLED_POD_NEMESES];
+
 /** Whether the user chose the system's defaults. An equal list in a config is such a choice. */
 export function hasCustomNemeses({ usualNemeses }: System): boolean {
-  return usualNemeses !== undefined && usualNemeses !== APPLICATION_NEMESES;
+  return usualNemeses !== undefined && !DEFAULTS.includes(usualNemeses);
 }

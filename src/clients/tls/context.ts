@@ -50,7 +50,11 @@ export function tlsLinksOf(
   return {
     [TLS_CONTEXT]() {
       const access = accessOf();
-      const isAttached = 'attach' in own.definition.node;
+      const { node: nodes } = own.definition;
+      const isAttached = 'attach' in nodes;
+      // The name of an attached node or of a pod is only a label.
+      const isHostName = (node: NodeId): boolean =>
+        'kubernetes' in nodes ? node === nodes.kubernetes.service : !isAttached;
       return {
         noteRefusal: access.noteRefusal,
         noteObstacle: access.noteObstacle,
@@ -61,9 +65,8 @@ export function tlsLinksOf(
         folder: own.folder,
         giveUp: access.giveUp,
         run: access.clock,
-        // The name of an attached node is only a label.
         namesOf: (node) => [
-          ...new Set(isAttached ? [] : [node, ...(own.aliasesOf?.(node) ?? [])]),
+          ...new Set(isHostName(node) ? [node, ...(own.aliasesOf?.(node) ?? [])] : []),
           access.host(node),
         ],
         warnUnverified: (cause) =>

@@ -2,9 +2,9 @@
 
 import { InputError } from '../../base/errors.ts';
 import { portName } from '../../registry/servers.ts';
-import type { Attachment, HostAttachment } from '../../runtime/attachment.ts';
+import type { Attachment, HostAttachment, PodSelection } from '../../runtime/attachment.ts';
 import { nodeNames } from '../../system/node-names.ts';
-import type { AttachDefinition, SystemDefinition } from '../definition.ts';
+import type { AttachDefinition, PodsDefinition, SystemDefinition } from '../definition.ts';
 import { NODES_DEFAULT, type OwnNodes } from '../own.ts';
 import { type FoundFile, placeOfPath } from '../place-in.ts';
 
@@ -33,7 +33,9 @@ export function attachedNodes(
 ): OwnNodes {
   const problem: Problem = (field, text, hint) =>
     new InputError({ message: `${placeOfPath(file, [definition.name, field])}: ${text}`, hint });
-  const refused = REFUSED.filter((field) => definition[field] !== undefined);
+  const refused = REFUSED.filter(
+    (field) => definition[field] !== undefined && !(field === 'restartPolicy' && attach.kubernetes),
+  );
   if (refused[0] !== undefined) {
     const text = `the attach runtime does not support ${refused.join(', ')}`;
     throw problem(refused[0], text, 'remove these settings; they need nodes that Ordeal starts');
@@ -45,11 +47,30 @@ export function attachedNodes(
       'attach: expected either nodes or kubernetes',
       'see docs/reference/attach.md',
     );
-  const ports = Object.fromEntries(attach.ports.map((port) => [portName(port), port]));
+  const ports = namedPorts(attach.ports);
   const attachment: Attachment = kubernetes
-    ? { ...kubernetes, kind: 'kubernetes', ports, agentImage: kubernetes.agentImage ?? AGENT_IMAGE }
+    ? { ...podSelection(kubernetes, ports), kind: 'kubernetes', namespace: kubernetes.namespace }
     : hostsOf(nodes ?? {}, ports, problem);
-  const names = attachedNames(attach);
+  return externalNodes(attachment, ports, attachedNames(attach));
+}
+
+export function namedPorts(ports: readonly number[]): PodSelection['ports'] {
+  return Object.fromEntries(ports.map((port) => [portName(port), port]));
+}
+
+export function podSelection(
+  { context, selector, container, agentImage = AGENT_IMAGE }: PodsDefinition,
+  ports: PodSelection['ports'],
+): PodSelection {
+  return { context, selector, ports, agentImage, ...(container !== undefined && { container }) };
+}
+
+/** Nodes whose processes Ordeal does not describe. */
+export function externalNodes(
+  attachment: Attachment,
+  ports: PodSelection['ports'],
+  names: readonly string[],
+): OwnNodes {
   return {
     implementation: { kind: 'server', attachment, node: () => ({ processes: [], ports }) },
     nodes: { default: names.length, minimum: names.length, names: () => names },

@@ -1,20 +1,34 @@
-// Adapts a system to nodes that outlive its runs: its default nemeses, and custom faults that are
-// journalled and must show an effect.
+// Adapts a system to nodes that Ordeal does not start: its default nemeses and, if the nodes outlive
+// its runs, custom faults that are journalled and must show an effect.
 
 import { existsSync, rmSync } from 'node:fs';
 import { sleep } from '../../base/clock.ts';
 import { messageOf } from '../../base/errors.ts';
 import type { NodeId } from '../../node/types.ts';
-import { hasCustomNemeses } from '../../system/application-nemeses.ts';
+import {
+  hasCustomNemeses,
+  POD_NEMESES,
+  SIGNALLED_POD_NEMESES,
+} from '../../system/application-nemeses.ts';
 import type { NodeAccess } from '../../system/node-access.ts';
 import type { OwnFault } from '../../system/own-fault.ts';
 import type { System } from '../../system/system.ts';
-import type { AttachDefinition } from '../definition.ts';
+import type { AttachDefinition, KubernetesDefinition } from '../definition.ts';
 import { type HealEntry, journalHeal, pendingHeals, pendingText } from './heal-journal.ts';
 import { COMMAND_MS } from './run-command.ts';
 
-const POD_NEMESES: readonly string[] = ['partition', 'kill', 'restart'];
 const STATUS = { timeoutMs: 1_000, pauseMs: 50 };
+
+export function deployedSystem(system: System, { kubernetes }: KubernetesDefinition): System {
+  const usualNemeses = kubernetes.hostPID ? SIGNALLED_POD_NEMESES : POD_NEMESES;
+  return {
+    // A pod takes longer to return than a fault lasts.
+    faultSchedule: 'sequential',
+    ...system,
+    lacksRelay: true,
+    ...(!hasCustomNemeses(system) && { usualNemeses }),
+  };
+}
 
 export function attachedSystem(
   system: System,

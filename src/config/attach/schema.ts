@@ -1,7 +1,29 @@
-// The schemas of `attach`, and of the commands that inject its faults.
+// The schemas of `kubernetes` and `attach`, and of the commands that inject faults with `attach`.
 
 import type { JsonObject } from '../../base/json.ts';
 import { text } from '../../schema/text.ts';
+
+const ports: JsonObject = {
+  type: 'array',
+  items: { type: 'integer', minimum: 1, maximum: 65_535 },
+  minItems: 1,
+  uniqueItems: true,
+  description: 'the ports that clients use; the first is the default',
+};
+
+const context = text('the kubectl context; there is no default');
+
+const pods: JsonObject = {
+  selector: text('a label selector, such as app=etcd'),
+  count: {
+    type: 'integer',
+    minimum: 1,
+    maximum: 99,
+    description: 'how many pods the selector must match; default: 3',
+  },
+  container: text("the server's container; default: the pod's default container"),
+  agentImage: text("the image of Ordeal's agent; default: ordeal-agent:latest"),
+};
 
 const kubernetes: JsonObject = {
   type: 'object',
@@ -9,17 +31,30 @@ const kubernetes: JsonObject = {
   additionalProperties: false,
   required: ['context', 'namespace', 'selector'],
   properties: {
-    context: text('the kubectl context; there is no default'),
+    context,
     namespace: text('the namespace of the pods; there is no default'),
-    selector: text('a label selector, such as app=etcd'),
-    count: {
-      type: 'integer',
-      minimum: 1,
-      maximum: 99,
-      description: 'how many pods the selector must match; default: 3',
+    ...pods,
+  },
+};
+
+export const kubernetesSchema: JsonObject = {
+  type: 'object',
+  description: 'pods that a command deploys into a fresh namespace; an alternative to compose',
+  additionalProperties: false,
+  required: ['context', 'deploy', 'selector', 'ports'],
+  properties: {
+    context,
+    deploy: text(
+      "a shell command, such as helm install db ./chart; it runs in the config's directory, and may contain {namespace} and {context}",
+    ),
+    ...pods,
+    ports,
+    hostPID: {
+      type: 'boolean',
+      description:
+        'true permits one pod on each machine that sees its processes; crashes and pauses need it',
     },
-    container: text("the server's container; default: the pod's default container"),
-    agentImage: text("the image of Ordeal's agent; default: ordeal-agent:latest"),
+    service: text('the Service through which clients connect; default: they connect to each pod'),
   },
 };
 
@@ -36,13 +71,7 @@ export const attachSchema: JsonObject = {
       description: 'HOST or HOST:PORT by node name; PORT replaces the first of ports',
     },
     kubernetes,
-    ports: {
-      type: 'array',
-      items: { type: 'integer', minimum: 1, maximum: 65_535 },
-      minItems: 1,
-      uniqueItems: true,
-      description: 'the ports that clients use; the first is the default',
-    },
+    ports,
   },
 };
 

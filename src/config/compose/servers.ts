@@ -2,7 +2,7 @@
 
 import type { ReadyClientMaker } from '../../clients/ready/ready-client.ts';
 import type { ServerFacts } from '../../clients/ready/server-facts.ts';
-import type { GroupTraits } from '../../clients/ready/service-facts.ts';
+import type { GroupTraits, ServiceView } from '../../clients/ready/service-facts.ts';
 import { isImageOf } from '../../registry/images.ts';
 import { serverNamed } from '../../registry/servers.ts';
 import { identify, isServerNode } from './identify.ts';
@@ -101,6 +101,47 @@ export function inferLeadership(
   return (
     (isReplicated(members) && server.services?.group?.(members.map(viewOf), all.map(viewOf))) || {}
   );
+}
+
+/**
+ * The same for pods, whose settings are unknown until they are deployed. It never infers a fixed
+ * primary, because that would excuse a failover that did not happen.
+ */
+export function usualLeadership(
+  server: ServerFacts | undefined,
+  count: number,
+): Pick<GroupTraits, 'automaticFailover' | 'topology'> {
+  if (server === undefined || count < 2) return {};
+  const members = Array.from({ length: count }, (_, index) => blankView(`n${index + 1}`));
+  const { topology, automaticFailover } = server.services?.group?.(members, members) ?? {};
+  if (topology !== undefined) return { topology };
+  return automaticFailover || server.client?.failsOver ? { automaticFailover: true } : {};
+}
+
+function blankView(name: string): ServiceView {
+  return {
+    ...{
+      name,
+      hosts: [name],
+      replicas: 1,
+      isBuilt: false,
+      words: [],
+      ports: [],
+      env: {},
+      files: {},
+    },
+    ...{
+      image: '',
+      publisher: '',
+      tag: '',
+      program: '',
+      script: '',
+      healthcheck: '',
+      settings: '',
+    },
+    variable: () => undefined,
+    flag: () => undefined,
+  };
 }
 
 export function isReplicated(services: Services): boolean {

@@ -13,7 +13,7 @@ import type { Group } from '../../system/cluster-map.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
 import { serverOf } from '../compose/known-images.ts';
 import { inferLogin } from '../compose/logins.ts';
-import { factsNamed, inferLeadership, mayRun } from '../compose/servers.ts';
+import { factsNamed, inferLeadership, mayRun, usualLeadership } from '../compose/servers.ts';
 import type { ComposeService } from '../compose/types.ts';
 import type { StatusHook } from '../definition.ts';
 import { isComposed, portChoices } from '../rules/targets.ts';
@@ -145,6 +145,8 @@ export function inferFailover(
     [group, elector ?? group].flatMap((each) => membersOf(each, context)),
   );
   const server = factsNamed(database, context.client);
+  if (context.system.field('kubernetes') !== null)
+    return usualLeadership(server, dataNodes(group, context).length);
   const { topology, automaticFailover = server?.client?.failsOver } = inferLeadership(
     server,
     services,

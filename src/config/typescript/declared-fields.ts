@@ -29,6 +29,7 @@ export function needsReading(system: unknown): boolean {
     (facts !== undefined && facts.services?.defaults?.status === undefined) ||
     Object.keys(declaredFields(system)).length > 0 ||
     (client !== undefined && workloads === undefined) ||
+    'kubernetes' in Object(node) ||
     isComposeContent(Object(node).compose) ||
     (Array.isArray(versions) && versions.some((each) => each?.services !== undefined))
   );

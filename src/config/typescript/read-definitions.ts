@@ -6,10 +6,11 @@ import { REQUESTS } from '../../clients/hooks/hook-context.ts';
 import { usualNodes } from '../../system/node-names.ts';
 import { checkSchema } from '../../yaml/check-schema.ts';
 import { LocatedValue } from '../../yaml/located-value.ts';
+import { withServiceGateway } from '../attach/service-gateway.ts';
 import type { ComposeDefinition, Config, Ports, SystemDefinition } from '../definition.ts';
 import { CLUSTER, MEMBER_STATUS } from '../groups/declared.ts';
 import { type Inventory, serverInventory } from '../groups/inventory.ts';
-import { nodeCount } from '../own.ts';
+import { isExternal, nodeCount } from '../own.ts';
 import type { FoundFile } from '../place-in.ts';
 import { programTargets } from '../rules/targets.ts';
 import { type CheckNode, exampleNode } from '../system-in.ts';
@@ -18,6 +19,7 @@ import {
   type ReadSystem,
   readAttachedSystem,
   readComposeSystem,
+  readDeployedSystem,
   readServerSystem,
   readVersions,
 } from '../yaml/read-config.ts';
@@ -33,7 +35,7 @@ export function readDefinitions(
 ): Required<Config> {
   const read = systems.map((definition) =>
     needsReading(definition)
-      ? readDefinition(source, definition, checkNode)
+      ? readDefinition(source, withServiceGateway(definition, Object(definition.node)), checkNode)
       : { definition, rules: null },
   );
   return {
@@ -82,13 +84,15 @@ function readDefinition(
       ? readComposeSystem(at, file, folder)
       : 'attach' in node
         ? readAttachedSystem(at, folder)
-        : readServerSystem(
-            at,
-            { node },
-            programTargets(name, Object.values(ports) as number[], Object.keys(ports)),
-            folder,
-            inventory,
-          );
+        : 'kubernetes' in node
+          ? readDeployedSystem(at, folder)
+          : readServerSystem(
+              at,
+              { node },
+              programTargets(name, Object.values(ports) as number[], Object.keys(ports)),
+              folder,
+              inventory,
+            );
   const hasBoth = at.field('ready') !== null && typeof written.status === 'function';
   // The client's roles describe only the client's own status.
   const ofStatus = read.automaticFailover ? ['roles'] : ['roles', 'automaticFailover'];
@@ -136,7 +140,7 @@ function yamlFields(written: SystemDefinition): object {
   const { compose, services, clientServices, without } = node as Partial<ComposeDefinition>;
   return {
     ...declaredFields(written),
-    ...('attach' in node && node),
+    ...(isExternal(written) && node),
     automaticFailover,
     compose,
     nodes: services,

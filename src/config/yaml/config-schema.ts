@@ -5,7 +5,7 @@ import type { JsonObject } from '../../base/json.ts';
 import { processClientSchema } from '../../clients/process/process-client.ts';
 import { readyClientSchema } from '../../clients/ready/settings.ts';
 import { text } from '../../schema/text.ts';
-import { attachSchema, commandNemesesSchema } from '../attach/schema.ts';
+import { attachSchema, commandNemesesSchema, kubernetesSchema } from '../attach/schema.ts';
 import { loadSchema } from '../default-load.ts';
 import { disksSchema } from '../disks.ts';
 import { guaranteeSchemas } from '../guarantee.ts';
@@ -271,6 +271,7 @@ const system: JsonObject = {
       ],
     },
     node,
+    kubernetes: kubernetesSchema,
     attach: attachSchema,
     nemeses: commandNemesesSchema,
     without: texts('services to leave out, together with every dependency on them'),

@@ -22,16 +22,19 @@ import { LocatedFile } from '../../yaml/located-file.ts';
 import { LocatedValue } from '../../yaml/located-value.ts';
 import { valueWithText } from '../../yaml/written-text.ts';
 import { attachedNames } from '../attach/attached-nodes.ts';
+import { deployedNames, podNames } from '../attach/deployed-nodes.ts';
 import { readNemeses } from '../attach/read-nemeses.ts';
+import { checkService, withServiceGateway } from '../attach/service-gateway.ts';
 import { likelyNodes } from '../compose/composed-nodes.ts';
 import { openProject, projectOfSystem } from '../compose/open-project.ts';
-import { defaultNodes } from '../compose/servers.ts';
+import { defaultNodes, factsOfClient, usualLeadership } from '../compose/servers.ts';
 import { instancesOf } from '../compose/service-names.ts';
 import type { ComposeProject, ComposeService } from '../compose/types.ts';
 import type {
   AttachDefinition,
   Config,
   DisksDefinition,
+  KubernetesDefinition,
   SystemDefinition,
   VersionDefinition,
 } from '../definition.ts';
@@ -95,16 +98,18 @@ export function readYamlConfig(
   const read = Object.entries(systems).map(([name, system]) => {
     const needsActions = isForRecording && ('setup' in system || 'session' in system);
     const fields = needsActions ? { actions: UNUSED_ACTIONS, ...system } : system;
-    const at = new LocatedValue(file, fields, ['systems', name]);
+    const at = new LocatedValue(file, withServiceGateway(fields, system), ['systems', name]);
     checkNodeFields(at);
     refuseVariables(at);
     const node = at.field('node');
     const { definition, rules } =
       at.field('attach') !== null
         ? readAttachedSystem(at, folder)
-        : node === null
-          ? readComposeSystem(at, file, folder)
-          : readProgramSystem(at, node, folder);
+        : at.field('kubernetes') !== null
+          ? readDeployedSystem(at, folder)
+          : node === null
+            ? readComposeSystem(at, file, folder)
+            : readProgramSystem(at, node, folder);
     return {
       definition: {
         ...definition,
@@ -134,25 +139,27 @@ export interface ReadSystem {
   readonly rules: Rules | null;
 }
 
-/** A system has one of `compose`, `node` and `attach`, and no field that belongs to another. */
+/** A system has one of `compose`, `node`, `kubernetes` and `attach`, and no field that belongs to another. */
 function checkNodeFields(system: LocatedValue): void {
   const versions = system.field('versions')?.items() ?? [];
   const composeFields = [...COMPOSE_FIELDS, ...(system.field('groups') ? [] : ['clientServices'])];
-  if (system.field('attach') !== null) {
-    const others = [...composeFields, 'node', 'versions'].flatMap(
-      (name) => system.field(name) ?? [],
-    );
+  const nemeses = system.field('nemeses');
+  if (nemeses !== null && system.field('attach') === null)
+    throw nemeses.problem('nemeses needs attach', 'to choose built-in faults, write nemesis');
+  const external = system.field('attach') ?? system.field('kubernetes');
+  if (external !== null) {
+    const others = [...composeFields, 'node', 'versions', 'kubernetes']
+      .filter((name) => name !== external.key)
+      .flatMap((name) => system.field(name) ?? []);
     if (others[0] === undefined) return;
     const names = others.map(({ key }) => key).join(', ');
-    throw others[0].problem(`${names} cannot be combined with attach`, 'remove one of the two');
+    const text = `${names} cannot be combined with ${external.key}`;
+    throw others[0].problem(text, 'remove one of the two');
   }
-  const nemeses = system.field('nemeses');
-  if (nemeses !== null)
-    throw nemeses.problem('nemeses needs attach', 'to choose built-in faults, write nemesis');
   if (system.field('node') === null) {
     if (system.field('compose') === null) {
       const hint =
-        'set compose to your Compose file, node.program to a Node.js program, or attach to running nodes';
+        'set compose to your Compose file, node.program to a Node.js program, kubernetes to a deploy command, or attach to running nodes';
       throw system.problem(`${system.key}: expected either compose or node`, hint);
     }
     const [program] = versions.flatMap((version) => version.field('program') ?? []);
@@ -227,31 +234,43 @@ function readProgramSystem(at: LocatedValue, node: LocatedValue, folder: string)
 
 export function readAttachedSystem(at: LocatedValue, folder: string): ReadSystem {
   const { attach } = at.value as AttachDefinition;
-  const targets = programTargets(at.key, attach.ports);
-  const service = { name: at.key, ports: attach.ports };
-  // Nothing shows that two attached nodes run the same program.
-  const inventory = (): Inventory =>
-    serverInventory(at, attachedNames(attach), (id) => ({ service, program: id }));
-  const { definition, rules } = readServerSystem(
-    at,
-    { node: { attach } },
-    targets,
-    folder,
-    inventory,
-  );
-  // The user has listed the servers themselves, so their client can report their roles.
+  const read = readExternalSystem(at, { attach }, attach.ports, attachedNames(attach), folder);
+  const nemeses = at.field('nemeses');
+  if (nemeses === null) return read;
+  return { ...read, definition: { ...read.definition, nemeses: readNemeses(nemeses, folder) } };
+}
+
+export function readDeployedSystem(at: LocatedValue, folder: string): ReadSystem {
+  const { kubernetes } = at.value as KubernetesDefinition;
+  checkService(at);
+  const names = deployedNames(kubernetes);
+  const read = readExternalSystem(at, { kubernetes }, kubernetes.ports, names, folder);
+  const { definition } = read;
+  // Each group has its own defaults.
+  if (definition[CLUSTER] !== undefined) return read;
+  const usual = usualLeadership(factsOfClient(definition.client), podNames(kubernetes).length);
+  return { ...read, definition: { ...usual, ...definition } };
+}
+
+function readExternalSystem(
+  at: LocatedValue,
+  node: AttachDefinition | KubernetesDefinition,
+  ports: readonly number[],
+  names: readonly string[],
+  folder: string,
+): ReadSystem {
+  const service = { name: at.key, ports };
+  // Nothing shows that two of these nodes run the same program.
+  const inventory = (): Inventory => serverInventory(at, names, (id) => ({ service, program: id }));
+  const targets = programTargets(at.key, ports);
+  const { definition, rules } = readServerSystem(at, { node }, targets, folder, inventory);
+  // The user has selected the servers themselves, so their client can report their roles.
   const { status, roles } = (
     definition.status || definition[CLUSTER] ? {} : (definition.client ?? {})
   ) as Partial<ClientMaker>;
-  const nemeses = at.field('nemeses');
   return {
     rules,
-    definition: {
-      ...(status && { status }),
-      ...(roles && { roles }),
-      ...definition,
-      ...(nemeses && { nemeses: readNemeses(nemeses, folder) }),
-    },
+    definition: { ...(status && { status }), ...(roles && { roles }), ...definition },
   };
 }
 
@@ -318,7 +337,7 @@ function isCompose(value: unknown): boolean {
 }
 
 /** As `configSchema` has it. */
-interface YamlSystem {
+interface YamlSystem extends Partial<KubernetesDefinition> {
   readonly summary?: string;
   readonly nodes?: readonly string[];
   readonly clientServices?: readonly string[];

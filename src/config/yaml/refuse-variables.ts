@@ -8,6 +8,7 @@ const HANDLED = [
   /^(summary|http|setup|session|checks|nemeses|stubs|compose\.)/,
   /^actions\.[^.]+\.(?!values)/,
   /^client\.(?!name$)/,
+  /^kubernetes\.deploy$/,
   /^node\.(args|environment|peerFormat)/,
   /^versions\.\d+\.services\./,
   /^(ready|clock|(groups\..+\.)?status)\.http$/,

@@ -52,6 +52,8 @@ export const ordealNames: Names = {
     'Append',
     'ApplicationDefinition',
     'AttachDefinition',
+    'KubernetesDefinition',
+    'PodsDefinition',
     'AttemptOptions',
     'Body',
     'Call',
