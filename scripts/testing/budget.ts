@@ -14,4 +14,4 @@ export const VARIANT_SECONDS = 450;
 /** Every test file runs within this number of landings. */
 export const CYCLE_LANDINGS_MAX = 50;
 /** The length of a turn of the rotation: long enough for that cycle, with room for more tests. */
-export const TURN_SECONDS: Readonly<Record<Lane, number>> = { clusters: 460, computed: 480 };
+export const TURN_SECONDS: Readonly<Record<Lane, number>> = { clusters: 480, computed: 480 };

@@ -33,7 +33,11 @@ export const FEATURES: readonly Feature[] = [
       'src/cli/{gate,sweep,verify}',
       'src/search/{shrink,trials}',
     ],
-    always: { 'installed/gate': ALL, 'sensitivity/gate-steps': ALL },
+    always: {
+      // The feature "charts and manifests" has a gate that fails, with its advice.
+      'installed/gate': ['passes with the config', 'shrinks the finding', 'finds it'],
+      'sensitivity/gate-steps': ALL,
+    },
     variants: [
       'cli/{verify,verify-changed-cluster,real-failures,stored-scenario,gate-workloads}',
       'cli/simulated-{gate,lost-writes}',
@@ -106,7 +110,7 @@ export const FEATURES: readonly Feature[] = [
       'cli/simulated-deployments': ALL,
       'cli/simulated-guarantee': ALL,
       'cli/simulated-lifecycle': ['unseals each incarnation', 'bootstraps the most advanced'],
-      'sensitivity/waiting': ['each node rejoins', 'once its peers vote'],
+      'sensitivity/waiting': ['once its peers vote'],
     },
     variants: ['cli/simulated-groups-derived'],
   },
@@ -258,6 +262,13 @@ export const FEATURES: readonly Feature[] = [
     runtimes: ['attach'],
   },
   {
+    name: 'charts and manifests',
+    sources: ['src/runtime/attach/kubernetes', 'src/config/kubernetes', 'scripts/lab'],
+    always: { 'platforms/deployed-patroni': ALL },
+    variants: ['platforms/deployed-*'],
+    runtimes: ['kubernetes'],
+  },
+  {
     name: 'clients and suites',
     sources: ['clients', 'suites', 'src/{clients,registry}'],
     always: { 'cli/clients/kits': ALL, 'docker/databases': ['stale-reads'] },
@@ -279,7 +290,7 @@ export const FEATURES: readonly Feature[] = [
     name: 'bundled systems',
     sources: ['systems'],
     always: {
-      'installed/bundled': ['with default flags', 'finds the bug in raft-kv'],
+      'installed/bundled': ['runs raft-kv with default flags', 'finds the bug in raft-kv'],
       'cli/simulation-selftest': ALL,
       'cli/observe': ['says who told of a fault'],
     },

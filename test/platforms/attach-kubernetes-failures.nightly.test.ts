@@ -1,18 +1,15 @@
 // `--runtime attach` on a real Kubernetes: a killed run, a violation after it, and refusals.
 
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { isThere } from '../support/requirements.ts';
-import { attachedPods, RULES } from './support/attached-pods.ts';
+import { attachedPods } from './support/attached-pods.ts';
 import { describeWithBox } from './support/box.ts';
-
-const PATIENT = { timeout: 200_000, interval: 1_000 };
+import { PATIENT, RULES } from './support/server-lab.ts';
 
 isThere('micromamba', 'Kubernetes');
 
 describeWithBox('attaching to pods', { timeout: 600_000 }, () => {
-  const { box, shell, kubectl, run } = attachedPods();
+  const { shell, write, kubectl, run } = attachedPods();
 
   async function expectRefusal(changes, reason) {
     const { exitCode, all } = await run('', changes);
@@ -29,7 +26,7 @@ describeWithBox('attaching to pods', { timeout: 600_000 }, () => {
       until: 280_000,
       params: { shape: 'leader' },
     };
-    writeFileSync(join(box.folder, 'plan.json'), JSON.stringify([fault]));
+    write('plan.json', [fault]);
     const running = run('--plan plan.json --time-limit 300s');
     await expect.poll(() => shell(RULES), PATIENT).toMatch(cut);
     await shell('kill -KILL $(cat ordeal.pid)');

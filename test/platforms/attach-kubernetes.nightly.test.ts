@@ -1,16 +1,16 @@
 // `--runtime attach` against an etcd StatefulSet, on a real one-node Kubernetes in a box.
 
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { isThere } from '../support/requirements.ts';
-import { attachedPods, RULES } from './support/attached-pods.ts';
+import { attachedPods } from './support/attached-pods.ts';
 import { describeWithBox } from './support/box.ts';
+import { RULES } from './support/server-lab.ts';
 
 isThere('micromamba', 'Kubernetes');
 
 describeWithBox('attaching to pods', { timeout: 600_000 }, () => {
-  const { box, shell, run } = attachedPods();
+  const { shell, read, run } = attachedPods();
 
   it('finds etcd valid under deletions and partitions, with a failover', async () => {
     const { exitCode, all } = await run('--time-limit 90s');
@@ -19,8 +19,8 @@ describeWithBox('attaching to pods', { timeout: 600_000 }, () => {
     expect(all).toMatch(/\d failovers? seen/);
     for (const kind of ['partition', 'kill', 'restart'])
       expect(all).toMatch(new RegExp(`f\\d+ ${kind} n`));
-    const log = join(box.folder, all.match(/^Files +(\S+)/m)[1], 'nodes/n1.log');
-    expect(readFileSync(log, 'utf8')).toContain('raft');
+    const log = join(all.match(/^Files +(\S+)/m)[1], 'nodes/n1.log');
+    expect(read(log)).toContain('raft');
     expect(await shell(RULES)).not.toContain('ordeal');
   });
 });

@@ -58,7 +58,7 @@ describeWithBox('a real Kubernetes', { timeout: 600_000 }, () => {
   });
 
   it("runs a user's sweep, run and hunt in three shards, and refuses an outdated image", async () => {
-    const project = join(box.folder, 'project');
+    const { project } = current;
     writeFileSync(join(project, 'custom.yaml'), CUSTOM);
     const line = 'custom.yaml --image ordeal:project --secret notes --requests cpu=100m --shards';
     const noSecret = await submit(`${line} 1`, project);

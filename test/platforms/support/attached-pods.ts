@@ -1,47 +1,35 @@
 // Attaches to an etcd StatefulSet on a real Kubernetes.
 
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { beforeAll } from 'vitest';
-import { root } from '../../support/imports.ts';
-import { labScript } from './box.ts';
-import { ETCD_PODS } from './etcd-pods.ts';
-import { kubernetesBox } from './kubernetes.ts';
+import { etcdLab } from './server-lab.ts';
 
 /** The default agent image is loaded into the cluster, and no registry has it. */
 const PODS = { context: 'lab', namespace: 'test', selector: 'app=etcd' };
 const READS = { name: 'reads', default: 'linearizable', choices: ['linearizable', 'serializable'] };
-export const RULES =
-  'for net in /run/netns/*; do nsenter --net=$net iptables-nft-save; nsenter --net=$net iptables-legacy-save; done';
 
-/** Starts the cluster and its pods before the tests of the enclosing group. */
-export function attachedPods() {
-  const box = kubernetesBox((images, programs) =>
-    box.run([labScript('attach-images.sh'), images, process.execPath, join(programs, 'bin/etcd')]),
-  );
+/** Starts the cluster, without pods, before the tests of the enclosing group. */
+export function attachLab() {
+  const lab = etcdLab();
 
-  const shell = async (line, input?) =>
-    (await box.run(['sh', '-c', line], { input, cwd: box.folder })).stdout;
-  const kubectl = (line, input?) => shell(`kubectl --namespace test ${line}`, input);
-
-  /** Records its process id, because nsenter does not forward signals. */
-  function run(flags, changes = {}) {
-    const attach = { kubernetes: { ...PODS, ...changes }, ports: [2379] };
-    const config = { systems: { pods: { attach, client: 'etcd', options: [READS] } } };
-    writeFileSync(join(box.folder, 'pods.yaml'), JSON.stringify(config));
-    const line = `echo $$ >ordeal.pid; exec "$@" run --config pods.yaml --runtime attach --rate 30 --seed 1 ${flags}`;
-    const ordeal = [process.execPath, join(root, 'bin/ordeal.mjs')];
-    return box.run(['sh', '-c', line, 'sh', ...ordeal], {
-      cwd: box.folder,
-      reject: false,
-      all: true,
-    });
+  /** `values` are those of the chart, as for `helm --set`. */
+  async function install(namespace, values = 'memoryLimit=') {
+    await lab.shell(`helm install db ./etcd -n ${namespace} --create-namespace --set ${values}`);
+    await lab.shell(`kubectl -n ${namespace} rollout status statefulset/etcd --timeout 3m`);
   }
 
-  beforeAll(async () => {
-    await kubectl('create namespace test');
-    await kubectl('apply -f -', ETCD_PODS);
-    await kubectl('rollout status statefulset/etcd');
-  }, 900_000);
-  return { box, shell, kubectl, run };
+  function run(flags, changes = {}, system = {}) {
+    const attach = { kubernetes: { ...PODS, ...changes }, ports: [2379] };
+    const pods = { attach, client: 'etcd', options: [READS], ...system };
+    lab.write('pods.yaml', { systems: { pods } });
+    return lab.ordeal(`run --config pods.yaml --runtime attach --rate 30 --seed 1 ${flags}`.trim());
+  }
+
+  return { ...lab, install, run };
+}
+
+/** Also starts the pods, in the namespace `test`. */
+export function attachedPods() {
+  const lab = attachLab();
+  beforeAll(() => lab.install('test', 'memoryLimit=300Mi'), 900_000);
+  return { ...lab, kubectl: (line) => lab.shell(`kubectl --namespace test ${line}`) };
 }

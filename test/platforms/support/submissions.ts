@@ -6,6 +6,7 @@ import { execa } from 'execa';
 import { beforeAll, beforeEach, expect } from 'vitest';
 import { root } from '../../support/imports.ts';
 import { writeProject } from '../../support/submitted-project.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { labScript } from './box.ts';
 import { kubernetesBox } from './kubernetes.ts';
 
@@ -19,10 +20,12 @@ export const PATIENT = { timeout: 200_000, interval: 500 };
 
 /** Starts a cluster for the enclosing group. Each test gets a new, restricted namespace. */
 export function campaignCluster() {
-  const box = kubernetesBox((images) =>
-    execa(labScript('kubernetes-images.sh'), [images, writeProject(join(box.folder, 'project'))]),
-  );
-  const current = { namespace: '' };
+  /** `project` is the folder that the image ordeal:project was built from. */
+  const current = { namespace: '', project: '' };
+  const box = kubernetesBox((images) => {
+    current.project = writeProject(join(temporaryFolder('submitted'), 'project'));
+    return execa(labScript('kubernetes-images.sh'), [images, current.project]);
+  });
   let namespaces = 0;
 
   const inBox = async (line, input?) =>
