@@ -2,6 +2,7 @@
 
 import type { JsonObject } from '../src/base/json.ts';
 import { readyClientSchema } from '../src/clients/ready/settings.ts';
+import { secretReferenceSchema } from '../src/clients/secret-reference.ts';
 import { describedNodeSchema, nodeSchemas, systemSchema } from '../src/config/definition-schema.ts';
 import { httpClientSchema } from '../src/config/mapping/http-schema.ts';
 import { selectorSchema, stepProperties, stepSchema } from '../src/config/steps/step-schema.ts';
@@ -18,6 +19,7 @@ const [, selector = {}] = selectorSchema('')['oneOf'] as readonly JsonObject[];
 const shared: SharedSchemas = [
   ['[step](#steps)', stepSchema],
   ['[selector](#selectors)', selector],
+  ['[Secret](secrets.md#kubernetes-secrets)', secretReferenceSchema],
   ['[mapping](#http-mappings)', httpClientSchema],
 ];
 

@@ -236,12 +236,23 @@ export interface GroupDefinition {
   readonly automaticFailover?: boolean;
 }
 
+/** With pods: a value of a Kubernetes Secret in their namespace. */
+export interface SecretReference {
+  /** The name of the Secret. */
+  readonly secret: string;
+  /** The key in its data. */
+  readonly key: string;
+}
+
 /** How mappings, steps, status requests and metrics reach HTTP ports. Values may contain `${NAME}`. */
 export interface HttpDefinition {
   readonly tls?: TlsSetting;
-  readonly basicAuth?: { readonly user: string; readonly password: string };
+  readonly basicAuth?: {
+    readonly user: string | SecretReference;
+    readonly password: string | SecretReference;
+  };
   /** Sent with every request that does not set them itself. */
-  readonly headers?: Readonly<Record<string, string>>;
+  readonly headers?: Readonly<Record<string, string | SecretReference>>;
   /** Names of ports; with Compose or `attach`, also numbers. Default: all. */
   readonly ports?: readonly (number | string)[];
   /** Names of services or nodes. Default: all but stubs. */

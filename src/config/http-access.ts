@@ -1,19 +1,25 @@
 // Reads a system's `http` setting: the TLS and the login of its HTTP ports.
 
 import { InputError, messageOf } from '../base/errors.ts';
-import type { JsonObject } from '../base/json.ts';
+import { type Json, type JsonObject, objectIn } from '../base/json.ts';
 import { namesCredential } from '../base/secrets/credential-name.ts';
 import { hintFor } from '../base/suggest.ts';
 import { portOf } from '../clients/hooks/http-status.ts';
 import type { PortAccess } from '../clients/http/access.ts';
 import { fillHeaders } from '../clients/http/request.ts';
+import {
+  isSecretReference,
+  orSecret,
+  secretReferenceSchema,
+  withSecretValues,
+} from '../clients/secret-reference.ts';
 import { fillText, namesIn } from '../clients/template.ts';
 import { tlsSchema } from '../clients/tls/settings.ts';
 import type { NodeId } from '../node/types.ts';
 import { usualNodes } from '../system/node-names.ts';
 import { basicAuthSchema } from './basic-auth-schema.ts';
 import { problemsOf } from './changes/check-changes.ts';
-import type { HttpDefinition } from './definition.ts';
+import type { HttpDefinition, Links } from './definition.ts';
 import { isExternal, type OwnSystem } from './own.ts';
 import { readTls } from './read-tls.ts';
 import { ConfigVariables } from './variables.ts';
@@ -23,11 +29,19 @@ const entrySchema: JsonObject = {
   additionalProperties: false,
   properties: {
     tls: tlsSchema,
-    basicAuth: basicAuthSchema,
+    basicAuth: {
+      ...basicAuthSchema,
+      properties: Object.fromEntries(
+        Object.entries(objectIn(basicAuthSchema['properties'])).map(([name, schema]) => [
+          name,
+          orSecret(objectIn(schema)),
+        ]),
+      ),
+    },
     headers: {
       type: 'object',
       description: 'headers of every request, such as Authorization',
-      additionalProperties: { type: 'string' },
+      additionalProperties: { oneOf: [{ type: 'string' }, secretReferenceSchema] },
     },
     ports: {
       type: 'array',
@@ -84,6 +98,7 @@ function readEntry(own: OwnSystem, entry: HttpDefinition, variables: ConfigVaria
     own.placeOfField(own.definition.name, 'http', ...path);
   const tls = readTls(entry.tls, variables, (field) => placeOf('tls', field));
   for (const [name, template] of Object.entries({ ...entry.headers, ...entry.basicAuth })) {
+    if (isSecretReference(template)) continue;
     variables.use(template, placeOf(name));
     if (!namesCredential(name)) continue;
     variables.addSecret(
@@ -92,14 +107,38 @@ function readEntry(own: OwnSystem, entry: HttpDefinition, variables: ConfigVaria
       placeOf(name),
     );
   }
-  try {
-    return { tls, headers: fillHeaders(entry, variables.scope) };
-  } catch (error) {
-    throw new InputError({
-      message: `${placeOf('headers')}: ${messageOf(error)}`,
-      hint: 'remove it from the value',
-    });
-  }
+  const fill = (links: Links | null): Readonly<Record<string, string>> => {
+    const scope: Record<string, Json> = { ...variables.scope };
+    // A Secret's value is not a template, so it is filled in like a variable.
+    const templates = (prefix: string, values: HttpDefinition['headers'] = {}) => {
+      const read = links && withSecretValues(values, links, (name) => name !== 'user');
+      return Object.fromEntries(
+        Object.entries(values).map(([name, value], index) => {
+          if (!isSecretReference(value)) return [name, value as string];
+          scope[`${prefix}${index}`] = read?.[name] ?? '';
+          return [name, `{${prefix}${index}}`];
+        }),
+      );
+    };
+    const headers = templates('header', entry.headers);
+    const { user = '', password = '' } = templates('login', entry.basicAuth);
+    try {
+      return fillHeaders(
+        { headers, ...(entry.basicAuth && { basicAuth: { user, password } }) },
+        scope,
+      );
+    } catch (error) {
+      throw new InputError({
+        message: `${placeOf('headers')}: ${messageOf(error)}`,
+        hint: 'remove it from the value',
+      });
+    }
+  };
+  const fixed = fill(null);
+  const hasSecrets = Object.values({ ...entry.headers, ...entry.basicAuth }).some(
+    isSecretReference,
+  );
+  return { tls, headers: hasSecrets ? fill : () => fixed };
 }
 
 function checkEntry(
@@ -133,7 +172,7 @@ function checkEntry(
       'remove one of the two',
     );
   for (const [name, template] of Object.entries({ ...headers, ...basicAuth })) {
-    if (namesIn(template).length === 0) continue;
+    if (isSecretReference(template) || namesIn(template).length === 0) continue;
     throw problem(
       ['http', name],
       `${name} cannot contain a placeholder`,

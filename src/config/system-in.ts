@@ -11,6 +11,7 @@ import type { System, SystemSource } from '../system/system.ts';
 import { attachedNodes } from './attach/attached-nodes.ts';
 import { attachedSystem, deployedSystem } from './attach/attached-system.ts';
 import { deployedNodes } from './attach/deployed-nodes.ts';
+import { withPodSecrets } from './attach/pod-secrets.ts';
 import { problemsOf } from './changes/check-changes.ts';
 import { withJoiningEnv } from './changes/membership.ts';
 import { withVersions } from './changes/versions.ts';
@@ -67,7 +68,7 @@ export function systemIn(
     placeOf: (error) => placeIn(path, error),
     placeOfField: (...fields) => placeOfPath({ path, text }, fields),
   });
-  const own = withHookVariables(written);
+  const own = withHookVariables(withPodSecrets(written));
   checkMaintenance(file, own);
   const { node } = definition;
   const { rolePatterns = [] } = own.definition[REQUESTS] ?? {};

@@ -146,6 +146,7 @@ export type {
   ProcessDefinition,
   ProgramDefinition,
   SecretLinks,
+  SecretReference,
   ServedDefinition,
   SpeakerDefinition,
   StatusAnswer,

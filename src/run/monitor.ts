@@ -182,7 +182,7 @@ export class Monitor {
   }
 
   accessTo(node: NodeId): NodeAccess {
-    const { nodes, clock } = this.#cluster;
+    const { nodes, clock, servers } = this.#cluster;
     return {
       node,
       nodes: this.#roster.active,
@@ -190,6 +190,7 @@ export class Monitor {
       clock,
       options: this.#options,
       secrets: this.#secrets,
+      ...(servers?.secret && { podSecret: servers.secret.bind(servers) }),
       roleLines: this.roleLines?.of(node),
       beginPreparation: this.beginPreparation,
       giveUp: this.giveUp,

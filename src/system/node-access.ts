@@ -5,6 +5,7 @@ import type { OrdealError } from '../base/errors.ts';
 import type { JsonObject } from '../base/json.ts';
 import type { Secrets } from '../base/secrets/secrets.ts';
 import type { NodeId } from '../node/types.ts';
+import type { SecretKey } from '../runtime/attachment.ts';
 import type { StartOverride } from '../runtime/implementation.ts';
 import type { Address, Connection } from '../runtime/types.ts';
 
@@ -31,6 +32,8 @@ export interface NodeAccess {
   readonly roleLines?: readonly string[] | undefined;
   /** The secrets of the run. */
   readonly secrets?: Secrets | undefined;
+  /** With pods: a value of a Secret in their namespace. */
+  readonly podSecret?: ((key: SecretKey) => string) | undefined;
   /** Until its result is called, these services work for a setup step or a login. */
   readonly beginPreparation?: ((services: readonly NodeId[]) => () => void) | undefined;
   /** Ends the run, because a hook has a mistake. */
@@ -45,7 +48,10 @@ export interface NodeAccess {
   readonly isSimulated?: true;
   /** Adds a warning to the run, once for each text. */
   readonly warn?:
-    | ((warning: { readonly code: 'tls-unverified'; readonly text: string }) => void)
+    | ((warning: {
+        readonly code: 'tls-unverified' | 'not-redacted';
+        readonly text: string;
+      }) => void)
     | undefined;
   /** Where nodes speak in messages: one connection for as long as the node answers. */
   connect(node?: NodeId): Promise<Connection>;

@@ -10,8 +10,8 @@ export const HTTP_ACCESS: unique symbol = Symbol.for('ordeal.http-access') as ne
 /** One entry, with its variables filled in. */
 export interface PortAccess {
   readonly tls: TlsSetting | undefined;
-  /** With names in lower case. */
-  readonly headers: Readonly<Record<string, string>>;
+  /** With names in lower case. Values from Secrets are those of the cluster of `links`. */
+  headers(links: Links): Readonly<Record<string, string>>;
 }
 
 export interface HttpAccess {

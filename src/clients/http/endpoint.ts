@@ -82,7 +82,7 @@ export class Endpoint {
 
   async #send(...[request, signal, bytesMax]: Parameters<Send>): Promise<HttpResponse> {
     const connection = new FirstUse(this.#links, `${this.#node} ${this.#port}`);
-    const headers = { ...this.#access?.headers, ...request.headers };
+    const headers = { ...this.#access?.headers(this.#links), ...request.headers };
     const tls = this.#tls();
     try {
       const response = await send({ ...request, headers, tls }, signal, bytesMax);

@@ -4,11 +4,13 @@ import type { JsonObject } from '../../base/json.ts';
 import { isDefaultPassword } from '../../config/compose/secret-values.ts';
 import type { Links, SecretLinks } from '../../config/definition.ts';
 import { portName } from '../../registry/servers.ts';
+import { isSecretReference, withSecretValues } from '../secret-reference.ts';
 import { tlsContextOf } from '../tls/context.ts';
 import type { TlsSetting } from '../tls/settings.ts';
 import { withTls } from '../tls/with-tls.ts';
 import type { ServerDriver } from './server-driver.ts';
 import type { ServerFacts } from './server-facts.ts';
+import { isHiddenSetting } from './settings.ts';
 
 const sessions = new WeakMap<object, number>();
 let sessionCount = 0;
@@ -49,10 +51,9 @@ export class DriverAccess {
       ([name, value]) =>
         !(name in this.#settings) && !isDefaultPassword(String(value)) && !names.includes(value),
     );
-    for (const [name, value] of [...inferred, ...Object.entries(this.#settings)]) {
-      const isSecret = name === 'password' || client?.settings?.[name]?.isSecret;
-      if (isSecret && typeof value === 'string') links.conceal?.(value);
-    }
+    const isHidden = (name: string): boolean => isHiddenSetting(this.facts, name);
+    for (const [name, value] of [...inferred, ...Object.entries(this.#settings)])
+      if (isHidden(name) && typeof value === 'string') links.conceal?.(value);
     const { run, isAttached, warnUnverified } = tlsContextOf(links);
     const tls = this.#settings['tls'] as TlsSetting | undefined;
     const cause = tls === undefined && client?.whyUnverified?.();
@@ -61,7 +62,7 @@ export class DriverAccess {
     sessions.set(run, session);
     const options = {
       ...links.options,
-      ...this.#settings,
+      ...withSecretValues(this.#settings, links, isHidden),
       session,
       ...(isAttached && { isAttached }),
     };
@@ -80,9 +81,14 @@ export class DriverAccess {
       setting.default === undefined ? [] : [[name, setting.default]],
     );
     const inferred = this.#hasInferredUser && 'user' in account ? {} : this.#inferred;
+    // `secure` has put the values of Secrets into the system's options.
+    const own = Object.entries(this.#settings).map(([name, value]) => [
+      name,
+      isSecretReference(value) ? (systemOptions[name] ?? value) : value,
+    ]);
     return {
       ...{ ...otherOptions, ...Object.fromEntries(defaults), ...account },
-      ...{ ...systemOptions, ...overrides, ...inferred, ...this.#settings },
+      ...{ ...systemOptions, ...overrides, ...inferred, ...Object.fromEntries(own) },
     };
   }
 

@@ -10,6 +10,7 @@ import { loadDriver, serverNamed, servers } from '../../registry/servers.ts';
 import type { SettingClaim } from '../../system/claims.ts';
 import { isLeaderRole } from '../../system/roles.ts';
 import type { ClientMaker, ClientProblem } from '../client-maker.ts';
+import { type SecretUse, secretUses } from '../secret-reference.ts';
 import { checkTls } from '../tls/check-tls.ts';
 import { AccessError, guardAccess } from '../tls/guard-access.ts';
 import type { TlsSetting } from '../tls/settings.ts';
@@ -34,6 +35,7 @@ const TLS_STATUS_MS = 1_000;
 /**
  * Returns the client for a bundled server, such as `etcd`, or for your own facts and driver.
  * `options` accepts `user`, `password`, `port`, `tls`, `maintenance`, and the server's settings.
+ * With pods, a login setting may be `{ secret: NAME, key: KEY }`.
  */
 export function readyClient(name: string | Server, options: JsonObject = {}): ClientMaker {
   return readyClientWith(name, options, {});
@@ -43,6 +45,8 @@ export interface ReadyClientMaker extends ClientMaker, DriverUser, DriverHooks {
   /** The name of its server. */
   readonly database: string;
   readonly facts: ServerFacts;
+  /** Its settings that come from Secrets. */
+  readonly secrets: readonly SecretUse[];
   /** A copy with the login that `infer` finds. A client that a config has wrapped or changed is kept. */
   withLogin(infer: (user?: string) => JsonObject): ClientMaker;
   /** Its own settings, and those that a run's `options` add. `defaults` are those of the system. */
@@ -80,6 +84,7 @@ export function readyClientWith(
   const maker: ReadyClientMaker = Object.assign(open, {
     database: name,
     facts,
+    secrets: secretUses(options, ['client']),
     withLogin(this: ClientMaker, infer: (user?: string) => JsonObject): ClientMaker {
       const isChanged = Object.entries(this).some(([key, value]) => fields.get(key) !== value);
       if (this !== open || isChanged) return this;

@@ -5,12 +5,13 @@ import { hintFor } from '../../base/suggest.ts';
 import { servers } from '../../registry/servers.ts';
 import { text } from '../../schema/text.ts';
 import type { ClientProblem } from '../client-maker.ts';
+import { isSecretReference, orSecret } from '../secret-reference.ts';
 import { tlsSchema } from '../tls/settings.ts';
 import type { ServerFacts } from './server-facts.ts';
 
 const COMMON: Readonly<Record<string, JsonObject>> = {
-  user: text('the user; default: inferred from the Compose file'),
-  password: text("the user's password, which is hidden in logs and reports"),
+  user: orSecret(text('the user; default: inferred from the Compose file')),
+  password: orSecret(text("the user's password, which is hidden in logs and reports")),
   port: {
     type: 'integer',
     minimum: 1,
@@ -23,6 +24,18 @@ const COMMON: Readonly<Record<string, JsonObject>> = {
     description: "true adds the server's maintenance commands and internal invariants",
   },
 };
+
+/** With the hidden settings, these may come from a Secret. */
+const LOGIN = /^(user|database|authSource|vhost|[a-z]+User)$/;
+
+/** Whether a setting's value is hidden in logs and reports. */
+export function isHiddenSetting({ client }: ServerFacts, name: string): boolean {
+  return name === 'password' || client?.settings?.[name]?.isSecret === true;
+}
+
+function isLoginSetting(facts: ServerFacts, name: string): boolean {
+  return LOGIN.test(name) || isHiddenSetting(facts, name);
+}
 
 export function checkSettings(facts: ServerFacts, settings: JsonObject): ClientProblem | null {
   for (const [field, value] of Object.entries(settings)) {
@@ -40,16 +53,14 @@ export function checkStrictSettings(
 ): ClientProblem | null {
   const problems = Object.entries(settings).map(([field, value]) => {
     const isStrict = field === 'maintenance' || facts.client?.settings?.[field]?.isStrict;
-    return isStrict && value !== undefined ? checkSetting(facts, field, value) : null;
+    const isChecked = isStrict || isSecretReference(value);
+    return isChecked && value !== undefined ? checkSetting(facts, field, value) : null;
   });
   return problems.find((problem) => problem !== null) ?? null;
 }
 
-function checkSetting(
-  { name, client }: ServerFacts,
-  field: string,
-  value: Json,
-): ClientProblem | null {
+function checkSetting(facts: ServerFacts, field: string, value: Json): ClientProblem | null {
+  const { name, client } = facts;
   const names = [...Object.keys(COMMON), ...Object.keys(client?.settings ?? {})];
   if (!names.includes(field))
     return {
@@ -57,6 +68,12 @@ function checkSetting(
       message: `the ${name} client does not support ${field}`,
       hint: hintFor(field, names),
     };
+  if (isSecretReference(value)) {
+    if (isLoginSetting(facts, field)) return null;
+    const logins = names.filter((each) => isLoginSetting(facts, each));
+    const hint = `write the value; a Secret may supply ${logins.join(', ')}`;
+    return { field, message: `${field} cannot come from a Secret`, hint };
+  }
   const { choices, isCount, summary } = client?.settings?.[field] ?? {};
   const unlike = (expected: string, hint: string): ClientProblem => ({
     field,
@@ -84,10 +101,10 @@ function serverSettings(): JsonObject {
       })
       .join('; ');
   return Object.fromEntries(
-    [...names].map((name) => [
-      name,
-      { type: ['string', 'integer', 'boolean'], description: describe(name) },
-    ]),
+    [...names].map((name) => {
+      const schema = { type: ['string', 'integer', 'boolean'], description: describe(name) };
+      return [name, servers.some((each) => isLoginSetting(each, name)) ? orSecret(schema) : schema];
+    }),
   );
 }
 

@@ -1,7 +1,8 @@
-// The facts of a run that TLS connections need. Links carry them under a symbol.
+// The facts of a run that TLS connections and logins need. Links carry them under a symbol.
 
 import { parseDuration } from '../../base/duration.ts';
-import type { Links } from '../../config/definition.ts';
+import { HookError } from '../../base/errors.ts';
+import type { Links, SecretReference } from '../../config/definition.ts';
 import type { OwnSystem } from '../../config/own.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { NodeAccess } from '../../system/node-access.ts';
@@ -30,6 +31,8 @@ export interface TlsContext {
   namesOf(node: NodeId): readonly string[];
   /** `cause` is a clause such as "tls.verify is false". */
   warnUnverified(cause: string): void;
+  /** Reads a value of a Kubernetes Secret. It conceals a hidden one, or warns that it cannot. */
+  secret(reference: SecretReference, isHidden: boolean): string;
 }
 
 export interface TlsLinks {
@@ -44,7 +47,15 @@ export function tlsLinksOf(
   own: OwnSystem,
   accessOf: () => Pick<
     NodeAccess,
-    'clock' | 'giveUp' | 'host' | 'isSimulated' | 'noteObstacle' | 'noteRefusal' | 'warn'
+    | 'clock'
+    | 'giveUp'
+    | 'host'
+    | 'isSimulated'
+    | 'noteObstacle'
+    | 'noteRefusal'
+    | 'podSecret'
+    | 'secrets'
+    | 'warn'
   >,
 ): TlsLinks {
   return {
@@ -71,6 +82,7 @@ export function tlsLinksOf(
         ],
         warnUnverified: (cause) =>
           access.warn?.({ code: 'tls-unverified', text: warningOf(cause) }),
+        secret: (reference, isHidden) => readSecret(access, reference, isHidden),
       };
     },
   };
@@ -86,10 +98,33 @@ export function tlsContextOf(links: Links & TlsLinks & { readonly folder?: strin
       startingAt: null,
       namesOf: (node) => Object.values(links.addresses[node] ?? {}).map(({ host }) => host),
       warnUnverified: (cause) => process.emitWarning(warningOf(cause)),
+      secret: (reference) => readSecret({}, reference, false),
     }
   );
 }
 
 function warningOf(cause: string): string {
   return `server certificates are not checked, because ${cause}; set tls.ca instead`;
+}
+
+function readSecret(
+  { podSecret, secrets, warn }: Pick<NodeAccess, 'podSecret' | 'secrets' | 'warn'>,
+  reference: SecretReference,
+  isHidden: boolean,
+): string {
+  const name = `the key ${reference.key} of the Secret ${reference.secret}`;
+  if (podSecret === undefined)
+    throw new HookError({
+      message: `cannot read ${name}`,
+      hint: 'a Secret needs a system with kubernetes or attach.kubernetes',
+    });
+  const value = podSecret(reference);
+  if (!isHidden || value === '') return value;
+  secrets?.conceal(value);
+  const obstacle = secrets?.obstacle(value);
+  if (obstacle) {
+    const text = `the value of ${name} ${obstacle}, so it is not hidden in logs and reports`;
+    warn?.({ code: 'not-redacted', text });
+  }
+  return value;
 }

@@ -110,7 +110,7 @@ export function inferLeadership(
 export function usualLeadership(
   server: ServerFacts | undefined,
   count: number,
-): Pick<GroupTraits, 'automaticFailover' | 'topology'> {
+): { readonly automaticFailover?: true; readonly topology?: 'leaderless' } {
   if (server === undefined || count < 2) return {};
   const members = Array.from({ length: count }, (_, index) => blankView(`n${index + 1}`));
   const { topology, automaticFailover } = server.services?.group?.(members, members) ?? {};

@@ -11,6 +11,7 @@ import {
 } from '../../clients/ready/ready-client.ts';
 import type { ServerFacts } from '../../clients/ready/server-facts.ts';
 import { checkSettings } from '../../clients/ready/settings.ts';
+import { isSecretReference } from '../../clients/secret-reference.ts';
 import { fillKnown } from '../../clients/template.ts';
 import type { TlsSetting } from '../../clients/tls/settings.ts';
 import { serverNamed } from '../../registry/servers.ts';
@@ -80,7 +81,8 @@ export function readReadyClient(
 }
 
 function readSetting(at: LocatedValue, variables: ConfigVariables): Json {
-  if (at.key === 'port' || at.key === 'maintenance') return at.value as Json;
+  if (at.key === 'port' || at.key === 'maintenance' || isSecretReference(at.value))
+    return at.value as Json;
   if (at.key === 'tls')
     return (
       readTls(at.value as TlsSetting, variables, (field) => (at.field(field) ?? at).place) ?? false

@@ -54,6 +54,7 @@ export const ordealNames: Names = {
     'AttachDefinition',
     'KubernetesDefinition',
     'PodsDefinition',
+    'SecretReference',
     'AttemptOptions',
     'Body',
     'Call',
