@@ -30,7 +30,7 @@ export interface CellDraft {
   readonly formerNemesis?: readonly string[];
   /** Set if neither the matrix nor a planted bug names the nemeses. */
   readonly hasDefaultNemesis?: true;
-  readonly runtime: 'sim' | 'process' | 'docker';
+  readonly runtime: 'sim' | 'process' | 'docker' | 'kubernetes';
   readonly seed: number;
   readonly bugs: readonly string[];
   readonly label: string | null;

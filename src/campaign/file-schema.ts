@@ -28,7 +28,7 @@ const oneOrMore = (description: string): JsonObject => ({
   ],
 });
 
-const runtimes: readonly string[] = ['sim', 'process', 'docker'];
+const runtimes: readonly string[] = ['sim', 'process', 'docker', 'kubernetes'];
 
 /**
  * What decides a run besides system, workload, nemesis, runtime and seed; as the flags of `ordeal
@@ -85,7 +85,7 @@ const matrix: JsonObject = {
       ],
     },
     runtimes: {
-      description: 'runtimes to use: sim, process or docker',
+      description: 'runtimes to use: sim, process, docker or kubernetes',
       oneOf: [
         { enum: runtimes },
         { type: 'array', items: { enum: runtimes }, minItems: 1, uniqueItems: true },

@@ -29,7 +29,7 @@ export interface FileMatrix extends FileSettings {
   readonly systems: OneOrMore<string>;
   readonly workloads?: OneOrMore<string>;
   readonly nemeses?: OneOrMore<string>;
-  readonly runtimes: OneOrMore<'sim' | 'process' | 'docker'>;
+  readonly runtimes: OneOrMore<'sim' | 'process' | 'docker' | 'kubernetes'>;
   readonly seeds: OneOrMore<number> | string;
   readonly hunt?: string;
   readonly sweep?: string;

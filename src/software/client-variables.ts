@@ -9,7 +9,16 @@ import { programModules } from '../runtime/sim/nodejs/program-hash.ts';
 const SCRIPT = /\.([cm]?[jt]s|py|rb|go|java|php|sh)$/;
 const READS_ENVIRONMENT = /\b(env|environ|getenv|lookupenv)\b|^#!/i;
 /** These differ between shells and CI jobs, and do not configure a client. */
-const VOLATILE = new Set(['_', 'HOME', 'HOSTNAME', 'OLDPWD', 'PATH', 'PWD', 'SHLVL', 'TMPDIR']);
+export const VOLATILE = new Set([
+  '_',
+  'HOME',
+  'HOSTNAME',
+  'OLDPWD',
+  'PATH',
+  'PWD',
+  'SHLVL',
+  'TMPDIR',
+]);
 
 /**
  * The names that are set, and that occur in the config, the scripts that it names, or their imports.

@@ -10,6 +10,7 @@ import type { ProgramInputs } from '../runtime/sim/os/program-inputs.ts';
 import type { Runtime } from '../runtime/types.ts';
 import type { System } from '../system/system.ts';
 import { clientVariables } from './client-variables.ts';
+import { deployInputs } from './deploy-inputs.ts';
 import type { SoftwareFiles } from './files.ts';
 import { databaseBinary, imagesOf, inputsOf, maelstromInputs } from './inputs.ts';
 
@@ -71,6 +72,12 @@ function* serviceParts(setup: Setup, files: SoftwareFiles): Generator<Part> {
   const kind = nodeKindOf(system, setup);
   if (kind.kind === 'speaker')
     yield { name: 'the program', read: () => maelstromInputs(kind, options).map(add) };
+  const attachment = kind.kind === 'server' ? kind.attachment : undefined;
+  if (attachment?.kind === 'deployment')
+    yield {
+      name: 'the deploy command or its variables',
+      read: () => add(deployInputs(attachment)),
+    };
   const deployment = deploymentFor(system, { ...setup, runtime: runtime.name });
   if (deployment === null) return;
   const { stubs = [], jobs, restartPolicies } = deployment.services;

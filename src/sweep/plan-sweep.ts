@@ -119,7 +119,10 @@ export async function planSweep(
   if (opened.stored !== null && resumeRefusal) throw resumeRefusal;
   for (const text of events?.notes ?? []) observer.warning?.(text);
   for (const { text } of unavailable?.filter(isLackOfFuse) ?? []) observer.warning?.(text);
-  const derivesJobs = events !== undefined && settings.jobs === undefined && runtime.name !== 'sim';
+  // The capacity of a Kubernetes cluster is unknown, and others may share it.
+  const jobs =
+    runtime.name === 'sim' ? 1 : (settings.jobs ?? (runtime.name === 'kubernetes' ? 1 : undefined));
+  const derivesJobs = events !== undefined && jobs === undefined;
   return {
     ...{ chosen, runtime, signal, planned, kinds, events, unavailable, cutsPower, isApplication },
     ...(workloads.length > 0 && { workloads }),
@@ -148,7 +151,7 @@ export async function planSweep(
       settings.timeLimitMs ?? (String(levels) === 'scenarios' ? SCENARIOS_LIMIT_MS : TIME_LIMIT_MS),
     meter: derivesJobs ? createMeter(runtime) : undefined,
     load: events !== undefined && runtime.name !== 'sim' ? new HostLoad() : undefined,
-    jobs: runtime.name === 'sim' ? 1 : (settings.jobs ?? defaultJobs(chosen, planned, events)),
+    jobs: jobs ?? defaultJobs(chosen, planned, events),
     policy: request.policy,
     bail: settings.bail === true,
   };

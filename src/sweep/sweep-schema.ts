@@ -239,7 +239,7 @@ export const sweepSchema: JsonObject = {
     {
       verdict,
       system: text,
-      runtime: { enum: ['docker', 'process', 'sim'] },
+      runtime: { enum: ['docker', 'process', 'sim', 'kubernetes'] },
       seed: whole,
       selection: object(
         {},

@@ -36,8 +36,9 @@ export async function runSweep(
   const board = watchGate(state, observer);
   const job = { owner: ownerName(), runtime: sweep.runtime.name };
   // A sweep keeps clusters and snapshots for reuse, which must not outlive a SIGKILL.
-  const dismissReaper =
-    job.runtime === 'docker' ? startReaper(job, (text) => state.notes.add(text)) : undefined;
+  const dismissReaper = ['docker', 'kubernetes'].includes(job.runtime)
+    ? startReaper(job, (text) => state.notes.add(text))
+    : undefined;
   try {
     await runRegressions(state, regressions).catch((error) => state.fail(error));
     await performRuns(state, board);

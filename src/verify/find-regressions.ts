@@ -46,10 +46,10 @@ export function findRegressions(
     const regression = readRegression(path);
     const { name, spec } = regression;
     const own = targets.filter(({ system }) => system === spec.system);
-    // A plan's timing and rate carry over between containers and processes, but not to virtual time.
+    // A plan's timing and rate carry over between containers and processes, but not to pods or virtual time.
     const target =
       own.find(({ runtime }) => runtime === spec.runtime) ??
-      own.find(({ runtime }) => runtime !== 'sim' && spec.runtime !== 'sim');
+      own.find(({ runtime }) => [runtime, spec.runtime].every(isLocal));
     if (target !== undefined && obstacle === undefined) {
       const current = inRegression(path, () => currentReproduction(regression, registry, target));
       if (current.change?.isRunnable === false) {
@@ -64,6 +64,10 @@ export function findRegressions(
     }
   }
   return { regressions, skipped };
+}
+
+function isLocal(runtime: Target['runtime']): boolean {
+  return runtime === 'docker' || runtime === 'process';
 }
 
 function listFiles(directory: string): readonly string[] {

@@ -61,7 +61,7 @@ export function readRegression(path: string): Regression {
 function contradictionIn({ spec, measurements }: Regression): string | null {
   if (spec.plan === null) return '/spec/plan: expected a list of faults, got null';
   if (spec.runtime === 'attach')
-    return '/spec/runtime: expected docker, process or sim, got attach';
+    return '/spec/runtime: expected docker, process, kubernetes or sim, got attach';
   if (spec.program !== undefined)
     return '/spec/program: not allowed, because the config or the command selects the program';
   const index = measurements.findIndex(({ hits, of }) => hits > of);

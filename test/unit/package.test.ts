@@ -40,7 +40,7 @@ describe('the entries', () => {
     // The base only shows how a thread is started.
     const used = started.filter((path) => dirname(path) !== 'src');
     // Processes run these as their main modules.
-    used.push('src/search/hosted/client-main.ts', 'src/runtime/docker/reaper-main.ts');
+    used.push('src/search/hosted/client-main.ts', 'src/runtime/reaper-main.ts');
     const named = used.map((source) => [basename(source, '.ts'), source]);
     expect(Object.fromEntries(named)).toEqual(entries.threads);
     expect(used).toHaveLength(Object.keys(entries.threads).length);

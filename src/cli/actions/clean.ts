@@ -3,6 +3,10 @@
 import { count } from '../../base/text.ts';
 import { type PendingHeal, pendingHeals, pendingText } from '../../config/attach/heal-journal.ts';
 import { type Line, span } from '../../report/line.ts';
+import {
+  cleanNamespaces,
+  type Namespace,
+} from '../../runtime/attach/kubernetes/namespace/clean-namespaces.ts';
 import { type CleanResult, clean } from '../../runtime/docker/clean.ts';
 import { findEngine } from '../../runtime/docker/engine.ts';
 import { type Orphan, removeOrphans } from '../../runtime/process/orphans.ts';
@@ -25,12 +29,13 @@ export async function run(
     ? await clean(search.engine, { all, images })
     : { removed: [], kept: [], failed: [] };
   const orphans = await removeOrphans();
+  const namespaces = await cleanNamespaces({ all });
   const unreadable: string[] = [];
   const pending = pendingHeals((text) => unreadable.push(text));
   const result: Cleaned = {
-    removed: [...orphans.removed, ...inEngine.removed],
-    kept: inEngine.kept,
-    failed: [...orphans.failed, ...inEngine.failed, ...unreadable],
+    removed: [...orphans.removed, ...inEngine.removed, ...namespaces.removed],
+    kept: [...inEngine.kept, ...namespaces.kept],
+    failed: [...orphans.failed, ...inEngine.failed, ...namespaces.failed, ...unreadable],
     ...(pending.length > 0 && { pendingHeals: pending }),
   };
   const exitCode = result.failed.length === 0 ? exitCodes.valid : exitCodes.harness;
@@ -43,8 +48,8 @@ export async function run(
 }
 
 interface Cleaned {
-  readonly removed: readonly (Orphan | CleanResult['removed'][number])[];
-  readonly kept: CleanResult['kept'];
+  readonly removed: readonly (Orphan | Namespace | CleanResult['removed'][number])[];
+  readonly kept: readonly (Namespace | CleanResult['kept'][number])[];
   readonly failed: readonly string[];
   readonly pendingHeals?: readonly PendingHeal[];
 }

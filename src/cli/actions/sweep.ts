@@ -107,7 +107,13 @@ async function sweep(
   const { metrics, ...runRequest } = requestOf(systemName, { ...options, config, runtime });
   const chosen = chooseParts(runRequest, registry);
   const note = (text: string): void => output.progress([span('dim', 'note  '), ` ${text}`]);
-  const choice = await chooseRuntime(runtime, [nodeKindOf(chosen.system, chosen)], {
+  const kind = nodeKindOf(chosen.system, chosen);
+  if (kind.kind === 'server' && kind.attachment?.kind === 'kubernetes')
+    throw new UsageError({
+      message: `a sweep needs fresh clusters, and ${chosen.system.name} attaches to running pods`,
+      hint: 'replace attach with kubernetes and a deploy command (docs/clusters/kubernetes.md), or use `ordeal run --runtime attach`',
+    });
+  const choice = await chooseRuntime(runtime, [kind], {
     progress: note,
     continueInside,
   });

@@ -62,7 +62,7 @@ export const campaignOptions = {
   clusterJobs: valueRow<number | null>({
     group: WHAT,
     placeholder: 'n',
-    summary: 'parallel Docker or process runs',
+    summary: 'parallel Docker, process or Kubernetes runs',
     parse: wholeNumber(1, 64),
     initial: null,
     shown: '1; up to 8 in a sweep of events',

@@ -6,7 +6,7 @@ export const cleanCommand = defineCommand({
   name: 'clean',
   summary: 'remove containers and other resources left by killed runs',
   description:
-    'Removes the containers, networks, volumes and node processes of runs whose Ordeal process has exited. Stored runs are kept. Also lists the pending heal commands of attached clusters, without running them.',
+    'Removes the containers, networks, volumes, Kubernetes namespaces and node processes of runs whose Ordeal process has exited. Stored runs are kept. Also lists the pending heal commands of attached clusters, without running them.',
   operands: [],
   options: {
     all: flagRow('also remove the resources of active runs'),

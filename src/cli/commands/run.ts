@@ -7,7 +7,7 @@ import { helpGroups, withCommonFirst } from '../run/help-groups.ts';
 import { runOptions } from '../run/options.ts';
 
 const dryRun = flagRow(
-  'attach: list the targets and commands, and change nothing',
+  'attach, kubernetes: list the targets and commands, and change nothing',
   helpGroups.CLUSTER,
 );
 

@@ -40,7 +40,7 @@ export const shrinkOptions = {
     summary: 'parallel runs; sim: worker threads',
     parse: wholeNumber(1, 256),
     initial: null,
-    shown: `by free memory; sim: ${shrinkDefaults.jobs}`,
+    shown: `by free memory; Kubernetes: 1; sim: ${shrinkDefaults.jobs}`,
   }),
   config: configRow,
   out: outRow,

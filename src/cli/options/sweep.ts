@@ -95,7 +95,7 @@ export const sweepOptions = {
     summary: 'parallel runs',
     parse: wholeNumber(1, 64),
     initial: undefined,
-    shown: 'up to 4 (events: 8), as memory and CPU allow; always 1 in a simulation',
+    shown: 'up to 4 (events: 8), as memory and CPU allow; Kubernetes: 1; always 1 in a simulation',
   }),
   urlVariable: valueRow<readonly string[]>({
     group,

@@ -57,10 +57,10 @@ export const verifyOptions = {
   jobs: valueRow<number | null>({
     group: CLUSTER,
     placeholder: 'n',
-    summary: 'docker, process: parallel runs',
+    summary: 'real servers: parallel runs',
     parse: wholeNumber(1, 64),
     initial: null,
-    shown: '4, or 8 for scenarios, if memory allows',
+    shown: '4, or 8 for scenarios, if memory allows; Kubernetes: 1',
   }),
   config: runOptions.config,
   save: valueRow<(typeof switchChoices)[number]>({

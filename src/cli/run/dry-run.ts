@@ -1,4 +1,4 @@
-// `ordeal run --runtime attach --dry-run`: lists the targets and commands of a run, and changes nothing.
+// `ordeal run --dry-run`: lists the targets and commands of a run, and changes nothing.
 
 import { UsageError } from '../../base/errors.ts';
 import { createRandom, randomSeed } from '../../base/random.ts';
@@ -18,20 +18,22 @@ import type { Output } from '../output.ts';
 
 export async function dryRun(output: Output, chosen: Chosen, json: boolean): Promise<ExitCode> {
   const { request, system } = chosen;
-  if (request.runtime !== 'attach') {
+  const kind = nodeKindOf(system, chosen);
+  const { runtime: wanted = 'auto' } = request;
+  const isDeployed = kind.kind === 'server' && kind.attachment?.kind === 'deployment';
+  if (wanted !== 'attach' && !isDeployed) {
     throw new UsageError({
       message: `--dry-run: expected --runtime attach, got ${request.runtime}`,
-      hint: 'other runtimes change only the nodes that they start',
+      hint: 'it is for attached clusters and for kubernetes; other runtimes change only the nodes that they start',
     });
   }
   for (const text of system.notes ?? []) output.progress([span('dim', 'note  '), ` ${text}`]);
-  const kind = nodeKindOf(system, chosen);
   const progress = (text: string): void => output.progress([text]);
-  const { runtime } = await chooseRuntime('attach', [kind], { progress, mayAttach: true });
+  const { runtime } = await chooseRuntime(wanted, [kind], { progress, mayAttach: true });
   const { spec, nemeses } = await planRun(chosen, runtime, randomSeed());
   const nodes = nodeNames(spec);
   const plan = makePlan(spec, { nodes, nemeses, system, intensity: null });
-  checkCapabilities(plan, await runtime.capabilities(kind), 'attach');
+  checkCapabilities(plan, await runtime.capabilities(kind), runtime.name);
   const names = [...new Set([...spec.nemesis, ...plan.map(nemesisNameOf)])];
   // The real run may have another seed, and so a fault that this plan lacks.
   const possible = nemeses.flatMap((nemesis) => sampledNeeds(nemesis, createRandom(0), nodes));

@@ -49,10 +49,10 @@ export const runOptions = {
     group: CLUSTER,
     placeholder: 'name',
     summary:
-      'runtime for the nodes: auto, docker, process, sim (deterministic simulation) or, for run, attach (a running cluster)',
+      'runtime for the nodes: auto, docker, process, kubernetes, sim (deterministic simulation) or, for run, attach (a running cluster)',
     parse: oneOf(runtimeChoices),
     initial: 'auto' as const,
-    shown: 'auto: docker if available, else process',
+    shown: 'auto: kubernetes for a deploy command, else docker if available, else process',
     choices: () => runtimeChoices,
   }),
   nodes: valueRow<number | null>({

@@ -55,6 +55,13 @@ export async function planJob(
 
 /** Throws a `CapabilityError` if a cell needs an engine that the user has not allowed. */
 export function requireEngine(plan: CampaignPlan, path: string, settings: PodSettings): void {
+  const deployed = plan.cells.find(({ spec }) => spec.runtime === 'kubernetes');
+  if (deployed !== undefined) {
+    throw new CapabilityError({
+      message: `${path}: the cell ${deployed.id} deploys pods, which a submitted job cannot do`,
+      hint: 'run this campaign with `ordeal campaign`, which uses your kubectl',
+    });
+  }
   const cell = plan.cells.find(({ spec }) => spec.runtime === 'docker');
   if (settings.privilegedEngine && cell === undefined) {
     throw new CapabilityError({

@@ -44,6 +44,8 @@ export function trialJobs(
   host: Host = localHost(),
 ): number {
   if (runtime === 'attach' || runtime === 'sim') return 1;
+  // The capacity of a Kubernetes cluster is unknown, and others may share it.
+  if (runtime === 'kubernetes') return requested ?? 1;
   return (
     requested ??
     affordableJobs(

@@ -607,6 +607,14 @@ export const layers: readonly Layer[] = [
     builtins: [],
   },
   {
+    // A separate process, which removes the resources of each runtime.
+    files: 'src/runtime/reaper-main.ts',
+    values: [...base, 'src/runtime/'],
+    types: [],
+    packages: [],
+    builtins: 'all',
+  },
+  {
     files: 'src/runtime/attach/',
     values: [...base, ...runtimeParts, 'src/node/', 'src/runtime/sandbox/'],
     types: runtimeTypes,

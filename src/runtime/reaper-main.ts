@@ -3,9 +3,9 @@
 
 import { once } from 'node:events';
 import { rmSync } from 'node:fs';
-import { createRealClock, sleep } from '../../base/clock.ts';
-import { stateOfOwner } from '../../base/owner.ts';
-import type { ReaperJob } from '../lifecycle/reaper.ts';
+import { createRealClock, sleep } from '../base/clock.ts';
+import { stateOfOwner } from '../base/owner.ts';
+import type { ReaperJob } from './lifecycle/reaper.ts';
 
 /** The pipe closes before the parent of a killed process has collected its exit status. */
 const DEATH = { polls: 100, intervalMs: 100 };
@@ -17,10 +17,14 @@ try {
     await sleep(createRealClock(), DEATH.intervalMs);
   // In the process runtime, the agents remove the nodes.
   if (runtime === 'docker') {
-    const { findEngine } = await import('./engine.ts');
-    const { clean } = await import('./clean.ts');
+    const { findEngine } = await import('./docker/engine.ts');
+    const { clean } = await import('./docker/clean.ts');
     const search = await findEngine();
     if (search.found) await clean(search.engine, { all: false, images: false, run, owner });
+  }
+  if (runtime === 'kubernetes' && owner !== undefined) {
+    const { cleanNamespaces } = await import('./attach/kubernetes/namespace/clean-namespaces.ts');
+    await cleanNamespaces({ all: false, owner });
   }
 } finally {
   if (folder !== undefined) rmSync(folder, { recursive: true, force: true });
