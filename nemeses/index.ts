@@ -16,6 +16,7 @@ import { hold } from './hold/hold.ts';
 import { http } from './http/http.ts';
 import { kill } from './kill.ts';
 import { killAtSync } from './kill-at-sync/kill-at-sync.ts';
+import { kubernetes } from './kubernetes/kubernetes.ts';
 import { loss } from './loss.ts';
 import { membership } from './membership/membership.ts';
 import { own, ownNemesis } from './own.ts';
@@ -61,6 +62,7 @@ export const nemeses: readonly Nemesis[] = [
   rounds,
   recreate,
   http,
+  kubernetes,
 ];
 
 /**

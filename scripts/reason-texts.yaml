@@ -201,6 +201,10 @@ load-adjusted: |-
   The application responded slowly in the rehearsal, so the run adapted `--rate` and `--op-timeout`. To choose other
   defaults, set [`load`](recovery.md#load-and-length).
 
+machine-faults-unavailable: |-
+  Pods share the disks and the clock of a machine, so a [gate on Kubernetes](attach-kubernetes.md#faults) has no power,
+  disk or clock faults. Test those with a Compose file of the same servers.
+
 maintenance-failed: |-
   A [maintenance command](configuration.md#maintenance-commands) failed. Check that it also works while a node is down.
 
@@ -494,6 +498,10 @@ setting-unused: |-
   The config or `--option` states a setting of the client, but no workload of this test uses it, so the result says
   nothing about that setting. For example, PostgreSQL's `reads: standby` does not apply to transactions. Run a workload
   that [uses it](clients.md#unused-settings), add that one to `gateWorkloads`, or remove the setting.
+
+signals-unavailable: |-
+  Without `hostPID: true`, Ordeal cannot [crash or pause a pod](attach-kubernetes.md#faults). A kill is then a deletion,
+  and the server gets SIGTERM first.
 
 software-changed: |-
   `--accept-changes` [kept results](resuming.md#keeping-the-results-anyway) from before a change. Start again without

@@ -93,7 +93,11 @@ export const disk = defineNemesis<BadDisk, ResolvedBadDisk>({
   once: damageDone,
   healed: ({ params }) => (params.type === 'wipe' ? 'first' : 'last'),
   evidence: (resolved, { cluster, mechanism }) =>
-    new DiskEvidence(cluster, mechanism('disk-faults'), resolved),
+    new DiskEvidence(
+      cluster,
+      mechanism(resolved.trouble.type === 'wipe' ? 'wipe-disks' : 'disk-faults'),
+      resolved,
+    ),
   filesIn,
   evidenceRules: diskEvidenceRules,
   text: ({ nodes, trouble }) =>

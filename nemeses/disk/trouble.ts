@@ -69,7 +69,7 @@ function forgets({ type, dropsPages }: Variant): boolean {
 
 export function needsOfTrouble(trouble: DiskTrouble): readonly Need[] {
   if (trouble.type === 'restore') return ['disk-faults', 'file-faults', 'restore-files'];
-  if (trouble.type === 'wipe') return ['disk-faults', 'wipe-disks', 'kill'];
+  if (trouble.type === 'wipe') return ['wipe-disks', 'kill'];
   const needsFiles =
     trouble.files !== undefined ||
     trouble.type === 'read-error' ||

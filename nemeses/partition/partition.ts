@@ -6,12 +6,14 @@ import type { NodeId } from '../../src/node/types.ts';
 import type { Link } from '../../src/runtime/faults.ts';
 import { LinkEvidence } from '../parts/link-evidence.ts';
 import { askOf, sendersOf } from '../parts/links.ts';
-import { linksSchema, nameSchema } from '../parts/schemas.ts';
+import { bothEvidence, OutsideEvidence } from '../parts/outside-evidence.ts';
+import { linksSchema, nameSchema, nodesSchema, objectSchema } from '../parts/schemas.ts';
 import { pickWeighted, type Weighted } from '../parts/weights.ts';
+import { nodesText } from '../parts/words.ts';
 import { cutText } from './cut-text.ts';
-import { amongNodes, type CutLinks, fewerLinks } from './fewer-links.ts';
+import { amongNodes, type CutLinks, fewerLinks, type Outside } from './fewer-links.ts';
 import { cutBetween } from './grudges.ts';
-import { cutLinks, type PartitionShape } from './shapes.ts';
+import { type Cut, cutLinks, type PartitionShape } from './shapes.ts';
 
 /** Those that leave a leader behind which does not know it is one no more come oftener. */
 const SHAPES: readonly Weighted<PartitionShape>[] = [
@@ -34,7 +36,14 @@ interface Partition {
   readonly params: { readonly shape: PartitionShape } | Isolation | CutLinks;
 }
 
-export const partition = defineNemesis<Partition, { readonly cut: readonly Link[] }>({
+interface ResolvedPartition {
+  readonly cut: readonly Link[];
+  readonly outside?: Outside;
+}
+
+const outsideSchema = objectSchema({ nodes: nodesSchema }, { probes: { type: 'boolean' } });
+
+export const partition = defineNemesis<Partition, ResolvedPartition>({
   name: 'partition',
   summary: 'cuts links: halves, one node, the leader, a majority ring, a bridge, one way',
   nodesMin: 2,
@@ -58,6 +67,7 @@ export const partition = defineNemesis<Partition, { readonly cut: readonly Link[
           },
           minItems: 1,
         },
+        outside: outsideSchema,
       },
       additionalProperties: false,
       if: { properties: { shape: { const: 'links' } } },
@@ -69,6 +79,11 @@ export const partition = defineNemesis<Partition, { readonly cut: readonly Link[
   problems({ params }, nodes, stubs = []) {
     if ((params.shape === 'isolate') !== 'nodes' in params)
       return [{ field: 'params', message: 'must have nodes exactly if its shape is isolate' }];
+    if ('outside' in params && params.shape !== 'links')
+      return [{ field: 'params/outside', message: 'applies only to the shape links' }];
+    const stranger = 'outside' in params && params.outside?.nodes.find((id) => !nodes.includes(id));
+    if (stranger)
+      return [{ field: 'params/outside', message: `names an unknown node: ${stranger}` }];
     if (params.shape !== 'links' && params.shape !== 'isolate') return [];
     const ends =
       'nodes' in params ? params.nodes : params.cut.flatMap(({ from, to }) => [from, to]);
@@ -81,18 +96,33 @@ export const partition = defineNemesis<Partition, { readonly cut: readonly Link[
       },
     ];
   },
-  needs: () => ['cut-links'],
+  needs: ({ params }) => ('outside' in params ? ['cut-links', 'cut-outside'] : ['cut-links']),
   resolve({ params }, view, random) {
-    if (params.shape === 'links') return { cut: params.cut };
-    if (params.shape !== 'isolate') return cutLinks(params.shape, view, random);
-    const others = view.nodes.filter((node) => !params.nodes.includes(node));
-    return { cut: cutBetween(params.nodes, others) };
+    if (params.shape === 'links')
+      return { cut: params.cut, ...(params.outside && { outside: params.outside }) };
+    const { isolated: nodes, ...resolved }: Cut =
+      params.shape === 'isolate'
+        ? isolation(params, view.nodes)
+        : cutLinks(params.shape, view, random);
+    // Otherwise an isolated pod could keep its lease in the API server, and with it its role.
+    return nodes && view.hasOutside ? { ...resolved, outside: { nodes } } : resolved;
   },
   resolvedSchema: { cut: linksSchema },
+  optionalResolvedSchema: { outside: outsideSchema },
   actors: ({ cut }) => sendersOf(cut),
-  asks: ({ cut }) => ({ links: askOf(cut, { cut: true }) }),
-  evidence: ({ cut }, { cluster, mechanism }) =>
-    new LinkEvidence(cluster, mechanism('cut-links'), cut, true),
+  asks({ cut, outside }) {
+    const links = askOf(cut, { cut: true });
+    const reach = outside?.probes ? 'all' : 'all-but-probes';
+    return outside ? { links, outside: outside.nodes.map((node) => ({ node, reach })) } : { links };
+  },
+  evidence({ cut, outside }, { cluster, mechanism }) {
+    const links = new LinkEvidence(cluster, mechanism('cut-links'), cut, true);
+    if (outside === undefined) return links;
+    return bothEvidence(
+      links,
+      new OutsideEvidence(cluster, mechanism('cut-outside'), outside.nodes),
+    );
+  },
   evidenceRules: [
     {
       fault: 'partition',
@@ -102,9 +132,10 @@ export const partition = defineNemesis<Partition, { readonly cut: readonly Link[
       otherwise: '`12 messages dropped on 4 links; in the end none on n1→n2`',
     },
   ],
-  text: ({ cut }) => cutText(cut),
+  text: ({ cut, outside }) => cutText(cut) + outsideText(outside),
   color: { light: '#7b5aa6', dark: '#b79be0' },
-  aimed: (fields, { cut }) => (cut.length === 0 ? fields : { params: { shape: 'links', cut } }),
+  aimed: (fields, { cut, outside }) =>
+    cut.length === 0 ? fields : { params: { shape: 'links', cut, ...(outside && { outside }) } },
   narrower: ({ params }) =>
     params.shape === 'links' ? fewerLinks(params).map((less) => ({ params: less })) : [],
   among(fields, names) {
@@ -117,3 +148,13 @@ export const partition = defineNemesis<Partition, { readonly cut: readonly Link[
     return params === null ? null : { params };
   },
 });
+
+function isolation({ nodes }: Isolation, all: readonly NodeId[]): Cut {
+  const others = all.filter((node) => !nodes.includes(node));
+  return { cut: cutBetween(nodes, others), isolated: nodes };
+}
+
+function outsideText(outside: Outside | undefined): string {
+  if (outside === undefined) return '';
+  return `, and ${nodesText(outside.nodes)} | API server${outside.probes ? ', probes' : ''}`;
+}

@@ -18,6 +18,8 @@ export type PartitionShape =
 export interface Cut {
   readonly cut: readonly Link[];
   readonly note?: string;
+  /** The nodes that the shape cuts off from the rest. Absent if it has no such side. */
+  readonly isolated?: readonly NodeId[];
 }
 
 /** The links of a shape in this cluster, or one used link if the shape would cut none. */
@@ -37,15 +39,15 @@ function cutShape(shape: PartitionShape, view: ClusterView, random: Random): Cut
   const voting = voters.length >= VOTERS_MIN ? voters : order;
   switch (shape) {
     case 'halves': {
-      const middle = Math.floor(order.length / 2);
-      return { cut: cutBetween(order.slice(0, middle), order.slice(middle)) };
+      const isolated = order.slice(0, Math.floor(order.length / 2));
+      return { cut: cutBetween(isolated, order.slice(isolated.length)), isolated };
     }
     case 'one-node':
-      return { cut: isolate(order[0] as NodeId, view) };
+      return isolate(order[0] as NodeId, view);
     case 'leader':
-      if (view.leader !== null) return { cut: isolate(view.leader, view, view.group?.gateways) };
+      if (view.leader !== null) return isolate(view.leader, view, view.group?.gateways);
       return {
-        cut: isolate(order[0] as NodeId, view),
+        ...isolate(order[0] as NodeId, view),
         note: 'no leader was known: a node at random instead',
       };
     case 'majority-ring':
@@ -64,11 +66,9 @@ function cutShape(shape: PartitionShape, view: ClusterView, random: Random): Cut
   }
 }
 
-function isolate(node: NodeId, view: ClusterView, kept: readonly NodeId[] = []): readonly Link[] {
-  return cutBetween(
-    [node],
-    view.nodes.filter((other) => other !== node && !kept.includes(other)),
-  );
+function isolate(node: NodeId, view: ClusterView, kept: readonly NodeId[] = []): Cut {
+  const others = view.nodes.filter((other) => other !== node && !kept.includes(other));
+  return { cut: cutBetween([node], others), isolated: [node] };
 }
 
 /** On three nodes a bridge is what a ring is on more: each sees a majority, no two the same. */
@@ -82,7 +82,7 @@ function bridgeOrLess(order: readonly NodeId[], view: ClusterView, why: string):
   const cut = cutBridge(order);
   if (cut !== null) return why === '' ? { cut } : { cut, note: `${why}a bridge instead` };
   return {
-    cut: isolate(order[0] as NodeId, view),
+    ...isolate(order[0] as NodeId, view),
     note: `${why === '' ? `${order.length} nodes make no bridge: ` : why}one node cut off instead`,
   };
 }
@@ -96,5 +96,5 @@ function oneWay(order: readonly NodeId[], view: ClusterView, random: Random): Cu
   const node = leading ?? (order[0] as NodeId);
   const others = view.nodes.filter((other) => other !== node);
   const deaf = random.chance(1, 2);
-  return { cut: deaf ? cutOneWay(others, [node]) : cutOneWay([node], others) };
+  return { cut: deaf ? cutOneWay(others, [node]) : cutOneWay([node], others), isolated: [node] };
 }

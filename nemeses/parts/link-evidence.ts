@@ -13,8 +13,8 @@ const PROBE_PAUSE_MS = 40;
 
 /**
  * A cut link must drop a probe when the fault is about to end, whatever it dropped before: a rule
- * that somebody took away in between leaves its counters. A link whose sender did not run is left
- * out, since nothing could have been sent on it. For loss one drop on any link is enough: it is a
+ * that somebody took away in between leaves its counters. A link is left out if its sender does
+ * not run, or its receiver has no pod, because no probe can pass it. For loss one drop on any link is enough: it is a
  * matter of chance.
  */
 export class LinkEvidence implements EvidenceCollector {
@@ -50,7 +50,10 @@ export class LinkEvidence implements EvidenceCollector {
   async conclude(): Promise<Evidence> {
     const before = await this.#count(() => false);
     const senders = await this.#runningSenders();
-    const probed = (index: number): boolean => senders.has((this.#links[index] as Link).from);
+    const probed = (index: number): boolean => {
+      const { from, to } = this.#links[index] as Link;
+      return senders.has(from) && this.#cluster.orchestrator?.hasNetwork(to) !== false;
+    };
     let now = before;
     const holds = (index: number): boolean => (now[index] ?? 0) > (before[index] ?? 0);
     const waiting = (index: number): boolean => probed(index) && !holds(index);

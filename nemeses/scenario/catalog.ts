@@ -28,6 +28,7 @@ import {
 } from './entry.ts';
 import { clockJumps, fixedPrimary } from './fixed-primary.ts';
 import { operations } from './operations.ts';
+import { podScenarios } from './pods.ts';
 import { findScenario } from './targets.ts';
 import { transitions } from './transitions.ts';
 
@@ -362,6 +363,7 @@ export const scenarios: readonly Scenario[] = [
   ...operations,
   ...consensusRules,
   ...fixedPrimary,
+  ...podScenarios,
   churn,
 ];
 

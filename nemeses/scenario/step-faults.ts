@@ -10,6 +10,7 @@ import { disk } from '../disk/disk.ts';
 import type { DiskTrouble } from '../disk/trouble.ts';
 import { kill } from '../kill.ts';
 import { killAtSync } from '../kill-at-sync/kill-at-sync.ts';
+import { kubernetes, type PodFault } from '../kubernetes/kubernetes.ts';
 import { membership } from '../membership/membership.ts';
 import type { PacketEffect } from '../packet/effect.ts';
 import { packet } from '../packet/packet.ts';
@@ -27,6 +28,12 @@ export interface StepFaultRecord {
   fields(nodes: Nodes, peers: Nodes, lengthMs?: number, crash?: SyncCrash): FaultFields;
   /** It acts on the links to `peers`. */
   readonly hasPeers?: true;
+  /** The fields for pods, which also lose what is not a node if a step names no peers. */
+  withOutside?(nodes: Nodes, peers: Nodes): FaultFields;
+  /** It exists only for pods, so no other runtime reports it as missing. */
+  readonly needsPods?: true;
+  /** The orchestrator may restart its targets before it is healed. */
+  readonly mayReturn?: true;
   /** It slows something down by `lengthMs`. */
   readonly hasLength?: true;
   /** Whether its targets cannot serve while it is active. */
@@ -58,6 +65,9 @@ function cut(links: (nodes: Nodes, peers: Nodes) => readonly Link[]): StepFaultR
   return {
     nemesis: partition,
     fields: (nodes, peers) => ({ params: { shape: 'links', cut: links(nodes, peers) } }),
+    withOutside: (nodes, peers) => ({
+      params: { shape: 'links', cut: links(nodes, peers), outside: { nodes } },
+    }),
     hasPeers: true,
     disables: true,
   };
@@ -69,6 +79,10 @@ function aimed(nemesis: Nemesis, params?: object): StepFaultRecord {
     fields: (nodes) => ({ targets: { select: 'nodes', nodes }, ...(params && { params }) }),
     disables: true,
   };
+}
+
+function onPods(type: PodFault): StepFaultRecord {
+  return { ...aimed(kubernetes, { type }), needsPods: true };
 }
 
 const besideService = { disables: false, needsOwnCluster: true } as const;
@@ -170,6 +184,19 @@ export const stepFaultRecords: Readonly<Record<StepFault, StepFaultRecord>> = {
     mayPreventFailover: true,
     variantOf: 'delay',
   },
+  'isolate-fully': {
+    nemesis: partition,
+    fields: (nodes, peers) => ({
+      params: { shape: 'links', cut: cutBetween(nodes, peers), outside: { nodes, probes: true } },
+    }),
+    hasPeers: true,
+    disables: true,
+    needsPods: true,
+  },
+  'cut-api': { ...onPods('api-outage'), disables: false, mayPreventFailover: true },
+  crash: { ...onPods('crash'), stops: true, mayReturn: true },
+  delete: { ...onPods('delete'), stops: true, mayReturn: true },
+  rollout: { ...onPods('rollout'), disables: false },
 };
 
 export function isStall({ trouble }: ResolvedFault): boolean {

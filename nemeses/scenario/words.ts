@@ -46,6 +46,12 @@ export const INJECTIONS: Readonly<Record<StepFault, (nodes: string, peers: strin
   upgrade: () => 'Restart the nodes one by one in the next version',
   'crash-in-sync': (nodes) => `Cut the power of ${nodes} during a sync`,
   'lose-packets': (nodes, peers) => `Drop some of the packets from ${nodes} to ${peers}`,
+  'isolate-fully': (nodes, peers) =>
+    `Isolate ${nodes} from ${peers}, and from the kubelet's probes`,
+  'cut-api': (nodes) => `Cut ${nodes} off from the API server`,
+  crash: (nodes) => `Kill ${nodes}, and leave the restart to the kubelet`,
+  delete: (nodes) => `Delete the pods of ${nodes}`,
+  rollout: (nodes) => `Begin a rollout of ${nodes}, and wait for its end`,
 };
 
 const SUBJECTS: Readonly<Record<EventRole, readonly [withRoles: string, without: string]>> = {

@@ -62,6 +62,12 @@ const NO_FILES: Capability = {
     'use slow, failing, full, lying, bit-flip, truncate or wipe, without dropsPages and files',
 };
 
+const NO_PODS: Capability = {
+  available: false,
+  reason: 'it acts on pods, and these nodes do not run in Kubernetes',
+  remedy: 'remove the fault, or deploy the system to Kubernetes (docs/clusters/kubernetes.md)',
+};
+
 /** Why a runtime lacks a capability that it does not mention. */
 const UNDECLARED: Partial<Record<Need, Capability>> = {
   'break-exchanges': NO_TCP,
@@ -91,6 +97,9 @@ const UNDECLARED: Partial<Record<Need, Capability>> = {
     reason: 'only the functions of real servers can be traced',
     remedy: 'run servers with --runtime docker or --runtime process',
   },
+  'cut-outside': NO_PODS,
+  'crash-in-place': NO_PODS,
+  'replace-pods': NO_PODS,
   'file-faults': NO_FILES,
   'restore-files': NO_FILES,
 };

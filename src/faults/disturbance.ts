@@ -25,6 +25,8 @@ import {
   delaysOf,
   diskOf,
   linksOf,
+  mayReturn,
+  outsideCutsOf,
   type PowerAsk,
   powerLossesOf,
   RIGHT_CLOCK,
@@ -50,6 +52,7 @@ export class Disturbance {
   readonly #status = new Map<NodeId, WantedStatus>();
   readonly #clocks = new Map<NodeId, { readonly state: ClockState; readonly since: number }>();
   #links = '[]';
+  #outside = '[]';
   readonly #disks = new Map<NodeId, string>();
   readonly #delays = new Map<NodeId, string>();
   readonly #health = new Map<NodeId, NodeHealth>();
@@ -143,7 +146,10 @@ export class Disturbance {
     const hit = nodes.filter((node) => places?.has(`node ${node}`) !== false);
     const skewed = nodes.filter((node) => places?.has(`clock ${node}`) !== false);
     this.#cluster.holds?.setHolds(asks.flatMap(({ holds = [] }) => holds));
-    if (places?.has('links') !== false) await this.#applyLinks(linksOf(asks));
+    if (places?.has('links') !== false) {
+      await this.#applyLinks(linksOf(asks));
+      if (this.#cluster.orchestrator !== undefined) await this.#applyOutside(asks);
+    }
     let changes = skewed.map((node) => this.#applyClock(node, asks));
     if (this.#cluster.functions !== undefined) {
       const traced = nodes.filter((node) => places?.has(`functions ${node}`) !== false);
@@ -180,6 +186,15 @@ export class Disturbance {
     await abilityOf(this.#cluster, 'links').setLinks(links);
     this.#uncertain.delete('links');
     this.#links = text;
+  }
+
+  async #applyOutside(asks: readonly Asks[]): Promise<void> {
+    const cuts = outsideCutsOf(asks);
+    const text = JSON.stringify(cuts);
+    if (!this.#beginChange('outside', text !== this.#outside)) return;
+    await abilityOf(this.#cluster, 'orchestrator').setCuts(cuts);
+    this.#uncertain.delete('outside');
+    this.#outside = text;
   }
 
   async #applyClock(node: NodeId, asks: readonly Asks[]): Promise<void> {
@@ -251,6 +266,10 @@ export class Disturbance {
       if (checksRestart(node, asks)) this.#healthOf(node).restartCheck ??= 'if-crashed';
       if (runsOutOfMemory(node, asks))
         await abilityOf(this.#cluster, 'pressure').exhaustMemory(node);
+      else if (mayReturn(node, asks))
+        await abilityOf(this.#cluster, 'orchestrator')[after === 'down' ? 'crash' : 'replace'](
+          node,
+        );
       else if (after === 'down') await this.#processes.kill(node);
       else {
         const shutdown = await this.#processes.terminate(node);

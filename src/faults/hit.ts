@@ -3,7 +3,7 @@
 
 import type { NodeId } from '../node/types.ts';
 import type { Hit, Size } from '../runtime/faults.ts';
-import { type Asks, type Deed, nodesIn } from './vocabulary/asks.ts';
+import { type Asks, type Deed, nodesIn, nodesOfDeed } from './vocabulary/asks.ts';
 import type { ClusterView } from './vocabulary/cluster-view.ts';
 
 /** What a fault does, to whom it may do it, and how that was right before. */
@@ -47,7 +47,8 @@ function sizeOf(struck: number, all: number): Size {
 }
 
 function namesOf(asks: readonly Asks[], deeds: readonly Deed[]): readonly string[] {
-  const names = new Set(asks.flatMap(nodesIn).concat(deeds.map(({ node }) => node)));
+  const names = new Set(asks.flatMap(nodesIn).concat(deeds.flatMap(nodesOfDeed)));
+  for (const { node } of asks.flatMap(({ outside = [] }) => outside)) names.add(node);
   for (const node of asks.flatMap(({ holds = [] }) => holds.flatMap(({ isolated }) => isolated))) {
     names.add(node);
   }

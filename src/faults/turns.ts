@@ -6,7 +6,7 @@
 // what they were.
 
 import type { NodeId } from '../node/types.ts';
-import type { Asks, Deed } from './vocabulary/asks.ts';
+import { type Asks, type Deed, nodesOfDeed } from './vocabulary/asks.ts';
 
 export type Place = `node ${NodeId}` | `clock ${NodeId}` | `functions ${NodeId}` | 'links';
 
@@ -38,12 +38,13 @@ function nothing(): void {
 
 /** Where a fault acts that asks and does this. */
 export function placesOf(all: readonly Asks[], deeds: readonly Deed[]): ReadonlySet<Place> {
-  const places = new Set<Place>(deeds.map(({ node }): Place => `node ${node}`));
+  const places = new Set<Place>(deeds.flatMap(nodesOfDeed).map((node): Place => `node ${node}`));
   for (const { nodes = [], links = [], clocks = [], disks = [], cpus = [], own = [] } of all) {
     for (const { node } of [...nodes, ...disks, ...cpus, ...own]) places.add(`node ${node}`);
     for (const { node } of clocks) places.add(`clock ${node}`);
     if (links.length > 0) places.add('links');
   }
+  if (all.some(({ outside = [] }) => outside.length > 0)) places.add('links');
   for (const { node } of all.flatMap(({ delays = [] }) => delays)) places.add(`functions ${node}`);
   return places;
 }

@@ -7,6 +7,7 @@ import type { ClockState } from '../runtime/abilities/clocks.ts';
 import type { DiskState } from '../runtime/abilities/disks.ts';
 import type { TraceRule } from '../runtime/abilities/functions.ts';
 import type { LinkState } from '../runtime/abilities/links.ts';
+import { type OutsideCut, outsideReaches } from '../runtime/abilities/orchestrator.ts';
 import type { Link, UnsyncedFate } from '../runtime/faults.ts';
 import type { Asks, DelayAsk, LinkAsk, NodeAsk } from './vocabulary/asks.ts';
 
@@ -37,6 +38,20 @@ export function crashOf(
 
 export function runsOutOfMemory(node: NodeId, all: readonly Asks[]): boolean {
   return asksOf(node, all, 'nodes').some((ask) => 'outOfMemory' in ask);
+}
+
+/** Whether every fault that ends a node leaves its return to the orchestrator. */
+export function mayReturn(node: NodeId, all: readonly Asks[]): boolean {
+  const ending = asksOf(node, all, 'nodes').filter(({ status }) => status !== 'paused');
+  return ending.length > 0 && ending.every((ask) => 'mayReturn' in ask);
+}
+
+/** The widest cut of each node that has any, in a stable order. */
+export function outsideCutsOf(all: readonly Asks[]): readonly OutsideCut[] {
+  const width = ({ reach }: OutsideCut): number => outsideReaches.indexOf(reach);
+  const cuts = all.flatMap(({ outside = [] }) => outside).toSorted((a, b) => width(a) - width(b));
+  const widest = new Map(cuts.map((cut) => [cut.node, cut]));
+  return [...widest.keys()].sort().map((node) => widest.get(node) as OutsideCut);
 }
 
 export function checksRestart(node: NodeId, all: readonly Asks[]): boolean {

@@ -127,6 +127,7 @@ export interface RunWarning {
     | 'action-untested'
     | 'nemesis-untested'
     | 'nemesis-unavailable'
+    | 'machine-faults-unavailable'
     | 'service-untested'
     | 'service-unlisted'
     | 'requests-missing'

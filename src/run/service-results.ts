@@ -2,7 +2,7 @@
 
 import { nemesisOf } from '../../nemeses/index.ts';
 import type { FaultRecord } from '../faults/fault-record.ts';
-import { nodesIn } from '../faults/vocabulary/asks.ts';
+import { nodesIn, nodesOfDeed } from '../faults/vocabulary/asks.ts';
 import type { NodeId } from '../node/types.ts';
 import type { ServiceLink, ServiceResults } from '../results/run.ts';
 import type { Link, UsedLink } from '../runtime/faults.ts';
@@ -72,7 +72,7 @@ export function reachOf({ id, kind, resolved }: FaultRecord): Reach {
   const beats = nemesis.rhythm?.(resolved)?.beats ?? [];
   const asks = [nemesis.asks(resolved), ...beats.map((beat) => beat.asks)];
   if (nemesis.script !== undefined) asks.push(nemesis.script.scope(resolved));
-  const damaged = (nemesis.once?.(resolved) ?? []).map(({ node }) => node);
+  const damaged = (nemesis.once?.(resolved) ?? []).flatMap(nodesOfDeed);
   const changed = nemesis.procedure === undefined ? [] : (nemesis.actors?.(resolved) ?? []);
   return {
     id,

@@ -16,6 +16,7 @@ import type { Launches } from './abilities/launches.ts';
 import type { Links } from './abilities/links.ts';
 import type { Messages } from './abilities/messages.ts';
 import type { Observation } from './abilities/observation.ts';
+import type { Orchestrator } from './abilities/orchestrator.ts';
 import type { PointGate } from './abilities/points.ts';
 import type { Pressure } from './abilities/pressure.ts';
 import type { Processes } from './abilities/processes.ts';
@@ -50,8 +51,18 @@ export type Capability =
       readonly mechanism: string;
       /** It may leave no evidence, so default runs do not use it. */
       readonly onRequestOnly?: true;
+      /** Why a cluster may refuse it at its start. A gate then uses it only if it is listed. */
+      readonly uncertainty?: { readonly reason: string; readonly remedy: string };
     }
-  | { readonly available: false; readonly reason: string; readonly remedy: string };
+  | {
+      readonly available: false;
+      readonly reason: string;
+      readonly remedy: string;
+      /** The one gap that a gate reports for all faults which it leaves out for this reason. */
+      readonly gap?: SharedGap;
+    };
+
+export type SharedGap = 'machine-faults-unavailable' | 'signals-unavailable';
 
 /** What only some runtimes can do; absent from their capabilities is the same as not available. */
 export type ExtraAbility =
@@ -75,7 +86,10 @@ export type ExtraAbility =
   | 'file-faults'
   | 'restore-files'
   | 'trace-functions'
-  | 'wipe-disks';
+  | 'wipe-disks'
+  | 'cut-outside'
+  | 'crash-in-place'
+  | 'replace-pods';
 
 export type Capabilities = Readonly<Record<Ability, Capability>> &
   Readonly<Partial<Record<ExtraAbility, Capability>>>;
@@ -93,7 +107,8 @@ export interface RuntimeWarning {
     | 'unsent-data-kept'
     | 'tracer-failed'
     | 'agent-memory-low'
-    | 'agent-memory-kill';
+    | 'agent-memory-kill'
+    | 'signals-unavailable';
   /** One sentence. */
   readonly text: string;
   /** The files outside volumes that it is about. The run then adds the remedy for its config. */
@@ -210,7 +225,7 @@ export interface NodeState {
    * Changes with every life of the node: a pid, a container's start time. Null while it is down.
    */
   readonly life: string | null;
-  /** A fault that is still active ended the node, and its orchestrator has already replaced it. */
+  /** A fault that is still active ended the node, and its orchestrator has already restarted it. */
   readonly isReplaced?: true;
 }
 
@@ -223,6 +238,8 @@ export interface NodeExit {
   readonly code?: number;
   /** The last lines of a server's log, oldest first. */
   readonly lastLines?: readonly string[];
+  /** Present if Kubernetes restarts or replaces it by the policy of its pod. */
+  readonly isRestarted?: true;
   /** Present where the runtime itself has damaged what the node had synced. */
   readonly isDamaged?: true;
   /** Present if a simulated node crashed because its `storage.sync()` failed. */
@@ -274,6 +291,7 @@ export interface ClusterAbilities {
   readonly messages: Messages;
   readonly servers: Servers;
   readonly observation: Observation;
+  readonly orchestrator: Orchestrator;
   readonly traffic: ServiceTraffic;
   readonly refusals: Refusals;
   readonly remote: Remote;

@@ -82,6 +82,8 @@ export const limitLabels: Readonly<Record<LimitCode, Label | null>> = {
   'guarantee-unchecked': { general: 'the stated guarantee', of: (name) => name },
   'new-keys-unreadable': { general: 'keys written only once' },
   'fuse-unavailable': { general: 'storage faults (no FUSE)' },
+  'signals-unavailable': { general: 'crashes and pauses' },
+  'machine-faults-unavailable': { general: 'power, disk and clock faults' },
   'files-outside-volumes': { general: 'files outside volumes' },
   'no-failover': { general: 'failover', of: (name) => `failover of ${name}` },
   'rate-too-low': { general: 'short faults under load' },

@@ -12,7 +12,7 @@ import { watchStatuses } from '../../src/run/live/status-watch.ts';
 import { sufficient } from '../../src/run/liveness-phase.ts';
 import { Monitor } from '../../src/run/monitor.ts';
 import { TopologyWatch } from '../../src/run/topology/watch.ts';
-import { damageLimit } from '../../src/runtime/disk/damage-limit.ts';
+import { damageLimit } from '../../src/runtime/deployment/damage-limit.ts';
 import { createSimRuntime } from '../../src/runtime/sim/sim-runtime.ts';
 import { lock } from '../../workloads/lock.ts';
 import { checkProgramLaunches, launchSpec } from '../support/launches.ts';

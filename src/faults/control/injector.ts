@@ -9,6 +9,7 @@ import { Measurement } from '../measurement.ts';
 import { noteAt } from '../moments.ts';
 import { keepRhythm } from '../rhythm.ts';
 import { overlap, type Places, placesOf, placesOfInjection, type Turn } from '../turns.ts';
+import { abilityOf } from '../vocabulary/ability-of.ts';
 import type { Asks } from '../vocabulary/asks.ts';
 import type { ScriptStep } from '../vocabulary/script.ts';
 import type { Carried } from './active-faults.ts';
@@ -103,7 +104,8 @@ export class Injector {
   async #doOnce({ nemesis, resolved }: Carried): Promise<void> {
     for (const deed of nemesis.once?.(resolved) ?? []) {
       if (deed.type === 'damage') await this.#parts.disturbance.damage(deed.node, deed.damage);
-      else await this.#parts.disturbance.relocate(deed.node);
+      else if (deed.type === 'relocate') await this.#parts.disturbance.relocate(deed.node);
+      else await abilityOf(this.#parts.cluster, 'orchestrator').rollOut(deed.nodes);
     }
   }
 

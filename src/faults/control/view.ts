@@ -23,6 +23,7 @@ export async function viewOf(
     ...surveyed,
     ...(there === null ? {} : { there }),
     ...(group && { group }),
+    ...(cluster.orchestrator && { hasOutside: true as const }),
     zones: cluster.zones ?? {},
     clients: cluster.links?.clients() ?? [],
     spareDisks: (cluster.disks?.spareDisks ?? []).slice(

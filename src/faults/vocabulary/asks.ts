@@ -8,12 +8,15 @@ import type { ClockState } from '../../runtime/abilities/clocks.ts';
 import type { DiskDamage, DiskState } from '../../runtime/abilities/disks.ts';
 import type { HoldRule } from '../../runtime/abilities/holds.ts';
 import type { LinkState } from '../../runtime/abilities/links.ts';
+import type { OutsideCut } from '../../runtime/abilities/orchestrator.ts';
 import type { PowerFate, UnsyncedFate } from '../../runtime/faults.ts';
 
 /** What is absent is as it should be. */
 export interface Asks {
   readonly nodes?: readonly NodeAsk[];
   readonly links?: readonly LinkAsk[];
+  /** Cuts between pods and what is not a node. */
+  readonly outside?: readonly OutsideCut[];
   readonly holds?: readonly HoldRule[];
   readonly clocks?: readonly ClockAsk[];
   readonly disks?: readonly DiskAsk[];
@@ -34,6 +37,8 @@ export type NodeAsk =
       /** See `Disks.cutPower`. */
       readonly isSilent?: true;
     }
+  /** It is ended, and its orchestrator may start it again at any time. */
+  | { readonly node: NodeId; readonly status: 'down' | 'stopped'; readonly mayReturn: true }
   /** It is down. If it was running, the kernel kills it for lack of memory. */
   | { readonly node: NodeId; readonly status: 'down'; readonly outOfMemory: true }
   /** It is killed. If it then cannot start, the restart check reports a violation. */
@@ -72,7 +77,13 @@ export interface OwnAsk {
 export type Deed =
   | { readonly type: 'damage'; readonly node: NodeId; readonly damage: DiskDamage }
   /** See `Servers.relocate`. The fault must keep the node down. */
-  | { readonly type: 'relocate'; readonly node: NodeId };
+  | { readonly type: 'relocate'; readonly node: NodeId }
+  /** See `Orchestrator.rollOut`. */
+  | { readonly type: 'roll-out'; readonly nodes: readonly NodeId[] };
+
+export function nodesOfDeed(deed: Deed): readonly NodeId[] {
+  return 'nodes' in deed ? deed.nodes : [deed.node];
+}
 
 /**
  * What a fault changes by itself while it is on. Its beats follow each other, round after round,

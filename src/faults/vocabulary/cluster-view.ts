@@ -32,6 +32,8 @@ export interface ClusterView {
   readonly traffic?: readonly UsedLink[];
   /** The links that have carried plain HTTP requests so far. */
   readonly httpCalls?: readonly Link[];
+  /** Set if the nodes are pods, which depend on the API server and may depend on other pods. */
+  readonly hasOutside?: true;
   /** Stand-ins for outside services. Faults may act only on the links to them. */
   readonly stubs?: readonly NodeId[];
   /** Nodes whose synced data may be damaged without the last good copy being lost; absent: none. */

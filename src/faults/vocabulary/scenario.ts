@@ -51,6 +51,11 @@ export const stepFaults = [
   'crash-in-sync',
   'lose-packets',
   'rejoin-node',
+  'isolate-fully',
+  'cut-api',
+  'crash',
+  'delete',
+  'rollout',
 ] as const;
 export type StepFault = (typeof stepFaults)[number];
 
@@ -185,7 +190,10 @@ export interface Sighting {
 /** A system that declares this moment promises that a lagging node installs a snapshot. */
 export const INSTALL_MOMENT = 'snapshot-installed';
 
-/** The facts that steps rely on. `roles` and `shard`: the faults targeted the intended nodes. */
+/**
+ * The facts that steps rely on. `roles` and `shard`: the faults targeted the intended nodes.
+ * `absence` and `return`: the orchestrator left a node down until its healing, and started it then.
+ */
 export type Premise =
   | 'roles'
   | 'shard'
@@ -196,7 +204,9 @@ export type Premise =
   | 'snapshot'
   | 'promotion'
   | 'repair'
-  | 'transfer';
+  | 'transfer'
+  | 'absence'
+  | 'return';
 
 export interface UnmetPremise {
   readonly premise: Premise;

@@ -87,6 +87,7 @@ export class Supervisor {
   }
 
   #isCovered(exit: NodeExit): boolean {
+    if (exit.isRestarted) return true;
     if (!this.#system.recovery?.isApplication && this.keepsUp?.(exit.node)) return true;
     return shouldRestart(this.#policyOf(exit.node), exit, this.#restarts.get(exit.node) ?? 0);
   }

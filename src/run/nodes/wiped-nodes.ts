@@ -2,6 +2,7 @@
 
 import { nemesisOf } from '../../../nemeses/index.ts';
 import type { FaultController } from '../../faults/controller.ts';
+import { nodesOfDeed } from '../../faults/vocabulary/asks.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { RunResults, RunWarning } from '../../results/run.ts';
 import { wipedNodeGaps } from '../../verdict/untested/nodes.ts';
@@ -11,7 +12,7 @@ export function wipedMembers({ roster }: LiveRun, faults: FaultController): read
   const targets = faults.records
     .flatMap(({ kind, resolved }) => nemesisOf(kind).once?.(resolved) ?? [])
     .filter((deed) => deed.type === 'damage' && deed.damage.type === 'wipe')
-    .map(({ node }) => node);
+    .flatMap(nodesOfDeed);
   const undamaged = faults.undamaged();
   return roster.members.filter((node) => targets.includes(node) && !undamaged.includes(node));
 }

@@ -56,6 +56,8 @@ export interface RecoveryWatchParts {
   readonly remoteShare?: Remote['processorShare'] | undefined;
   /** Why the nodes are not known to be up since that time; null if they are. */
   readonly nodesObstacle: (since: number) => Obstacle | null;
+  /** Why a node is down that something else than Ordeal starts. A clause. */
+  readonly whyDown?: () => string | undefined;
   /** See `RunObserver.repeatsRecovery`. */
   readonly isRepetition?: boolean;
   /** Whether waiting is pointless, because the run cannot be `valid` any more. */
@@ -422,8 +424,10 @@ export class RecoveryWatch {
   ): FailedRecovery {
     const { clock, stalls, isRepetition = false } = this.#parts;
     const now = clock.now();
+    const why = this.#parts.whyDown?.();
     return {
-      ...{ faults: [...this.#healed], obstacle, waitedMs: (now - from) / 1e6 },
+      ...{ faults: [...this.#healed], waitedMs: (now - from) / 1e6 },
+      obstacle: why ? { ...obstacle, text: `${obstacle.text}; ${why}` } : obstacle,
       stall: stallExcuse(stalls?.() ?? [], { from, to: now }),
       starvation: starvation?.evidence ?? null,
       absent: node && !obstacle.exit ? node : undefined,

@@ -40,7 +40,7 @@ function isPromisedBy({ snapshots }: StepParts, premise: Premise): boolean {
 
 function reasonFor(
   premise: Premise,
-  { timing, snapshots }: StepParts,
+  { timing, snapshots, faults }: StepParts,
   snapshotRemedy: string | undefined,
 ): string {
   const waitedMs = timing.withinMs;
@@ -67,6 +67,10 @@ function reasonFor(
         : `no snapshot was seen to be installed on the lagging node; ${SHORT_LOG}; if the node logs an install, declare that line as the moment ${INSTALL_MOMENT} (see "Snapshots" in docs/clusters/scenarios.md)`;
     case 'repair':
       return 'a snapshot replaced the log of the returning node before it could repair it; keep a longer log, such as 50 entries';
+    case 'absence':
+      return `Kubernetes started ${faults.returnedEarly} again before its fault was healed; a pod stays down only if it belongs to a StatefulSet in a namespace that Ordeal has created, and stays paused only until its liveness probe fails`;
+    case 'return':
+      return 'a pod could not start, because its StatefulSet waits until the earlier pods are ready; `podManagementPolicy: Parallel` avoids that';
     case 'transfer':
       return 'the leadership did not move to another node; check the nemesis that has `deposesLeader`';
     case 'promotion':

@@ -40,6 +40,8 @@ export class ScenarioFaults {
   disabledAt = 0;
   /** Whether the faults so far have ever left fewer voters than a quorum. */
   hasLostQuorum = false;
+  /** A node that its orchestrator started again while a fault was to keep it away. */
+  returnedEarly: NodeId | undefined;
   #slowUntil = 0;
   readonly #id: string;
   readonly #live: LiveRun;
@@ -71,12 +73,22 @@ export class ScenarioFaults {
     return this.#controller.isStoppingNode;
   }
 
+  /** A healed node whose pod cannot start while the remaining faults keep another one from being ready. */
+  get blocked(): NodeId | undefined {
+    const { roster, cluster } = this.#live;
+    if (this.#active.size === 0) return undefined;
+    return roster.members.find((node) => cluster.orchestrator?.isBlocked(node));
+  }
+
   /** The members that no fault of the scenario keeps from serving. */
   get available(): readonly NodeId[] {
     const disabled = [...this.#active.values()].flatMap(({ name, nodes }) =>
       stepFaultRecords[name].disables ? nodes : [],
     );
-    return this.#live.roster.members.filter((node) => !disabled.includes(node));
+    const { roster, cluster } = this.#live;
+    return roster.members.filter(
+      (node) => !disabled.includes(node) && !cluster.orchestrator?.isBlocked(node),
+    );
   }
 
   /** The available nodes among those that the scenario applies to. */
@@ -150,6 +162,7 @@ export class ScenarioFaults {
     const {
       nemesis,
       fields,
+      withOutside,
       disables,
       awaitsCrash,
       mayPreventFailover = false,
@@ -182,7 +195,9 @@ export class ScenarioFaults {
       kind: nemesis.name,
       at,
       until: at + 1,
-      ...fields(nodes, peers, lengthMs, fault),
+      ...(cluster.orchestrator && withOutside && fault.peers === undefined
+        ? withOutside(nodes, peers)
+        : fields(nodes, peers, lengthMs, fault)),
     };
     if (mayPreventFailover)
       this.#earlierExits = Math.min(this.#earlierExits, this.#live.exits.all.length);
@@ -232,6 +247,7 @@ export class ScenarioFaults {
       // Its node may have been down when it was armed, and may not have synced since its start.
       if (stepFaultRecords[name].awaitsCrash && !(await this.#isDown(nodes[0] as NodeId)))
         await this.#controller.force(id);
+      if (this.#live.cluster.orchestrator && !mayMiss) await this.#noteEarlyReturn(name, nodes);
       // A node that is down neither syncs nor sends, however long its round waits.
       await this.#controller.heal(id, mayMiss && !stepFaultRecords[name].disables);
       this.#active.delete(id);
@@ -239,6 +255,13 @@ export class ScenarioFaults {
     await allEnded(ids.map(heal));
     if (lateMs > 0)
       this.#slowUntil = Math.max(this.#slowUntil, this.#live.cluster.clock.now() + lateMs * 1e6);
+  }
+
+  async #noteEarlyReturn(name: StepFault, nodes: readonly NodeId[]): Promise<void> {
+    const { disables, hasPeers, mayReturn } = stepFaultRecords[name];
+    if (!disables || hasPeers || mayReturn) return;
+    for (const node of nodes)
+      if ((await this.#live.cluster.nodeState(node)).isReplaced) this.returnedEarly ??= node;
   }
 
   /** How long the fault acts after its healing. A node that is down waits for nothing. */

@@ -108,12 +108,21 @@ export class Steps {
         if (signal.aborted || this.obstacle !== null) return;
         if (!group.some((step) => 'inject' in step)) waits.resumeLoad();
         await allEnded(group.map((step) => this.#perform(step, signal)));
+        this.#checkOrchestrator(group);
         if (this.#change === 'left' && group.some((step) => 'await' in step)) this.#change = 'none';
       }
     } finally {
       waits.resumeLoad();
       this.#recordTakeover();
     }
+  }
+
+  /** Churn has no such premises, because each of its rounds counts the nodes that are available. */
+  #checkOrchestrator(group: readonly ScenarioStep[]): void {
+    const { faults } = this.#parts;
+    if (this.rounds.record !== undefined || !group.some((step) => 'heal' in step)) return;
+    if (faults.returnedEarly !== undefined) this.#unmet.add('absence');
+    if (faults.blocked !== undefined) this.#unmet.add('return');
   }
 
   /** Another node may lead without serving a write, or only after the wait for it has ended. */

@@ -81,6 +81,8 @@ export function watchRecovery(
       const found = [crashLoop(live, since), unready(run, live, faults, since)];
       return found.find((each) => each?.isCertain) ?? found.find(Boolean) ?? null;
     },
+    whyDown: () =>
+      live.roster.members.map((id) => live.cluster.servers?.whyDown?.(id)).find(Boolean),
     isRepetition: isGuaranteed(run) && observer.repeatsRecovery?.() === true,
     isFutile: () => !isGuaranteed(run) && live.exits.hasAbandonedNode,
     onFailure({ exit }) {

@@ -20,8 +20,11 @@ export function createAttachRuntime(name: 'attach' | 'kubernetes'): Runtime {
   return {
     name,
     async capabilities(kind) {
-      const refused = Object.fromEntries(ABILITIES.map((each) => [each, NOT_OURS])) as Capabilities;
-      const found = { ...refused, ...(await backendOf(kind).capabilities()) };
+      const { capabilities, otherwise = NOT_OURS } = backendOf(kind);
+      const refused = Object.fromEntries(
+        ABILITIES.map((each) => [each, otherwise]),
+      ) as Capabilities;
+      const found = { ...refused, ...(await capabilities()) };
       return { ...refused, ...offered(name, kind.kind, found) };
     },
     start: (spec, signal) => backendOf(spec.implementation).start(spec, signal),

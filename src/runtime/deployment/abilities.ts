@@ -59,6 +59,9 @@ const SUPPORT: Readonly<Record<AnyAbility, Support>> = {
   'skew-clock-rate': CLOCKS,
   'limit-resources': { ...STARTED, sim: SERVER },
   'trace-functions': { ...SERVERS, sim: [] },
+  'cut-outside': { ...NOWHERE, attach: SERVER, kubernetes: SERVER },
+  'crash-in-place': { ...NOWHERE, kubernetes: SERVER },
+  'replace-pods': { ...NOWHERE, kubernetes: SERVER },
   ...STORAGE,
 };
 

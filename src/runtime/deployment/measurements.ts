@@ -48,6 +48,7 @@ export const MEASUREMENTS = {
     sim: 'the node’s state',
   },
   breakpoints: { docker: TRACER, process: TRACER, sim: 'not available' },
+  pods: 'iptables counters in the pod, with probes, and the pod’s status',
   address: 'the address of the node’s network interface',
   voters: 'the voters that the system reports before and after',
   version: 'each node’s version and fingerprint before and after its restart',

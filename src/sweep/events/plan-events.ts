@@ -32,7 +32,7 @@ import { declaresFixedPrimary } from '../../system/failover.ts';
 import { nodeNames } from '../../system/node-names.ts';
 import { oneShotNemeses } from '../../system/race-operations.ts';
 import { declaredMap } from '../../system/replication.ts';
-import { nemesisWithoutScenario } from '../../verdict/untested/nemeses.ts';
+import { faultsLeftOut, nemesisWithoutScenario } from '../../verdict/untested/nemeses.ts';
 import { type PlannedRaces, planRaces, transitionsWith } from '../races/plan-races.ts';
 import { fitsGroup, mainGroup } from './cluster-groups.ts';
 import { rejoinGaps } from './rejoin-gaps.ts';
@@ -77,10 +77,12 @@ export function planEvents(
   const notes = new Set<string>();
   const warnings: RunWarning[] = [];
   const withoutFuse = new Set<string>();
+  const sharingGaps = new Map<Lack, Set<string>>();
   const faults = stepFaults.filter((name) => {
     if (!isDeclared(name, chosen, spec)) return false;
-    const { nemesis, variantOf, isOptIn } = stepFaultRecords[name];
-    const lack = lackOf(name, capabilities);
+    const { nemesis, variantOf, isOptIn, needsPods } = stepFaultRecords[name];
+    if (needsPods && missingFor('cut-outside', capabilities) !== null) return false;
+    const lack = lackOf(name, capabilities) ?? uncertaintyOf(name, capabilities, chosen);
     const exclusion = exclusionOf(name, chosen);
     if (variantOf !== undefined && !isListedVariant(name, chosen))
       return (exclusion ?? lack) === undefined;
@@ -94,6 +96,10 @@ export function planEvents(
       withoutFuse.add(nemesis.name);
       return false;
     }
+    if (exclusion === undefined && lack?.gap !== undefined) {
+      sharingGaps.getOrInsert(lack, new Set()).add(needsPods ? name : nemesis.name);
+      return false;
+    }
     const reason = exclusion ?? (lack && `${lack.reason}; ${lack.remedy}`);
     if (reason === undefined) return true;
     const warning = nemesisWithoutScenario(nemesis.name, reason);
@@ -101,6 +107,11 @@ export function planEvents(
     if (exclusion === undefined) warnings.push(warning);
     return false;
   });
+  for (const [lack, names] of sharingGaps) {
+    const warning = faultsLeftOut([...names], lack);
+    notes.add(warning.text);
+    warnings.push(warning);
+  }
   const { system } = chosen;
   const nodes = nodeNames(spec);
   const map = declaredMap(system, nodes, spec.options) ?? plainMap(nodes);
@@ -190,6 +201,21 @@ export function planEvents(
 function lackOf(name: StepFault, capabilities: Capabilities): Lack | undefined {
   const needs = stepFaultRecords[name].nemesis.needs(unaimedFields(name));
   return needs.flatMap((need) => missingFor(need, capabilities) ?? [])[0];
+}
+
+/** One cluster that refuses a fault at its start would end the sweep, so the user must ask for it. */
+function uncertaintyOf(
+  name: StepFault,
+  capabilities: Capabilities,
+  { system, request }: Chosen,
+): Lack | undefined {
+  const { nemesis } = stepFaultRecords[name];
+  if ((request.nemesis ?? system.usualNemeses)?.includes(nemesis.name)) return undefined;
+  return nemesis.needs(unaimedFields(name)).flatMap((need): Lack[] => {
+    const capability = capabilities[need];
+    const uncertainty = capability?.available ? capability.uncertainty : undefined;
+    return uncertainty ? [{ available: false, ...uncertainty }] : [];
+  })[0];
 }
 
 /** A nemesis in `--nemesis` is required. One of the config's is a limit, so one config serves all hosts. */
@@ -301,6 +327,7 @@ function refuseUnused(
     message: `--nemesis: no scenario for this system uses ${unused ?? 'only these nemeses'}`,
     hint:
       notes.find((note) => note.includes(`nemesis ${unused}:`)) ??
+      notes.find((note) => note.includes(` ${unused} faults`)) ??
       `scenarios use partition, kill, pause, restart, packet and upgrade, and combine partition with power, clock, disk and membership${races ? '; races use partition, kill and one-shot custom nemeses' : ''}`,
   });
 }

@@ -1,5 +1,6 @@
 // Nemeses that were unavailable or injected no fault, and planned faults that were left out.
 
+import type { Lack } from '../../faults/capabilities.ts';
 import type { FaultRecord } from '../../faults/fault-record.ts';
 import type { RunWarning } from '../../results/run.ts';
 
@@ -64,6 +65,12 @@ export function storeWithoutVolume(service: string, isFake: boolean): RunWarning
 
 export function nemesisWithoutScenario(name: string, reason: string): RunWarning {
   return unavailable(name, `no scenario uses the nemesis ${name}: ${reason}`);
+}
+
+/** One gap for all faults that a runtime lacks for the same reason. */
+export function faultsLeftOut(names: readonly string[], { reason, remedy, gap }: Lack): RunWarning {
+  const text = `left out ${names.map((name) => `${name} faults`).join(', ')}: ${reason}; ${remedy}`;
+  return { code: gap ?? 'nemesis-unavailable', text };
 }
 
 export function commitsWithoutPowerLoss(reason: string): RunWarning {

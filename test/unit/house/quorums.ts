@@ -40,7 +40,7 @@ describe('the map of a cluster', () => {
       'src/run/points/files/file-trial.ts',
       'src/run/scenarios/cast.ts',
       'src/run/scenarios/churn/rounds.ts',
-      'src/runtime/disk/damage-limit.ts',
+      'src/runtime/deployment/damage-limit.ts',
       'src/runtime/sim/atlas.ts',
       'src/system/quorum.ts',
       'src/verdict/audit/power.ts',

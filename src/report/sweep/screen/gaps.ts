@@ -26,6 +26,11 @@ const PREMISES: Readonly<Record<Premise, readonly [cause: string, remedy: string
   repair: ['a snapshot replaced the log', 'keep a longer log, such as 50 entries'],
   transfer: ['the leadership did not move', 'check the nemesis with `deposesLeader`'],
   promotion: ['the node was not elected', 'retry, with equal election priorities'],
+  absence: [
+    'Kubernetes restarted a node early',
+    'see "Faults" in docs/reference/attach-kubernetes.md',
+  ],
+  return: ['a pod waited for an earlier one', 'set `podManagementPolicy: Parallel`'],
 };
 
 /** These follow the subjects. The text of any other limit is short, or cannot be derived from its code. */

@@ -50,6 +50,8 @@ export async function awaitMajority(
   const { run, live, faults, waits, timing, controller } = parts;
   // One of the nodes that had to serve has exited, which the checks of recovery report.
   const isOver = (): boolean => signal.aborted || waits.isFutile();
+  // A pod that waits for a faulty one makes the faulty nodes more than a minority.
+  if (faults.blocked !== undefined) return 'not-tested';
   const { system } = run.dependencies;
   const { clock } = live.cluster;
   const faulty = faults.active.flatMap(({ nodes }) => nodes);

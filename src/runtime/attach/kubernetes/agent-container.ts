@@ -3,6 +3,12 @@
 
 export const AGENT_PREFIX = 'ordeal-agent-';
 export const LEASE_MS = 30_000;
+/** A tenth of the lease, so that a few late renewals do not end it. */
+export const RENEW_MS = 3_000;
+/** Matches the reason of a waiting container that cannot start. */
+export const START_FAILURE: RegExp = /Err|BackOff|Invalid/;
+export const IMAGE_HINT =
+  'check agentImage in the config; see "The agent image" in docs/reference/attach-kubernetes.md';
 /** As the content of the lease file, it ends the lease at once. */
 export const RELEASED = 'released';
 

@@ -12,21 +12,28 @@ import {
   AGENT_PREFIX,
   agentContainer,
   FILES,
+  IMAGE_HINT,
   LEASE_MS,
   loaderCommand,
   NODE,
   RELEASED,
+  RENEW_MS,
+  START_FAILURE,
 } from './agent-container.ts';
+import type { OwnNamespace } from './namespace/own-namespace.ts';
+import type { PodSignals } from './namespace/pod-signals.ts';
 import { execWords, type PodApi } from './pod-api.ts';
 import type { PodWatch } from './pod-watch.ts';
 import { type ContainerStatus, changesNetwork, isLive, type Needs, type Pod } from './pods.ts';
 
-/** A tenth of the lease, so that a few late renewals do not end it. */
-const RENEW_MS = 3_000;
 const RELEASE_MS = 15_000;
-const START_FAILURE = /Err|BackOff|Invalid/;
-const IMAGE_HINT =
-  'check attach.kubernetes.agentImage; see "The agent image" in docs/reference/attach-kubernetes.md';
+
+/** What Ordeal has only in a namespace that it has created. */
+export interface Ownership {
+  readonly namespace: OwnNamespace;
+  /** Absent without the user's consent. */
+  readonly signals: PodSignals | undefined;
+}
 
 /** What the parts of an attached cluster share. */
 export interface PodContext {
@@ -38,6 +45,9 @@ export interface PodContext {
   readonly limitMs: number;
   /** Aborts when the cluster stops or fails. */
   readonly signal: AbortSignal;
+  /** Also aborts when the run is interrupted, which then waits for no pod. */
+  readonly hurry: AbortSignal;
+  readonly own: Ownership | undefined;
 }
 
 export class PodAgent {

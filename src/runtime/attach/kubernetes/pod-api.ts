@@ -1,21 +1,24 @@
 // The kubectl commands of an attached run. Each names the context and the namespace.
 
+import type { ChildProcessWithoutNullStreams } from 'node:child_process';
+import { isIPv4 } from 'node:net';
 import { HarnessError, InputError } from '../../../base/errors.ts';
 import type { PodAttachment } from '../../attachment.ts';
 import { Kubectl } from '../../host/kubectl.ts';
-import { deletesPods, type Needs, type Pod, type PodMetrics } from './pods.ts';
+import type { Destination } from './outside-rules.ts';
+import { controllerOf, type Pod, type PodMetrics, type Workload } from './pods.ts';
 
-const PERMISSIONS = [
-  'list pods',
-  'get pods',
-  'get pods/log',
-  'create pods/exec',
-  'update pods/ephemeralcontainers',
-];
+/** The usual ones. They stand for the API server if its addresses cannot be read. */
+const API_SERVER_PORTS = [443, 6443];
 
-export function deleteWords(pod: string, isForced: boolean): readonly string[] {
+interface EndpointSlice {
+  readonly endpoints: readonly { readonly addresses: readonly string[] }[];
+  readonly ports: readonly { readonly port: number }[];
+}
+
+export function deleteWords(pods: readonly string[], isForced: boolean): readonly string[] {
   const force = isForced ? ['--force', '--grace-period=0'] : [];
-  return ['delete', 'pod', pod, '--wait=false', ...force];
+  return ['delete', 'pod', ...pods, '--wait=false', ...force];
 }
 
 export function execWords(pod: string, container: string, argv: readonly string[]): string[] {
@@ -59,32 +62,40 @@ export class PodApi {
     return failure === null ? (JSON.parse(stdout) as { items: PodMetrics[] }).items : [];
   }
 
-  async checkPermissions(needs: Needs): Promise<void> {
-    const { context, namespace } = this.attachment;
-    const missing: string[] = [];
-    // One at a time, because a credential plugin may ask the user to log in.
-    for (const permission of [...PERMISSIONS, ...(deletesPods(needs) ? ['delete pods'] : [])]) {
-      const words = ['auth', 'can-i', ...permission.replace('/', ' --subresource=').split(' ')];
-      const { stdout, failure } = await this.kubectl.call(words, { isDetached: false });
-      if (stdout.startsWith('no')) missing.push(permission);
-      else if (failure !== null) {
-        throw new InputError({
-          message: `cannot use context ${context}: ${failure}`,
-          hint: 'check attach.kubernetes.context; `kubectl config get-contexts` lists the contexts',
-        });
-      }
-    }
-    if (missing.length === 0) return;
-    throw new InputError({
-      message: `context ${context} lacks permissions in namespace ${namespace}: ${missing.join(', ')}`,
-      hint: 'grant the Role in docs/reference/attach-kubernetes.md',
+  /** Prints a line of JSON for each change of the pods. It needs the right to watch them. */
+  stream(): ChildProcessWithoutNullStreams {
+    const { namespace, selector } = this.attachment;
+    const query = new URLSearchParams({
+      watch: '1',
+      timeoutSeconds: '300',
+      labelSelector: selector,
     });
+    return this.kubectl.stream(['get', `--raw=/api/v1/namespaces/${namespace}/pods?${query}`]);
   }
 
-  async delete({ metadata: { name } }: Pod, isForced: boolean): Promise<void> {
-    const { failure } = await this.kubectl.call(deleteWords(name, isForced));
-    if (failure === null) return;
-    throw new HarnessError({ message: `cannot delete pod ${name}: ${failure}` });
+  /** The addresses behind the API server's Service, which a client may use directly. */
+  async apiServer(): Promise<readonly Destination[]> {
+    const path = '/apis/discovery.k8s.io/v1/namespaces/default/endpointslices/kubernetes';
+    const { stdout, failure } = await this.kubectl.call(['get', `--raw=${path}`]);
+    if (failure !== null) return API_SERVER_PORTS.map((port) => ({ port }));
+    const { endpoints, ports }: EndpointSlice = JSON.parse(stdout);
+    const hosts = endpoints.flatMap(({ addresses }) => addresses).filter((host) => isIPv4(host));
+    return hosts.flatMap((host) => ports.map(({ port }) => ({ host, port })));
+  }
+
+  /** The UIDs of the StatefulSets that start their pods in order. Without the right to list them, all may. */
+  async orderedOwners(pods: readonly Pod[]): Promise<ReadonlySet<string>> {
+    const owners = pods.flatMap((pod) => controllerOf(pod) ?? []);
+    const sets = await this.kubectl.list<Workload>('statefulsets.apps').catch(() => []);
+    const parallel = sets.filter(({ spec }) => spec.podManagementPolicy === 'Parallel');
+    return new Set(
+      owners
+        .filter(
+          ({ kind, uid }) =>
+            kind === 'StatefulSet' && !parallel.some((set) => set.metadata.uid === uid),
+        )
+        .map(({ uid }) => uid),
+    );
   }
 
   async addContainer({ metadata: { name, uid }, spec }: Pod, container: object): Promise<void> {

@@ -1,4 +1,4 @@
-// A cluster whose nodes are pods. Stopping it removes Ordeal's rules, and leaves the pods running.
+// A cluster whose nodes are pods. Stopping it ends Ordeal's connections, and leaves the pods running.
 
 import { join } from 'node:path';
 import { type Clock, createRealClock } from '../../../base/clock.ts';
@@ -10,14 +10,18 @@ import {
   OrdealError,
 } from '../../../base/errors.ts';
 import type { JsonObject } from '../../../base/json.ts';
+import { createRandom } from '../../../base/random.ts';
 import { clip, sanitize } from '../../../base/text.ts';
 import type { NodeId } from '../../../node/types.ts';
+import type { Disks } from '../../abilities/disks.ts';
 import type { Links } from '../../abilities/links.ts';
 import type { Observation } from '../../abilities/observation.ts';
+import type { Orchestrator, Rollout } from '../../abilities/orchestrator.ts';
 import type { Processes } from '../../abilities/processes.ts';
 import type { Remote, Stall } from '../../abilities/remote.ts';
 import type { Servers } from '../../abilities/servers.ts';
 import type { ServiceTraffic } from '../../abilities/traffic.ts';
+import { damageLimit } from '../../deployment/damage-limit.ts';
 import { Listeners } from '../../lifecycle/listeners.ts';
 import { NodeEvents } from '../../observation/node-events.ts';
 import { type NodeLog, openNodeLog } from '../../observation/node-log.ts';
@@ -25,27 +29,65 @@ import { createLogObservation } from '../../sandbox/abilities/observation.ts';
 import { wallMsOf } from '../../sandbox/tunnel/tunnel.ts';
 import type { Cluster, ClusterSpec, NodeExit, NodeState } from '../../types.ts';
 import { LEASE_MS } from './agent-container.ts';
-import type { PodContext } from './pod-agent.ts';
+import { claimDisks } from './namespace/claims.ts';
+import { rollOut } from './namespace/rollout.ts';
+import type { Ownership, PodContext } from './pod-agent.ts';
 import { execWords, type PodApi } from './pod-api.ts';
+import { PodFaults } from './pod-faults.ts';
 import { AGENT_MEMORY } from './pod-memory.ts';
-import { PodNetwork } from './pod-network.ts';
-import { PodNode } from './pod-node.ts';
+import { PodNetwork, type Surroundings } from './pod-network.ts';
+import { type PodExit, PodNode, type PodNodeParts } from './pod-node.ts';
+import { PodReturns, type ReturnParts } from './pod-returns.ts';
+import { type SecretValues, secretValue } from './pod-secrets.ts';
 import { PodWatch } from './pod-watch.ts';
-import { changesNetwork, type Pod, replacementOf, serverName, shapesPackets } from './pods.ts';
+import {
+  changesLinks,
+  changesNetwork,
+  type Pod,
+  replacementOf,
+  serverName,
+  shapesPackets,
+  type Workload,
+} from './pods.ts';
 
 const LIMIT_MS = 180_000;
+
+export interface PodMember {
+  readonly pod: Pod;
+  /** Members with the same selector must share it. */
+  readonly api: PodApi;
+  readonly targets?: PodNodeParts['targets'];
+}
+
+export interface PodClusterParts {
+  readonly api: PodApi;
+  readonly spec: ClusterSpec;
+  /** In the order of the nodes. */
+  readonly members: readonly PodMember[];
+  readonly secrets: SecretValues;
+  readonly surroundings: Surroundings;
+  readonly ordered: ReturnParts['ordered'];
+  /** The run's interruption. */
+  readonly signal: AbortSignal;
+  readonly own?: Ownership & { readonly workloads: readonly Workload[] };
+}
 
 export class PodCluster implements Cluster {
   readonly nodes: readonly NodeId[];
   readonly clock: Clock = createRealClock();
   readonly facts: JsonObject;
   readonly links: Links;
+  readonly processes: Processes;
+  readonly disks?: Disks;
   readonly traffic: ServiceTraffic;
   readonly #events = new NodeEvents();
   readonly observation: Observation = createLogObservation(this.#events);
-  readonly #onStartWait: ClusterSpec['onStartWait'];
   readonly #context: PodContext;
   readonly #network: PodNetwork;
+  readonly #parts: PodClusterParts;
+  readonly #watches = new Map<PodApi, PodWatch>();
+  readonly #returns: PodReturns;
+  readonly #faults: PodFaults;
   readonly #members = new Map<NodeId, PodNode>();
   readonly #logs: NodeLog[] = [];
   readonly #exits = new Listeners<NodeExit>();
@@ -54,12 +96,30 @@ export class PodCluster implements Cluster {
   #isAttached = false;
   #stopped: Promise<readonly string[]> | null = null;
 
-  readonly processes: Processes = podProcesses((id) => this.#member(id));
+  #rollout: Rollout | null = null;
+
+  readonly orchestrator: Orchestrator = {
+    setCuts: (cuts) => this.#changeNetwork(() => this.#network.setCuts(cuts)),
+    probeCut: (id) => this.#network.probeCut(id),
+    hasNetwork: (id) => this.#network.hasAgent(id),
+    isBlocked: (id) => this.#returns.isBlocked(this.#member(id)),
+    crash: (id) => this.#faults.crash(id),
+    replace: (id) => this.#faults.replace(id),
+    rollOut: async (ids) => {
+      const { own } = this.#parts;
+      assert(own !== undefined, 'only the pods of a deployment are rolled out');
+      const nodes = ids.map((id) => this.#member(id));
+      this.#rollout = null;
+      this.#rollout = await rollOut(nodes, own.workloads, own.namespace, this.#context);
+    },
+    lastRollout: () => this.#rollout,
+  };
 
   readonly servers: Servers = {
     host: (id) => this.#network.addressOf(id),
     endpoint: async (_client, id, port) => this.#member(id).endpoint(port),
-    whyDown: (id) => this.#member(id).whyDown(),
+    whyDown: (id) => this.#returns.whyDown(this.#member(id)),
+    secret: (key) => secretValue(this.#parts.secrets, key),
     ports: async (id) => this.#member(id).ports(),
     isListening: async (id, port) => this.#member(id).isListening(port),
     execute: async (id, argv, signal) => {
@@ -70,7 +130,9 @@ export class PodCluster implements Cluster {
       if (failure === null) return stdout;
       throw new HarnessError({ message: `${argv[0]} failed on ${id}: ${failure}` });
     },
-    setProcess: refuseSignal,
+    async setProcess(id) {
+      throw new CapabilityError({ message: `cannot end single processes in the pod of ${id}` });
+    },
   };
 
   readonly remote: Remote = {
@@ -80,37 +142,73 @@ export class PodCluster implements Cluster {
       Promise.any(this.nodes.map((id) => this.#network.endOf(id).agent.processorShare())),
   };
 
-  /** `pods` are in the order of the nodes. */
-  constructor(api: PodApi, spec: ClusterSpec, pods: readonly Pod[]) {
+  constructor(parts: PodClusterParts) {
+    const { api, spec, own } = parts;
     const { nodes, needs = [], startWithinMs: limitMs = LIMIT_MS } = spec;
     const { context, namespace, selector, agentImage } = api.attachment;
-    const pairs = pods.map((pod, index) => ({ id: nodes[index] as NodeId, pod }));
-    const watch = new PodWatch(api, this.clock, pods, () => this.#update());
+    const members = parts.members.map((each, index) => ({ ...each, id: nodes[index] as NodeId }));
+    const { clock } = this;
+    const { signal } = this.#ending;
+    const hurry = AbortSignal.any([signal, parts.signal]);
     this.nodes = nodes;
-    this.#onStartWait = spec.onStartWait;
-    this.#context = { api, watch, clock: this.clock, needs, limitMs, signal: this.#ending.signal };
-    const peers = pairs.map(({ id, pod }) => ({ id, address: pod.status.podIP ?? '', port: null }));
-    this.#network = new PodNetwork(this.#context, peers);
-    this.links = this.#network.ability;
-    this.traffic = this.#network.traffic.ability;
-    const names = Object.fromEntries(pairs.map(({ id, pod }) => [id, pod.metadata.name]));
+    this.#parts = parts;
+    this.#context = { api, watch: this.#watchOf(api), clock, needs, limitMs, signal, hurry, own };
+    const peers = members.map(({ id, pod }) => ({
+      id,
+      address: pod.status.podIP ?? '',
+      port: null,
+    }));
+    const network = new PodNetwork(this.#context, peers, parts.surroundings);
+    const nodeOf = (id: NodeId): PodNode => this.#member(id);
+    this.#network = network;
+    this.#returns = new PodReturns({
+      ...{ context: this.#context, ordered: parts.ordered },
+      nodes: () => this.#all,
+      isCut: ({ id }) => network.isCut(id),
+    });
+    this.#faults = new PodFaults({
+      context: this.#context,
+      network,
+      returns: this.#returns,
+      nodeOf,
+    });
+    this.processes = this.#faults.processes;
+    this.links = {
+      ...network.ability,
+      setLinks: (links) => this.#changeNetwork(() => network.ability.setLinks(links)),
+    };
+    this.traffic = network.traffic.ability;
+    if (own && needs.includes('wipe-disks')) {
+      const onlyCopies = [
+        ...(spec.onlyCopies ?? []),
+        ...members.flatMap(({ id, targets }) => (targets ? id : [])),
+      ];
+      const { replicas, minority } = damageLimit({ ...spec, onlyCopies });
+      const spares = createRandom(spec.seed).fork('disks').shuffle(replicas).slice(0, minority);
+      this.disks = claimDisks(own.namespace, nodeOf, spares);
+    }
+    const names = Object.fromEntries(members.map(({ id, pod }) => [id, pod.metadata.name]));
     this.facts = { context, namespace, selector, agentImage, pods: names };
-    for (const { id, pod } of pairs) this.#members.set(id, this.#createNode(spec, id, pod));
+    for (const member of members) this.#members.set(member.id, this.#createNode(member.id, member));
   }
 
-  async attach(signal: AbortSignal): Promise<void> {
+  async attach(): Promise<void> {
+    const { signal, spec, own, members } = this.#parts;
     const interrupt = (): void => this.#ending.abort(signal.reason);
     signal.addEventListener('abort', interrupt);
-    this.#context.watch.run().catch((error) => this.#fail(error));
+    for (const watch of this.#watches.values()) watch.run().catch((error) => this.#fail(error));
     try {
-      // An ephemeral container cannot be removed, so a wrong image should reach only one pod.
-      for (const group of [this.#all.slice(0, 1), this.#all.slice(1)]) {
-        this.#onStartWait?.(group.map((node) => node.startWait));
+      signal.throwIfAborted();
+      // An ephemeral container cannot be removed, so a wrong image should reach only one pod of a user's.
+      for (const group of own ? [this.#all] : [this.#all.slice(0, 1), this.#all.slice(1)]) {
+        spec.onStartWait?.(group.map((node) => node.startWait));
         await Promise.all(group.map((node) => node.attach().catch((error) => this.#fail(error))));
         this.#ending.signal.throwIfAborted();
       }
-      this.#onStartWait?.([]);
-      if (changesNetwork(this.#context.needs)) await this.#network.requireTraffic();
+      spec.onStartWait?.([]);
+      const servers = this.nodes.filter((_, index) => members[index]?.targets === undefined);
+      if (changesLinks(this.#context.needs) && (servers.length > 1 || !own))
+        await this.#network.requireTraffic(servers);
       if (shapesPackets(this.#context.needs)) await this.#network.requireDirectConnections();
       this.#isAttached = true;
     } catch (error) {
@@ -121,8 +219,8 @@ export class PodCluster implements Cluster {
     }
   }
 
-  async nodeState(id: NodeId): Promise<NodeState> {
-    return this.#member(id).state();
+  nodeState(id: NodeId, isPoll?: boolean): Promise<NodeState> {
+    return this.#faults.stateOf(id, isPoll);
   }
 
   onNodeExit(callback: (exit: NodeExit) => void): void {
@@ -139,9 +237,9 @@ export class PodCluster implements Cluster {
   }
 
   async #detach(): Promise<readonly string[]> {
-    const { watch, needs } = this.#context;
+    const { watch, needs, own } = this.#context;
     // Reports the restarts since the last poll.
-    if (!this.#ending.signal.aborted) await watch.poll().catch((error) => this.#fail(error));
+    if (!this.#ending.signal.aborted) await watch.refresh().catch((error) => this.#fail(error));
     this.#ending.abort(new HarnessError({ message: 'the run has ended' }));
     const left = await Promise.all(
       [...this.#members].map(async ([id, node]) => {
@@ -151,12 +249,28 @@ export class PodCluster implements Cluster {
         return `${what} in pod ${node.pod.metadata.name} (if they do not expire within ${LEASE_MS / 1_000} s, delete the pod)`;
       }),
     );
-    watch.stop();
+    for (const each of this.#watches.values()) each.stop();
+    await own?.signals?.close();
     const problems = this.#logs.flatMap((log) => log.close() ?? []);
     return [...left.flat(), ...problems.map((problem) => `a node's log is incomplete: ${problem}`)];
   }
 
-  #createNode(spec: ClusterSpec, id: NodeId, pod: Pod): PodNode {
+  /** A probe may have failed during a fault, so the end of the last one waits for the pods. */
+  async #changeNetwork(change: () => Promise<void>): Promise<void> {
+    await change();
+    await this.#returns.afterHealing();
+  }
+
+  #watchOf(api: PodApi): PodWatch {
+    const pods = this.#parts.members.flatMap((each) => (each.api === api ? each.pod : []));
+    return this.#watches.getOrInsertComputed(
+      api,
+      () => new PodWatch(api, this.clock, pods, () => this.#update()),
+    );
+  }
+
+  #createNode(id: NodeId, { pod, api, targets }: PodMember): PodNode {
+    const { spec } = this.#parts;
     const now = (): number => this.clock.now();
     const log = openNodeLog(
       join(spec.directory, 'nodes', `${id}.log`),
@@ -167,7 +281,7 @@ export class PodCluster implements Cluster {
       (output) => spec.onOutput?.(id, now(), output),
     );
     this.#logs.push(log);
-    const onExit = (what: string, mayBeFromAgent: boolean): void => {
+    const onExit = ({ reason: what, mayBeFromAgent, isRestarted }: PodExit): void => {
       const reason = mayBeFromAgent ? `${what}, possibly because ${AGENT_MEMORY}` : what;
       if (mayBeFromAgent) {
         const text = `${reason}; give the pod more memory, and repeat the run`;
@@ -175,11 +289,14 @@ export class PodCluster implements Cluster {
       }
       const lastLines = log.lastLines().map((line) => clip(sanitize(line), 400));
       log.note('exited', reason);
-      this.#exits.send({ node: id, reason, lastLines });
+      this.#exits.send({ node: id, reason, lastLines, ...(isRestarted && { isRestarted }) });
     };
     const onFailure = (error: unknown): void => this.#fail(error);
     return new PodNode(
-      { ...this.#context, network: this.#network, id, log, onExit, onFailure },
+      {
+        ...{ ...this.#context, api, watch: this.#watchOf(api), network: this.#network },
+        ...{ id, log, targets, onExit, onFailure },
+      },
       pod,
     );
   }
@@ -191,7 +308,7 @@ export class PodCluster implements Cluster {
       if (!node.isGone || !this.#isAttached) continue;
       const next = replacementOf(
         node.pod,
-        this.#context.watch.pods,
+        node.watch.pods,
         this.#all.map(({ pod }) => pod),
       );
       if (next !== undefined) node.adopt(next);
@@ -226,24 +343,4 @@ function mergeStalls(stalls: readonly Stall[]): readonly Stall[] {
     else merged.push({ ...stall });
   }
   return merged;
-}
-
-async function refuseSignal(id: NodeId): Promise<never> {
-  throw new CapabilityError({ message: `cannot signal the processes in the pod of ${id}` });
-}
-
-function podProcesses(nodeOf: (id: NodeId) => PodNode): Processes {
-  return {
-    async kill(id) {
-      await nodeOf(id).delete(true);
-    },
-    terminate(id) {
-      return nodeOf(id).delete(false);
-    },
-    restart(id) {
-      return nodeOf(id).awaitStart();
-    },
-    pause: refuseSignal,
-    resume: refuseSignal,
-  };
 }

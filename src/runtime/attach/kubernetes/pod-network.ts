@@ -1,9 +1,11 @@
 // The links between pods. Unlike a sandbox, a pod takes its agent, rules and counters with it when
 // it is deleted, and its replacement has another address.
 
+import { sleep } from '../../../base/clock.ts';
 import { assert, CapabilityError } from '../../../base/errors.ts';
 import type { NodeId } from '../../../node/types.ts';
 import type { LinkState, Links } from '../../abilities/links.ts';
+import type { Orchestrator, OutsideCut } from '../../abilities/orchestrator.ts';
 import type { Link } from '../../faults.ts';
 import { parseSockets, SOCKET_PATHS } from '../../sandbox/accepted-connections.ts';
 import type { Agent } from '../../sandbox/agent.ts';
@@ -12,15 +14,21 @@ import type { LinkPeer } from '../../sandbox/links.ts';
 import { NetworkEnd } from '../../sandbox/network-end.ts';
 import { NodeLinks } from '../../sandbox/node-links.ts';
 import { TrafficObserver } from '../../sandbox/traffic-observer.ts';
+import type { OutsideState } from './outside-rules.ts';
 import type { PodContext } from './pod-agent.ts';
+import { PodOutside } from './pod-outside.ts';
+import type { Pod } from './pods.ts';
 
 /** How long a measurement waits for a replacement pod, which may itself wait for the fault's end. */
 const REPLACEMENT_MS = 30_000;
+/** The pods of a new deployment may be ready before they have connected to each other. */
+const TRAFFIC = { limitMs: 20_000, pollMs: 500 };
 /** A tool in a dying container can fail just before the connection ends. */
 const LOSS_MS = 2_000;
 
 class PodEnd extends NetworkEnd {
   readonly isLost: () => boolean;
+  readonly outside: PodOutside;
   readonly #context: PodContext;
   readonly #inherited: ReadonlyMap<number, number>;
   readonly #totals: Map<number, number>;
@@ -29,9 +37,14 @@ class PodEnd extends NetworkEnd {
   /** The links whose faults may be in force here. */
   faultyLinks: readonly string[] = [];
 
-  constructor(context: PodContext, { agent, facilities, isLost }: Attached, previous?: PodEnd) {
+  constructor(
+    context: PodContext,
+    { agent, facilities, isLost, pod }: Attached,
+    previous?: PodEnd,
+  ) {
     super(agent, facilities);
     this.isLost = isLost;
+    this.outside = new PodOutside(agent, facilities, pod);
     this.#context = context;
     this.#inherited = previous === undefined ? new Map() : previous.#totals;
     this.#totals = new Map(this.#inherited);
@@ -47,19 +60,19 @@ class PodEnd extends NetworkEnd {
       .filter(({ from, to }) => from === own.id || to === own.id)
       .map(({ from, to }) => `${from}→${to}`);
     this.faultyLinks = [...new Set([...this.faultyLinks, ...names])];
-    await this.#unlessLost(super.setLinks(own, peers, links));
+    await this.unlessLost(super.setLinks(own, peers, links));
     if (!this.isLost()) this.faultyLinks = names;
   }
 
   override async dropped(): Promise<ReadonlyMap<number, number>> {
-    for (const [sender, count] of (await this.#unlessLost(super.dropped())) ?? []) {
+    for (const [sender, count] of (await this.unlessLost(super.dropped())) ?? []) {
       this.#totals.set(sender, count + (this.#inherited.get(sender) ?? 0));
     }
     return this.#totals;
   }
 
   /** The node reports a lost agent. */
-  #unlessLost<T>(work: Promise<T>): Promise<T | null> {
+  unlessLost<T>(work: Promise<T>): Promise<T | null> {
     return work.catch(async (error: unknown) => {
       if (await this.#context.watch.until(this.isLost, LOSS_MS)) return null;
       throw error;
@@ -68,10 +81,13 @@ class PodEnd extends NetworkEnd {
 }
 
 export interface Attached {
+  readonly pod: Pod;
   readonly agent: Agent;
   readonly facilities: Facilities;
   readonly isLost: () => boolean;
 }
+
+export type Surroundings = Pick<OutsideState, 'apiServer' | 'neighbours'>;
 
 export class PodNetwork {
   readonly traffic: TrafficObserver;
@@ -79,21 +95,28 @@ export class PodNetwork {
   readonly #ends = new Map<NodeId, PodEnd>();
   readonly #nodes: readonly NodeId[];
   readonly #links: NodeLinks;
+  readonly #outside: Surroundings;
+  #states: readonly LinkState[] = [];
+  #cuts: readonly OutsideCut[] = [];
+  /** The nodes whose replacements may run at addresses that are not known yet. */
+  readonly #departed = new Set<NodeId>();
 
   readonly ability: Links = {
-    setLinks: (links) => this.#links.set(links),
-    dropped: (link, probe) =>
-      probe
-        ? this.#measure(link, () => this.#links.dropped(link, !this.endOf(link.from).isLost()))
-        : this.#links.dropped(link, false),
+    setLinks: (links) => this.#setLinks(links),
+    dropped: async (link, probe) => {
+      const sender = this.endOf(link.from);
+      const count = probe && !sender.isLost() && sender.unlessLost(this.#links.dropped(link, true));
+      return (await count) || (await this.#links.dropped(link, false));
+    },
     linkEffects: (link, probe) => this.#measure(link, () => this.#links.effects(link, probe)),
     transit: (link, options) => this.#measure(link, () => this.#links.transit(link, options)),
     activity: () => this.#links.activity(),
     clients: () => [],
   };
 
-  constructor(context: PodContext, peers: readonly LinkPeer[]) {
+  constructor(context: PodContext, peers: readonly LinkPeer[], outside: Surroundings) {
     this.#context = context;
+    this.#outside = outside;
     this.#nodes = peers.map(({ id }) => id);
     const endOf = (id: NodeId): PodEnd => this.endOf(id);
     this.#links = new NodeLinks({ clock: context.clock, peers, endOf, clients: null });
@@ -107,7 +130,60 @@ export class PodNetwork {
   }
 
   faultyLinks(id: NodeId): readonly string[] {
-    return this.#ends.get(id)?.faultyLinks ?? [];
+    const outside = this.#cuts.some(({ node }) => node === id) ? [`${id}→outside`] : [];
+    return [...(this.#ends.get(id)?.faultyLinks ?? []), ...outside];
+  }
+
+  hasAgent(id: NodeId): boolean {
+    return !this.endOf(id).isLost();
+  }
+
+  isCut(id: NodeId): boolean {
+    return (
+      this.#states.some(({ from, to }) => from === id || to === id) ||
+      this.#cuts.some(({ node }) => node === id)
+    );
+  }
+
+  async #setLinks(links: readonly LinkState[]): Promise<void> {
+    this.#states = links;
+    await Promise.all([this.#links.set(links), this.#applyOutside()]);
+  }
+
+  setCuts(cuts: readonly OutsideCut[]): Promise<void> {
+    this.#cuts = cuts;
+    return this.#applyOutside();
+  }
+
+  async probeCut(id: NodeId): ReturnType<Orchestrator['probeCut']> {
+    const end = this.endOf(id);
+    return end.isLost() ? null : await end.unlessLost(end.outside.probe());
+  }
+
+  /** Call it before a pod is deleted. */
+  async saveCounters(id: NodeId): Promise<void> {
+    if (this.hasAgent(id)) await this.endOf(id).dropped();
+  }
+
+  /** Until its new address is known, the peers that are cut from it drop all unknown pods. */
+  expectReplacement(id: NodeId): Promise<void> {
+    this.#departed.add(id);
+    return this.#applyOutside();
+  }
+
+  async #applyOutside(): Promise<void> {
+    const peers = this.#nodes.map((id) => this.addressOf(id));
+    const isCut = (...ends: readonly NodeId[]): boolean =>
+      this.#states.some(({ from, to, cut }) => cut && ends.includes(from) && ends.includes(to));
+    const apply = async ([id, end]: [NodeId, PodEnd]): Promise<void> => {
+      if (end.isLost()) return;
+      const { reach } = this.#cuts.find(({ node }) => node === id) ?? {};
+      const departed = [...this.#departed]
+        .filter((other) => isCut(id, other))
+        .map((other) => this.addressOf(other));
+      await end.unlessLost(end.outside.set({ ...this.#outside, reach, peers, departed }));
+    };
+    await Promise.all([...this.#ends].map(apply));
   }
 
   addressOf(id: NodeId): string {
@@ -118,6 +194,8 @@ export class PodNetwork {
   async move(id: NodeId, address: string): Promise<void> {
     this.traffic.addAddress(id, address);
     await this.#links.move(id, address, async () => undefined);
+    this.#departed.delete(id);
+    await this.#applyOutside();
   }
 
   /** Gives a new agent the active faults. */
@@ -127,7 +205,10 @@ export class PodNetwork {
       this.#ends.set(id, new PodEnd(this.#context, attached, previous));
       await this.#links.prepare(id, this.#context.needs);
     };
-    if (previous !== undefined) return await this.#links.move(id, this.addressOf(id), prepare);
+    if (previous !== undefined) {
+      await this.#links.move(id, this.addressOf(id), prepare);
+      return await this.#applyOutside();
+    }
     await prepare();
     const agent: Pick<Agent, 'run' | 'read'> = {
       run: (...args) => this.endOf(id).agent.run(...args),
@@ -138,9 +219,18 @@ export class PodNetwork {
   }
 
   /** Behind address translation, a fault would drop its probes and nothing else. */
-  async requireTraffic(): Promise<void> {
-    const ends = (await this.traffic.ability.observe()).flatMap(({ from, to }) => [from, to]);
-    const alone = this.#nodes.filter((id) => !ends.includes(id));
+  async requireTraffic(nodes: readonly NodeId[]): Promise<void> {
+    const { clock, own, signal } = this.#context;
+    const deadline = clock.now() + (own ? TRAFFIC.limitMs * 1e6 : 0);
+    const findAlone = async (): Promise<readonly NodeId[]> => {
+      const ends = (await this.traffic.ability.observe()).flatMap(({ from, to }) => [from, to]);
+      return nodes.filter((id) => !ends.includes(id));
+    };
+    let alone = await findAlone();
+    while (alone.length > 0 && clock.now() < deadline && !signal.aborted) {
+      await sleep(clock, TRAFFIC.pollMs, signal);
+      alone = await findAlone();
+    }
     if (alone.length === 0) return;
     throw new CapabilityError({
       message: `network faults would miss the system's traffic: no other pod has a direct TCP connection with ${alone.join(', ')}`,

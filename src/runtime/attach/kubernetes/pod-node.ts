@@ -1,8 +1,7 @@
 // One node: a pod, and then each pod that replaces it. Its local ports stay the same throughout.
 
-import { assert, HarnessError, NodeError } from '../../../base/errors.ts';
+import { assert, HarnessError } from '../../../base/errors.ts';
 import type { NodeId } from '../../../node/types.ts';
-import type { Shutdown } from '../../abilities/processes.ts';
 import type { Stall } from '../../abilities/remote.ts';
 import type { NodePorts } from '../../abilities/servers.ts';
 import type { StartWait } from '../../lifecycle/start-wait.ts';
@@ -11,6 +10,7 @@ import { LOOPBACK, SwitchedListener } from '../../sandbox/switched-listener.ts';
 import type { Address, NodeState } from '../../types.ts';
 import { LEASE_MS } from './agent-container.ts';
 import { PodAgent, type PodContext } from './pod-agent.ts';
+import type { Deletion } from './pod-deleter.ts';
 import { podFacilities } from './pod-facilities.ts';
 import { PodLog } from './pod-log.ts';
 import {
@@ -20,14 +20,16 @@ import {
   memoryLimit,
 } from './pod-memory.ts';
 import type { PodNetwork } from './pod-network.ts';
+import type { PodWatch } from './pod-watch.ts';
 import {
   checkSafety,
+  controllerOf,
   exitCount,
-  graceMsOf,
   isLive,
   type Pod,
+  restartsAfter,
   serverStatus,
-  shutdownOf,
+  unreadyText,
 } from './pods.ts';
 
 /** The time for the API to show a deletion that explains a lost agent. */
@@ -38,8 +40,24 @@ export interface PodNodeParts extends PodContext {
   readonly log: NodeLog;
   readonly network: PodNetwork;
   /** A container or pod ended, and no fault caused it. */
-  readonly onExit: (reason: string, mayBeFromAgent: boolean) => void;
+  readonly onExit: (exit: PodExit) => void;
   readonly onFailure: (error: unknown) => void;
+  /** Where connections go instead of to the pod itself, by port. */
+  readonly targets?: ReadonlyMap<number, Address> | undefined;
+}
+
+export interface PodExit {
+  readonly reason: string;
+  readonly mayBeFromAgent: boolean;
+  readonly isRestarted: boolean;
+}
+
+/** A pod that has been deleted, and whose server may still run. */
+export interface Ending {
+  isOver(): boolean;
+  lastSeen(): Pod;
+  /** Call it once the server has ended. */
+  close(): Promise<void>;
 }
 
 interface Incarnation {
@@ -51,6 +69,8 @@ interface Incarnation {
   listening: readonly number[];
   isAttached: boolean;
   isDeletedByOrdeal: boolean;
+  /** Its controller deletes it at Ordeal's request. */
+  isRolledOut: boolean;
   isGone: boolean;
 }
 
@@ -60,15 +80,40 @@ export class PodNode {
   readonly #incarnations: Incarnation[] = [];
   #current: Incarnation;
   #attaching: Promise<unknown> = Promise.resolve();
-  /** From a deletion until its fault is healed. */
-  #isFaulted = false;
+  /** Set until the fault is healed, with the incarnation of the server that it has hit. */
+  #fault: { readonly life: string | null } | null = null;
+  /** Whether a finalizer of Ordeal's keeps its deleted pod from being replaced. */
+  isHeld = false;
 
   constructor(parts: PodNodeParts, pod: Pod) {
     this.#parts = parts;
-    this.#current = this.#incarnate(pod, new PodLog(parts.api, parts.log, pod));
+    this.#current = this.#incarnate(
+      pod,
+      new PodLog(parts.api, parts.log, parts.own ? undefined : pod),
+    );
     for (const status of pod.status.containerStatuses ?? []) {
       this.#current.exits.set(status.name, exitCount(status));
     }
+  }
+
+  get id(): NodeId {
+    return this.#parts.id;
+  }
+
+  get log(): NodeLog {
+    return this.#parts.log;
+  }
+
+  get watch(): PodWatch {
+    return this.#parts.watch;
+  }
+
+  get isUp(): boolean {
+    return this.state().status === 'running';
+  }
+
+  get isFaulted(): boolean {
+    return this.#fault !== null;
   }
 
   get pod(): Pod {
@@ -88,10 +133,13 @@ export class PodNode {
   }
 
   async attach(): Promise<void> {
-    const { api, network, id } = this.#parts;
+    const { api, network, id, targets } = this.#parts;
     for (const port of new Set(Object.values(api.attachment.ports))) {
       const listener = await SwitchedListener.onFreePort((socket) =>
-        this.agent.tunnel.carry(socket, { host: network.addressOf(id), port }),
+        this.agent.tunnel.carry(
+          socket,
+          targets?.get(port) ?? { host: network.addressOf(id), port },
+        ),
       );
       this.#listeners.set(port, listener);
     }
@@ -115,10 +163,14 @@ export class PodNode {
 
   whyDown(): string | undefined {
     if (this.state().status !== 'down') return undefined;
-    const { waiting, running } = serverStatus(this.pod, this.#parts.api.attachment)?.state ?? {};
+    const { running } = serverStatus(this.pod, this.#parts.api.attachment)?.state ?? {};
     const pod = `pod ${this.pod.metadata.name}`;
-    if (this.isGone) return `${pod} has no running replacement`;
-    if (running === undefined) return `${pod} is ${waiting?.reason ?? 'not running'}`;
+    if (this.isGone) {
+      const { name } = this.pod.metadata;
+      const next = this.watch.pods.find((each) => each.metadata.name === name && isLive(each));
+      return next ? unreadyText(next) : `${pod} has no running replacement`;
+    }
+    if (running === undefined) return unreadyText(this.pod);
     return this.agent.obstacle ?? `Ordeal is not attached to ${pod}`;
   }
 
@@ -128,22 +180,19 @@ export class PodNode {
     return { node, name: `the agent in ${node}`, look };
   }
 
-  /** To be called after each poll of the pods. */
+  /** To be called after each change of the pods. */
   update(): void {
-    const { watch, onExit } = this.#parts;
+    if (this.isGone) return;
+    const pod = this.watch.latest(this.pod);
+    if (pod === undefined || !isLive(pod)) this.#noteDeletion(pod);
+    else this.#noteStatus(pod);
+  }
+
+  #noteStatus(pod: Pod): void {
+    const { api, log, onExit } = this.#parts;
     const current = this.#current;
-    if (current.isGone) return;
-    const pod = watch.latest(current.pod);
-    const { name } = current.pod.metadata;
-    if (pod === undefined || !isLive(pod)) {
-      current.isGone = true;
-      if (!current.isDeletedByOrdeal)
-        onExit(
-          `pod ${name} was deleted, evicted or relabelled, but not by Ordeal`,
-          pod !== undefined && mayHaveEndedForAgent(pod),
-        );
-      return;
-    }
+    const restarts = (each: Pod): number => serverStatus(each, api.attachment)?.restartCount ?? 0;
+    const hasRestarted = restarts(pod) > restarts(current.pod);
     current.pod = pod;
     if (current.isDeletedByOrdeal) return;
     for (const status of pod.status.containerStatuses ?? []) {
@@ -151,13 +200,33 @@ export class PodNode {
       const how = end === undefined ? '' : ` with code ${end.exitCode} (${end.reason})`;
       for (let count = current.exits.get(status.name) ?? 0; count < exitCount(status); count++) {
         current.exits.set(status.name, count + 1);
-        onExit(
-          `container ${status.name} of pod ${name} exited${how}`,
-          mayBeKilledForAgent(pod, status),
-        );
+        onExit({
+          reason: `container ${status.name} of pod ${pod.metadata.name} exited${how}`,
+          mayBeFromAgent: mayBeKilledForAgent(pod, status),
+          isRestarted: restartsAfter(pod, end?.exitCode),
+        });
       }
     }
+    if (hasRestarted) log.beginIncarnation();
     current.log.follow(pod);
+  }
+
+  /** `last` is absent if the pod has already left the API. */
+  #noteDeletion(last: Pod | undefined): void {
+    const { network, id, own, log, onExit, onFailure } = this.#parts;
+    const current = this.#current;
+    const { name, uid } = current.pod.metadata;
+    current.isGone = true;
+    current.agent.tunnel.heartbeat.stop();
+    if (!this.isHeld) network.expectReplacement(id).catch(onFailure);
+    if (current.isRolledOut) log.note('pod-deleted', `${name} (${uid}), in a rollout`);
+    if (current.isDeletedByOrdeal || current.isRolledOut) return;
+    onExit({
+      reason: `pod ${name} was deleted, evicted or relabelled, but not by Ordeal`,
+      mayBeFromAgent: last !== undefined && mayHaveEndedForAgent(last),
+      // In a namespace that others use too, a person may have interfered with the run.
+      isRestarted: own !== undefined && controllerOf(current.pod) !== undefined,
+    });
   }
 
   /** The pod must have an address. */
@@ -177,66 +246,79 @@ export class PodNode {
   }
 
   state(): NodeState {
-    const { pod, agent, isAttached, isGone } = this.#current;
-    const server = serverStatus(pod, this.#parts.api.attachment);
-    if (!isAttached || isGone || agent.isClosed || server?.state?.running === undefined) {
-      return { status: 'down', life: null };
-    }
-    const life = `${pod.metadata.uid}/${server.restartCount}`;
-    return { status: 'running', life, ...(this.#isFaulted && { isReplaced: true }) };
+    const { agent, isAttached } = this.#current;
+    const life = this.#life;
+    const isReplaced = this.#fault !== null && life !== null && life !== this.#fault.life;
+    const isUp = life !== null && isAttached && !agent.isClosed;
+    return {
+      ...(isUp ? { status: 'running', life } : { status: 'down', life: null }),
+      ...(isReplaced && { isReplaced }),
+    };
   }
 
-  /** Resolves when the pod's UID has left the API, and its server has ended. */
-  async delete(isForced: boolean): Promise<Shutdown | null> {
-    const { api, watch, log, clock, signal } = this.#parts;
+  get #life(): string | null {
+    const { pod, isGone } = this.#current;
+    const server = serverStatus(pod, this.#parts.api.attachment);
+    if (isGone || server?.state?.running === undefined) return null;
+    return `${pod.metadata.uid}/${server.restartCount}`;
+  }
+
+  beginFault(): void {
+    this.#fault = { life: this.#life };
+  }
+
+  endFault(): void {
+    this.#fault = null;
+    this.isHeld = false;
+  }
+
+  /** The next exit of each running container is a fault's effect. */
+  expectExits(): void {
+    const { pod, exits } = this.#current;
+    for (const status of pod.status.containerStatuses ?? [])
+      if (status.state?.running) exits.set(status.name, exitCount(status) + 1);
+  }
+
+  expectDeletion(): void {
+    this.#current.isRolledOut = true;
+  }
+
+  /** Resolves once `send` has deleted the pod in the API. */
+  async deleteWith({ isForced, isHeld }: Deletion, send: () => Promise<void>): Promise<Ending> {
+    const { api, watch, log } = this.#parts;
     const current = this.#current;
-    const limitMs = this.#parts.limitMs + (isForced ? 0 : graceMsOf(current.pod));
     const { name, uid } = current.pod.metadata;
-    checkSafety(current.pod, ['kill']);
-    // A crash since the last poll would otherwise disappear with the pod.
-    await watch.poll();
-    if (current.isGone) return null;
     current.isDeletedByOrdeal = true;
-    const start = clock.now();
-    await api.delete(current.pod, isForced).catch((error: unknown) => {
+    // Set first, so that healing releases the pod even if the deletion fails.
+    this.isHeld = isHeld;
+    await send().catch((error: unknown) => {
       current.isDeletedByOrdeal = false;
       throw error;
     });
     // From now on, silence is the fault's effect and not a stalled tunnel.
     current.agent.tunnel.heartbeat.stop();
     log.note('pod-deleted', `${name} (${uid}), ${isForced ? 'forced' : 'graceful'}`);
-    // After a forced deletion, the server outlives the pod's entry in the API.
     let last = current.pod;
-    const hasEnded = (): boolean => {
-      const listed = watch.latest(current.pod);
-      last = listed ?? last;
-      return listed === undefined && !current.log.isOpen;
+    return {
+      isOver() {
+        const listed = watch.latest(current.pod);
+        last = listed ?? last;
+        const runs = listed !== undefined && !(isHeld && current.isGone && hasEnded(listed));
+        // After a forced deletion, the server outlives the pod's entry in the API.
+        return !runs && !current.log.isOpen;
+      },
+      lastSeen: () => last,
+      close: async () => {
+        if (!current.isGone && current === this.#current) this.#noteDeletion(last);
+        // Polls quickly, because the replacement has no faults until its agent runs.
+        if (!isHeld) void watch.until(() => this.#current !== current, this.#parts.limitMs);
+        current.agent.close();
+        await this.#switchPorts();
+      },
     };
-    if (!(await watch.until(hasEnded, limitMs, signal))) {
-      signal.throwIfAborted();
-      throw new HarnessError({
-        message: `pod ${name} did not end within ${limitMs / 1_000} s of its deletion`,
-      });
+    function hasEnded(pod: Pod): boolean {
+      return serverStatus(pod, api.attachment)?.state?.running === undefined;
     }
-    const tookMs = (clock.now() - start) / 1e6;
-    this.#isFaulted = true;
-    // Polls quickly, because the replacement escapes a partition until its address is known.
-    void watch.until(() => this.#current !== current, limitMs, signal);
-    current.agent.close();
-    await this.#switchPorts();
-    return isForced ? null : shutdownOf(last, api.attachment, tookMs);
-  }
-
-  /** Kubernetes starts the node; this only waits for it. */
-  async awaitStart(): Promise<void> {
-    const { watch, id, limitMs, signal } = this.#parts;
-    this.#isFaulted = false;
-    if (await watch.until(() => this.state().status === 'running', limitMs, signal)) return;
-    signal.throwIfAborted();
-    throw new NodeError({
-      message: `${id} did not return within ${limitMs / 1_000} s: ${this.whyDown()}`,
-      hint: 'see `kubectl get events` in its namespace',
-    });
   }
 
   /** See `PodAgent.release`. */
@@ -244,7 +326,10 @@ export class PodNode {
     await this.#attaching;
     await Promise.all([...this.#listeners.values()].map((listener) => listener.close()));
     for (const { log } of this.#incarnations) log.close();
-    return await this.agent.release();
+    if (this.#parts.own === undefined) return await this.agent.release();
+    // Its rules go with its namespace.
+    this.agent.close();
+    return true;
   }
 
   #incarnate(pod: Pod, log: PodLog): Incarnation {
@@ -261,6 +346,7 @@ export class PodNode {
       listening: [],
       isAttached: false,
       isDeletedByOrdeal: false,
+      isRolledOut: false,
       isGone: false,
     };
     this.#incarnations.push(incarnation);
@@ -273,12 +359,14 @@ export class PodNode {
   }
 
   async #attach(incarnation: Incarnation): Promise<void> {
-    const { network, id, needs, onFailure } = this.#parts;
-    const agent = await incarnation.agent.start();
-    const facilities = await podFacilities(agent, incarnation.pod.metadata.name, needs);
-    await network.join(id, { agent, facilities, isLost: () => incarnation.agent.isClosed });
+    const { network, id, needs, own, targets, onFailure } = this.#parts;
+    const { pod } = incarnation;
+    const [agent] = await Promise.all([incarnation.agent.start(), own?.signals?.prepare(pod)]);
+    const facilities = await podFacilities(agent, pod.metadata.name, needs);
+    await network.join(id, { agent, facilities, pod, isLost: () => incarnation.agent.isClosed });
+    incarnation.listening = [...(targets?.keys() ?? [])];
     await agent.watchPorts((ports) => {
-      incarnation.listening = ports;
+      if (targets === undefined) incarnation.listening = ports;
       this.#switchPorts().catch(onFailure);
     });
     await this.#switchPorts();

@@ -35,6 +35,33 @@ interface Container extends Limited {
   readonly name: string;
   /** `Always` makes an init container a sidecar. */
   readonly restartPolicy?: string;
+  readonly ports?: readonly { readonly name?: string; readonly containerPort: number }[];
+  readonly startupProbe?: Probe;
+  readonly readinessProbe?: Probe;
+  readonly livenessProbe?: Probe;
+}
+
+type Probe = Partial<Record<'httpGet' | 'tcpSocket' | 'grpc', { readonly port: number | string }>>;
+
+/** A StatefulSet or a ReplicaSet. */
+export interface Workload {
+  readonly kind: string;
+  readonly metadata: Pick<Pod['metadata'], 'name' | 'uid' | 'ownerReferences'>;
+  readonly spec: {
+    readonly replicas?: number;
+    readonly podManagementPolicy?: string;
+    readonly updateStrategy?: {
+      readonly type?: string;
+      readonly rollingUpdate?: { readonly partition?: number };
+    };
+  };
+}
+
+interface Owner {
+  readonly kind: string;
+  readonly name: string;
+  readonly uid: string;
+  readonly controller?: boolean;
 }
 
 export interface Pod {
@@ -45,15 +72,12 @@ export interface Pod {
     readonly finalizers?: readonly string[];
     readonly labels?: Readonly<Record<string, string>>;
     readonly annotations?: Readonly<Record<string, string>>;
-    readonly ownerReferences?: readonly {
-      readonly kind: string;
-      readonly name: string;
-      readonly uid: string;
-      readonly controller?: boolean;
-    }[];
+    readonly ownerReferences?: readonly Owner[];
   };
   readonly spec: Limited & {
     readonly hostNetwork?: boolean;
+    readonly nodeName?: string;
+    readonly restartPolicy?: string;
     readonly terminationGracePeriodSeconds?: number;
     readonly containers: readonly Container[];
     readonly initContainers?: readonly Container[];
@@ -62,6 +86,7 @@ export interface Pod {
       readonly name: string;
       readonly ephemeral?: object;
       readonly emptyDir?: object;
+      readonly persistentVolumeClaim?: { readonly claimName: string };
     }[];
   };
   readonly status: {
@@ -87,15 +112,19 @@ export interface PodMetrics {
 export type Needs = readonly (Ability | ExtraAbility)[];
 
 export function deletesPods(needs: Needs): boolean {
-  return needs.includes('kill') || needs.includes('stop');
+  return (['kill', 'stop', 'replace-pods'] as const).some((need) => needs.includes(need));
 }
 
 export function shapesPackets(needs: Needs): boolean {
   return packetAbilities.some((ability) => needs.includes(ability));
 }
 
-export function changesNetwork(needs: Needs): boolean {
+export function changesLinks(needs: Needs): boolean {
   return needs.includes('cut-links') || needs.includes('lose-messages') || shapesPackets(needs);
+}
+
+export function changesNetwork(needs: Needs): boolean {
+  return changesLinks(needs) || needs.includes('cut-outside');
 }
 
 /** False for a pod that is being deleted, was evicted or has finished. */
@@ -140,6 +169,28 @@ export function exitCount({ restartCount, state, lastState }: ContainerStatus): 
   return restartCount + (end === undefined ? 0 : 1);
 }
 
+/** Whether the kubelet starts a container again after this exit. */
+export function restartsAfter({ spec }: Pod, exitCode: number | undefined): boolean {
+  const { restartPolicy = 'Always' } = spec;
+  return restartPolicy === 'Always' || (restartPolicy === 'OnFailure' && exitCode !== 0);
+}
+
+/** The delay that the kubelet has announced before a restart, as in `back-off 1m20s restarting…`. */
+export function backOffMsOf({ status: { containerStatuses = [] } }: Pod): number {
+  const delays = containerStatuses.map(({ state }) => {
+    const [, minutes = 0, seconds = 0] =
+      /^back-off (?:(\d+)m)?(\d+)s/.exec(state?.waiting?.message ?? '') ?? [];
+    return (Number(minutes) * 60 + Number(seconds)) * 1_000;
+  });
+  return Math.max(0, ...delays);
+}
+
+/** Those of its containers and init containers, which may be sidecars, but not of ephemeral ones. */
+export function containerIds({ status }: Pod): readonly string[] {
+  const all = [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])];
+  return all.flatMap(({ containerID }) => containerID?.split('://')[1] ?? []);
+}
+
 /** Kubernetes' default for `terminationGracePeriodSeconds`. */
 const GRACE_SECONDS = 30;
 const SIGKILL_EXIT_CODE = 128 + 9;
@@ -174,7 +225,7 @@ export function choosePods(
     const names = pods.map(({ metadata }) => metadata.name).join(', ');
     throw new InputError({
       message: `selector ${selector} in namespace ${namespace} of context ${context}: expected ${count} ${count === 1 ? 'pod' : 'pods'}, found ${names === '' ? 'none' : `${pods.length} (${names})`}`,
-      hint: 'check selector, namespace and count in attach.kubernetes',
+      hint: 'check selector, namespace and count in the config',
     });
   }
   refuse(pods, (pod) => [...serverProblems(pod, attachment), ...hazards(pod, needs)]);
@@ -229,8 +280,8 @@ export function lostDirectories(pods: readonly Pod[]): readonly string[] {
   ];
 }
 
-function controllerOf({ metadata }: Pod): string | undefined {
-  return metadata.ownerReferences?.find(({ controller }) => controller)?.uid;
+export function controllerOf({ metadata }: Pod): Owner | undefined {
+  return metadata.ownerReferences?.find(({ controller }) => controller);
 }
 
 /** A StatefulSet reuses the name; other controllers choose a new one. `taken` includes `gone`. */
@@ -245,6 +296,6 @@ export function replacementOf(
   if (namesake || ownerReferences.some(({ kind }) => kind === 'StatefulSet')) return namesake;
   // The selector may also match a new pod of another controller, which Ordeal must not delete.
   return fresh
-    .filter((pod) => controllerOf(pod) === controllerOf(gone))
+    .filter((pod) => controllerOf(pod)?.uid === controllerOf(gone)?.uid)
     .find(({ metadata }) => taken.every((pod) => pod.metadata.name !== metadata.name));
 }

@@ -7,30 +7,16 @@ import { START_WITHIN_HINT } from '../../../../base/start-limit.ts';
 import type { PodDeployment } from '../../../attachment.ts';
 import { eventLines, logLines } from '../pod-events.ts';
 import { readSecrets, type SecretValues } from '../pod-secrets.ts';
-import { isLive, isReady, type Pod, unreadyText } from '../pods.ts';
+import { isLive, isReady, type Pod, unreadyText, type Workload } from '../pods.ts';
 import { runDeployCommand } from './deploy-command.ts';
 import type { OwnNamespace } from './own-namespace.ts';
+import { ROLE_LABEL } from './own-pods.ts';
 
 const POLL_MS = 700;
 /** Waiting does not help a container in these states, which follow a failed retry or a mistake. */
 const HOPELESS = ['ImagePullBackOff', 'ErrImageNeverPull', 'InvalidImageName'];
 /** Servers may exit until their peers are up. The kubelet's fourth restart comes after 70 s. */
 const RESTARTS_MAX = 4;
-/** Ordeal's own pods have this label. */
-export const ROLE_LABEL = 'dev.ordeal/role';
-
-export interface Workload {
-  readonly kind: string;
-  readonly metadata: { readonly name: string; readonly uid: string };
-  readonly spec: {
-    readonly replicas?: number;
-    readonly podManagementPolicy?: string;
-    readonly updateStrategy?: {
-      readonly type?: string;
-      readonly rollingUpdate?: { readonly partition?: number };
-    };
-  };
-}
 
 export interface Deployed {
   /** All pods of the namespace, except Ordeal's and those of finished Jobs. */
@@ -49,7 +35,7 @@ export interface DeployOptions {
   /** Called with what is awaited, such as `the deploy command`, and why it is not done yet. */
   readonly onWait?: (name: string, problem?: string) => void;
   /** Why more pods are expected although all are ready, as from an operator; undefined if none is. */
-  readonly whyIncomplete?: () => Promise<string | undefined>;
+  readonly whyIncomplete?: (found: Omit<Deployed, 'secrets'>) => Promise<string | undefined>;
 }
 
 /** Throws an `InputError` with the cause and the events. The caller removes the namespace. */
@@ -71,7 +57,7 @@ export async function deployPods(
   await namespace.verify();
   for (;;) {
     const { pods, workloads } = await look(namespace);
-    const problem = whyUnready(pods, workloads) ?? (await whyIncomplete?.());
+    const problem = whyUnready(pods, workloads) ?? (await whyIncomplete?.({ pods, workloads }));
     signal.throwIfAborted();
     if (problem === undefined)
       return { pods, workloads, secrets: await readSecrets(namespace.kubectl, options.secrets) };

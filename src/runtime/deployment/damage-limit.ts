@@ -2,8 +2,8 @@
 
 import type { NodeId } from '../../node/types.ts';
 import { toleratedOf } from '../../system/quorum.ts';
-import { initialNodes } from '../deployment/launch-table.ts';
 import type { ClusterSpec } from '../types.ts';
+import { initialNodes } from './launch-table.ts';
 
 export interface DamageLimit {
   /** The initial nodes whose data has another copy. */

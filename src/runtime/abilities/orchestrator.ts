@@ -1,0 +1,46 @@
+// The abilities of a cluster whose nodes Kubernetes starts and restarts.
+
+import type { NodeId } from '../../node/types.ts';
+
+/**
+ * What a node loses besides other nodes, from the least to the most:
+ * - `api-server`: only the API server.
+ * - `all-but-probes`: also DNS, operators and all other pods, but the kubelet's probes reach it.
+ * - `all`: the probes too.
+ */
+export const outsideReaches = ['api-server', 'all-but-probes', 'all'] as const;
+export type OutsideReach = (typeof outsideReaches)[number];
+
+export interface OutsideCut {
+  readonly node: NodeId;
+  readonly reach: OutsideReach;
+}
+
+export interface Rollout {
+  /** The nodes whose new pods became ready. */
+  readonly replaced: readonly NodeId[];
+  /** Why it did not finish, or could not begin. */
+  readonly problem?: string;
+  readonly isImpossible?: true;
+}
+
+export interface Orchestrator {
+  /** Sets the cuts of all nodes, in both directions (`cut-outside`). Each node is listed once at most. */
+  setCuts(cuts: readonly OutsideCut[]): Promise<void>;
+  /**
+   * The packets from and to the outside that a node's current pod has dropped, before and after a
+   * probe to the API server. Null if the node has no pod.
+   */
+  probeCut(node: NodeId): Promise<{ readonly before: number; readonly after: number } | null>;
+  /** False while a node has no pod, in which a link could be measured. */
+  hasNetwork(node: NodeId): boolean;
+  /** Whether no fault keeps a node down, but its pod must wait for another one to become ready. */
+  isBlocked(node: NodeId): boolean;
+  /** Kills a node's containers, which the kubelet restarts in the same pod (`crash-in-place`). */
+  crash(node: NodeId): Promise<void>;
+  /** Deletes a node's pod gracefully, and lets its controller replace it at once (`replace-pods`). */
+  replace(node: NodeId): Promise<void>;
+  /** Restarts the workloads of these nodes, and waits for the end of that (`replace-pods`). */
+  rollOut(nodes: readonly NodeId[]): Promise<void>;
+  lastRollout(): Rollout | null;
+}

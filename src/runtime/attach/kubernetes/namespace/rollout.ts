@@ -1,0 +1,45 @@
+// Restarts StatefulSets, and follows the replacement of their pods.
+
+import type { Rollout } from '../../../abilities/orchestrator.ts';
+import type { PodContext } from '../pod-agent.ts';
+import type { PodNode } from '../pod-node.ts';
+import { controllerOf, graceMsOf, isReady, unreadyText, type Workload } from '../pods.ts';
+import type { OwnNamespace } from './own-namespace.ts';
+
+/** Each pod gets its grace period and the limit of a start. */
+export async function rollOut(
+  targets: readonly PodNode[],
+  workloads: readonly Workload[],
+  namespace: OwnNamespace,
+  { watch, limitMs, hurry }: PodContext,
+): Promise<Rollout> {
+  const workloadOf = ({ pod }: PodNode): Workload | undefined =>
+    workloads.find(({ metadata }) => metadata.uid === controllerOf(pod)?.uid);
+  const nodes = targets.filter((node) => rollsAll(workloadOf(node)));
+  if (nodes.length === 0) {
+    const problem =
+      'the pods belong to no StatefulSet with the strategy RollingUpdate and no partition';
+    return { replaced: [], problem, isImpossible: true };
+  }
+  const before = new Map(nodes.map((node) => [node, node.pod.metadata.uid]));
+  const isNew = (node: PodNode): boolean => node.pod.metadata.uid !== before.get(node);
+  const replaced = (): readonly PodNode[] =>
+    nodes.filter((node) => isNew(node) && node.isUp && isReady(node.pod));
+  for (const node of nodes) node.expectDeletion();
+  const names = nodes.map((node) => `statefulset/${workloadOf(node)?.metadata.name}`);
+  await namespace.rollOut([...new Set(names)]);
+  const stepMs = limitMs + Math.max(...nodes.map(({ pod }) => graceMsOf(pod)));
+  for (let done = 1; done <= nodes.length; done++) {
+    if (await watch.until(() => replaced().length >= done, stepMs, hurry)) continue;
+    const stuck = nodes.find((node) => node.isGone || !node.isUp || !isReady(node.pod));
+    const why = stuck ? (stuck.whyDown() ?? unreadyText(stuck.pod)) : 'no further pod was deleted';
+    const problem = `the rollout made no progress for ${stepMs / 1_000} s: ${why}`;
+    return { replaced: replaced().map(({ id }) => id), problem };
+  }
+  return { replaced: nodes.map(({ id }) => id) };
+}
+
+function rollsAll(workload: Workload | undefined): boolean {
+  const { type, rollingUpdate } = workload?.spec.updateStrategy ?? {};
+  return workload?.kind === 'StatefulSet' && type === 'RollingUpdate' && !rollingUpdate?.partition;
+}

@@ -1,0 +1,81 @@
+// Waits for the pods that Kubernetes starts again. A pod that does not return is no error here: its
+// node stays down, and the run's recovery check reports that with `whyDown`.
+
+import type { PodContext } from './pod-agent.ts';
+import type { PodNode } from './pod-node.ts';
+import { backOffMsOf, byName, controllerOf, isReady, unreadyText } from './pods.ts';
+
+/**
+ * An earlier pod that has no fault may still be unready because of another pod's fault, for lack of a
+ * quorum. This is enough for it to start and pass its probes otherwise.
+ */
+const BESIDE_FAULT_MS = 30_000;
+
+export interface ReturnParts {
+  readonly context: PodContext;
+  readonly nodes: () => readonly PodNode[];
+  /** The UIDs of the StatefulSets that start a pod only once the earlier ones are ready. */
+  readonly ordered: ReadonlySet<string>;
+  /** Whether a network fault acts on this node. */
+  readonly isCut: (node: PodNode) => boolean;
+}
+
+export class PodReturns {
+  readonly #parts: ReturnParts;
+  /** By node, the pod for whose start or replacement the whole limit has already passed. */
+  readonly #overdue = new Map<PodNode, string>();
+
+  constructor(parts: ReturnParts) {
+    this.#parts = parts;
+  }
+
+  isBlocked(node: PodNode): boolean {
+    return !node.isFaulted && this.#obstacles(node).length > 0;
+  }
+
+  whyDown(node: PodNode): string | undefined {
+    const [first] = this.#obstacles(node);
+    if (first === undefined) return node.whyDown();
+    if (first.isGone) return first.whyDown();
+    return `${unreadyText(first.pod)}, so its StatefulSet does not replace pod ${node.pod.metadata.name}`;
+  }
+
+  /** Call it after a healing. Once the last fault is over, it waits for every node. */
+  async afterHealing(healed?: PodNode): Promise<void> {
+    if (healed !== undefined) await this.#await(healed);
+    if (!this.#hasFault) await Promise.all(this.#parts.nodes().map((node) => this.#await(node)));
+  }
+
+  get #hasFault(): boolean {
+    return this.#parts.nodes().some((node) => node.isFaulted || this.#parts.isCut(node));
+  }
+
+  /** The earlier pods of its ordered StatefulSet that are not ready, if it has no pod. */
+  #obstacles(node: PodNode): readonly PodNode[] {
+    const controller = controllerOf(node.pod)?.uid ?? '';
+    if (!node.isGone || !this.#parts.ordered.has(controller)) return [];
+    return this.#parts
+      .nodes()
+      .filter(({ pod }) => controllerOf(pod)?.uid === controller && byName(pod, node.pod) < 0)
+      .filter(({ pod, isGone }) => isGone || !isReady(pod));
+  }
+
+  async #await(node: PodNode): Promise<void> {
+    const { context, isCut } = this.#parts;
+    const { watch, clock, limitMs, hurry } = context;
+    if (this.#overdue.get(node) === node.pod.metadata.uid) return;
+    const start = clock.now();
+    let backOffMs = 0;
+    const isOver = (): boolean => {
+      // The kubelet's delay doubles with each restart, and says nothing about the server.
+      backOffMs = Math.max(backOffMs, backOffMsOf(node.pod));
+      const waitedMs = (clock.now() - start) / 1e6;
+      if (waitedMs >= limitMs + backOffMs) this.#overdue.set(node, node.pod.metadata.uid);
+      if (node.isUp || node.isFaulted || waitedMs >= limitMs + backOffMs) return true;
+      const obstacles = this.#obstacles(node);
+      if (obstacles.some((each) => each.isFaulted || isCut(each))) return true;
+      return obstacles.length > 0 && this.#hasFault && waitedMs >= BESIDE_FAULT_MS;
+    };
+    await watch.until(isOver, Number.POSITIVE_INFINITY, hurry);
+  }
+}
