@@ -42,10 +42,12 @@ export class Api {
   ): ReadonlyMap<string, T> {
     const objects = new Map<string, T>();
     const follow = async (): Promise<void> => {
-      const input = await this.#send('GET', `${path}?watch=1`);
+      // Without a version, the API server waits for a fresh cache, which etcd 3.4.16 cannot confirm.
+      const input = await this.#send('GET', `${path}?watch=1&resourceVersion=0`);
       objects.clear();
       for await (const line of createInterface({ input })) {
         const { type, object }: { type: string; object: T } = JSON.parse(line);
+        if (type === 'ERROR') console.error(line);
         if (type === 'DELETED') objects.delete(object.metadata.uid);
         if (type !== 'ADDED' && type !== 'MODIFIED') continue;
         objects.set(object.metadata.uid, object);
