@@ -21,11 +21,13 @@ export type Fault = {
               | 'zone'
               | 'isolate';
             readonly nodes?: readonly string[];
+            readonly outside?: { readonly nodes: readonly string[]; readonly probes?: boolean };
           }
         | {
             readonly shape: 'links';
             readonly nodes?: readonly string[];
             readonly cut: readonly { readonly from: string; readonly to: string }[];
+            readonly outside?: { readonly nodes: readonly string[]; readonly probes?: boolean };
           };
     }
   | {
@@ -215,6 +217,11 @@ export type Fault = {
         }[];
         readonly percent: number;
       };
+    }
+  | {
+      readonly kind: 'pod';
+      readonly targets: Target | string | readonly string[];
+      readonly params: { readonly type: 'api-outage' | 'crash' | 'delete' | 'rollout' };
     }
   | {
       readonly kind: 'own';

@@ -16,13 +16,13 @@ import { hold } from './hold/hold.ts';
 import { http } from './http/http.ts';
 import { kill } from './kill.ts';
 import { killAtSync } from './kill-at-sync/kill-at-sync.ts';
-import { kubernetes } from './kubernetes/kubernetes.ts';
 import { loss } from './loss.ts';
 import { membership } from './membership/membership.ts';
 import { own, ownNemesis } from './own.ts';
 import { packet } from './packet/packet.ts';
 import { partition } from './partition/partition.ts';
 import { pause } from './pause.ts';
+import { pod } from './pod/pod.ts';
 import { point } from './point.ts';
 import { power } from './power/power.ts';
 import { powerAfterSend } from './power-after-send/power-after-send.ts';
@@ -62,7 +62,7 @@ export const nemeses: readonly Nemesis[] = [
   rounds,
   recreate,
   http,
-  kubernetes,
+  pod,
 ];
 
 /**

@@ -493,6 +493,7 @@ service-unlisted: |-
 service-untested: |-
   A node got no fault. In a gate, it is in no [group](clusters.md#groups) and is not a gateway, it belongs to a shard that
   the sweep did not select, or the sweep lacks a suitable nemesis. Declare its group, or target it in a [plan](faults.md).
+  In Kubernetes, it may also be a pod that the selector leaves out.
 
 setting-unused: |-
   The config or `--option` states a setting of the client, but no workload of this test uses it, so the result says
@@ -583,6 +584,10 @@ unexplained-election: |-
 unsent-data-kept: |-
   The firewall rules that [drop a node's unsent data](disk-faults.md#connections) could not be applied, so that data may
   have arrived after its power loss. The warning quotes the error. `ordeal doctor` checks iptables.
+
+volumes-retained: |-
+  A storage class keeps the volumes of each [fresh namespace](attach-kubernetes.md#fresh-namespaces). Delete them, or use
+  a class with the reclaim policy `Delete`.
 
 write-skipped: |-
   A [sweep of your tests](../applications/sweep-tests.md#replays) left out some writes, such as bookkeeping, or a

@@ -10,13 +10,13 @@ import { disk } from '../disk/disk.ts';
 import type { DiskTrouble } from '../disk/trouble.ts';
 import { kill } from '../kill.ts';
 import { killAtSync } from '../kill-at-sync/kill-at-sync.ts';
-import { kubernetes, type PodFault } from '../kubernetes/kubernetes.ts';
 import { membership } from '../membership/membership.ts';
 import type { PacketEffect } from '../packet/effect.ts';
 import { packet } from '../packet/packet.ts';
 import { cutBetween, cutOneWay } from '../partition/grudges.ts';
 import { partition } from '../partition/partition.ts';
 import { pause } from '../pause.ts';
+import { type PodFault, pod } from '../pod/pod.ts';
 import { power } from '../power/power.ts';
 import { restart } from '../restart.ts';
 import { upgrade } from '../upgrade/upgrade.ts';
@@ -82,7 +82,7 @@ function aimed(nemesis: Nemesis, params?: object): StepFaultRecord {
 }
 
 function onPods(type: PodFault): StepFaultRecord {
-  return { ...aimed(kubernetes, { type }), needsPods: true };
+  return { ...aimed(pod, { type }), needsPods: true };
 }
 
 const besideService = { disables: false, needsOwnCluster: true } as const;

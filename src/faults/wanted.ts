@@ -7,7 +7,7 @@ import type { ClockState } from '../runtime/abilities/clocks.ts';
 import type { DiskState } from '../runtime/abilities/disks.ts';
 import type { TraceRule } from '../runtime/abilities/functions.ts';
 import type { LinkState } from '../runtime/abilities/links.ts';
-import { type OutsideCut, outsideReaches } from '../runtime/abilities/orchestrator.ts';
+import type { OutsideCut, OutsideReach } from '../runtime/abilities/orchestrator.ts';
 import type { Link, UnsyncedFate } from '../runtime/faults.ts';
 import type { Asks, DelayAsk, LinkAsk, NodeAsk } from './vocabulary/asks.ts';
 
@@ -15,6 +15,12 @@ import type { Asks, DelayAsk, LinkAsk, NodeAsk } from './vocabulary/asks.ts';
  * The status a node should have; `doomed`: it runs up to its next sync, and is down from then on.
  */
 export type WantedStatus = 'running' | NodeAsk['status'];
+
+const WIDTHS: Readonly<Record<OutsideReach, number>> = {
+  'api-server': 0,
+  'all-but-probes': 1,
+  all: 2,
+};
 
 export const RIGHT_CLOCK: ClockState = { offsetMs: 0, ratePpm: 1_000_000 };
 
@@ -48,7 +54,7 @@ export function mayReturn(node: NodeId, all: readonly Asks[]): boolean {
 
 /** The widest cut of each node that has any, in a stable order. */
 export function outsideCutsOf(all: readonly Asks[]): readonly OutsideCut[] {
-  const width = ({ reach }: OutsideCut): number => outsideReaches.indexOf(reach);
+  const width = ({ reach }: OutsideCut): number => WIDTHS[reach];
   const cuts = all.flatMap(({ outside = [] }) => outside).toSorted((a, b) => width(a) - width(b));
   const widest = new Map(cuts.map((cut) => [cut.node, cut]));
   return [...widest.keys()].sort().map((node) => widest.get(node) as OutsideCut);

@@ -58,11 +58,9 @@ export type Capability =
       readonly available: false;
       readonly reason: string;
       readonly remedy: string;
-      /** The one gap that a gate reports for all faults which it leaves out for this reason. */
-      readonly gap?: SharedGap;
+      /** A gate reports one gap for all faults that it leaves out for this cause. */
+      readonly cause?: 'shared-machine' | 'no-signals';
     };
-
-export type SharedGap = 'machine-faults-unavailable' | 'signals-unavailable';
 
 /** What only some runtimes can do; absent from their capabilities is the same as not available. */
 export type ExtraAbility =
@@ -108,7 +106,9 @@ export interface RuntimeWarning {
     | 'tracer-failed'
     | 'agent-memory-low'
     | 'agent-memory-kill'
-    | 'signals-unavailable';
+    | 'signals-unavailable'
+    | 'service-untested'
+    | 'volumes-retained';
   /** One sentence. */
   readonly text: string;
   /** The files outside volumes that it is about. The run then adds the remedy for its config. */

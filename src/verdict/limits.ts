@@ -150,6 +150,7 @@ export const limitLabels: Readonly<Record<LimitCode, Label | null>> = {
   'sync-undeclared': null,
   'agent-memory-low': null,
   'agent-memory-kill': null,
+  'volumes-retained': null,
   'node-misspoke': null,
   'tunnel-stalled': null,
   'load-adjusted': null,
@@ -168,6 +169,7 @@ export const limitLabels: Readonly<Record<LimitCode, Label | null>> = {
  */
 export const ANNOUNCED: ReadonlySet<string> = new Set<RunWarning['code']>([
   'agent-memory-low',
+  'volumes-retained',
   'load-adjusted',
   'option-ignored',
   'node-misspoke',

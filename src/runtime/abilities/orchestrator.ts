@@ -8,8 +8,7 @@ import type { NodeId } from '../../node/types.ts';
  * - `all-but-probes`: also DNS, operators and all other pods, but the kubelet's probes reach it.
  * - `all`: the probes too.
  */
-export const outsideReaches = ['api-server', 'all-but-probes', 'all'] as const;
-export type OutsideReach = (typeof outsideReaches)[number];
+export type OutsideReach = 'api-server' | 'all-but-probes' | 'all';
 
 export interface OutsideCut {
   readonly node: NodeId;

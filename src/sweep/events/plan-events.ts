@@ -82,7 +82,8 @@ export function planEvents(
     if (!isDeclared(name, chosen, spec)) return false;
     const { nemesis, variantOf, isOptIn, needsPods } = stepFaultRecords[name];
     if (needsPods && missingFor('cut-outside', capabilities) !== null) return false;
-    const lack = lackOf(name, capabilities) ?? uncertaintyOf(name, capabilities, chosen);
+    const uncertainty = uncertaintyOf(name, capabilities, chosen);
+    const lack = lackOf(name, capabilities) ?? uncertainty;
     const exclusion = exclusionOf(name, chosen);
     if (variantOf !== undefined && !isListedVariant(name, chosen))
       return (exclusion ?? lack) === undefined;
@@ -96,8 +97,9 @@ export function planEvents(
       withoutFuse.add(nemesis.name);
       return false;
     }
-    if (exclusion === undefined && lack?.gap !== undefined) {
-      sharingGaps.getOrInsert(lack, new Set()).add(needsPods ? name : nemesis.name);
+    if (exclusion === undefined && lack !== undefined && (lack.cause || uncertainty)) {
+      // Other faults of its nemesis may remain.
+      sharingGaps.getOrInsert(lack, new Set()).add(needsPods || uncertainty ? name : nemesis.name);
       return false;
     }
     const reason = exclusion ?? (lack && `${lack.reason}; ${lack.remedy}`);

@@ -1,8 +1,8 @@
 // Nemeses that were unavailable or injected no fault, and planned faults that were left out.
 
-import type { Lack } from '../../faults/capabilities.ts';
 import type { FaultRecord } from '../../faults/fault-record.ts';
 import type { RunWarning } from '../../results/run.ts';
+import type { Capability } from '../../runtime/types.ts';
 
 /** `omitted` had no turn in the plan, and `inapplicable` need HTTP traffic that did not occur. */
 export function unusedNemeses(
@@ -68,9 +68,16 @@ export function nemesisWithoutScenario(name: string, reason: string): RunWarning
 }
 
 /** One gap for all faults that a runtime lacks for the same reason. */
-export function faultsLeftOut(names: readonly string[], { reason, remedy, gap }: Lack): RunWarning {
+export function faultsLeftOut(
+  names: readonly string[],
+  { reason, remedy, cause }: Extract<Capability, { readonly available: false }>,
+): RunWarning {
   const text = `left out ${names.map((name) => `${name} faults`).join(', ')}: ${reason}; ${remedy}`;
-  return { code: gap ?? 'nemesis-unavailable', text };
+  if (cause === undefined) return unavailable(names.join(', '), text);
+  return {
+    code: cause === 'no-signals' ? 'signals-unavailable' : 'machine-faults-unavailable',
+    text,
+  };
 }
 
 export function commitsWithoutPowerLoss(reason: string): RunWarning {

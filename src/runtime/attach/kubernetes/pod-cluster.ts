@@ -172,7 +172,7 @@ export class PodCluster implements Cluster {
       returns: this.#returns,
       nodeOf,
     });
-    this.processes = this.#faults.processes;
+    this.processes = plainProcesses(this.#faults);
     this.links = {
       ...network.ability,
       setLinks: (links) => this.#changeNetwork(() => network.ability.setLinks(links)),
@@ -343,4 +343,21 @@ function mergeStalls(stalls: readonly Stall[]): readonly Stall[] {
     else merged.push({ ...stall });
   }
   return merged;
+}
+
+/** An ability must be a plain object; see `Cluster`. */
+function plainProcesses(faults: PodFaults): Processes {
+  return {
+    kill(id) {
+      return faults.kill(id);
+    },
+    terminate(id) {
+      return faults.terminate(id);
+    },
+    restart(id) {
+      return faults.restart(id);
+    },
+    pause: (id) => faults.pause(id),
+    resume: (id) => faults.resume(id),
+  };
 }

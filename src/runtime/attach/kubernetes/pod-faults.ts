@@ -22,19 +22,11 @@ export interface FaultParts {
   readonly nodeOf: (id: NodeId) => PodNode;
 }
 
-export class PodFaults {
+export class PodFaults implements Processes {
   readonly #parts: FaultParts;
   readonly #deleter: PodDeleter;
   /** By node, its pod as it was when its processes were stopped. */
   readonly #paused = new Map<NodeId, Pod>();
-
-  readonly processes: Processes = {
-    kill: async (id) => void (await this.#delete(id, true, true)),
-    terminate: (id) => this.#delete(id, false, true),
-    restart: (id) => this.#restart(id),
-    pause: (id) => this.#pause(id),
-    resume: (id) => this.#resume(id),
-  };
 
   constructor(parts: FaultParts) {
     const { api, clock, own } = parts.context;
@@ -53,6 +45,14 @@ export class PodFaults {
     const node = this.#parts.nodeOf(id);
     await node.watch.until(() => node.state().life !== state.life, STATUS_LAG_MS);
     return node.state();
+  }
+
+  async kill(id: NodeId): Promise<void> {
+    await this.#delete(id, true, true);
+  }
+
+  terminate(id: NodeId): Promise<Shutdown | null> {
+    return this.#delete(id, false, true);
   }
 
   async replace(id: NodeId): Promise<void> {
@@ -132,7 +132,7 @@ export class PodFaults {
   }
 
   /** Kubernetes starts the node. This only stops preventing that, and waits. */
-  async #restart(id: NodeId): Promise<void> {
+  async restart(id: NodeId): Promise<void> {
     const { context, network, nodeOf, returns } = this.#parts;
     const node = nodeOf(id);
     if (node.isHeld) {
@@ -144,7 +144,7 @@ export class PodFaults {
     await returns.afterHealing(node);
   }
 
-  async #pause(id: NodeId): Promise<void> {
+  async pause(id: NodeId): Promise<void> {
     const node = this.#parts.nodeOf(id);
     if (this.#paused.has(id)) return;
     node.beginFault();
@@ -152,7 +152,7 @@ export class PodFaults {
     if (node.isUp) await this.#stopProcesses(node);
   }
 
-  async #resume(id: NodeId): Promise<void> {
+  async resume(id: NodeId): Promise<void> {
     const node = this.#parts.nodeOf(id);
     await this.#continue(id);
     node.endFault();

@@ -5,7 +5,7 @@ import type { NodeId } from '../../../node/types.ts';
 import type { Stall } from '../../abilities/remote.ts';
 import type { NodePorts } from '../../abilities/servers.ts';
 import type { StartWait } from '../../lifecycle/start-wait.ts';
-import type { NodeLog } from '../../observation/node-log.ts';
+import { type NodeLog, quoteLog } from '../../observation/node-log.ts';
 import { LOOPBACK, SwitchedListener } from '../../sandbox/switched-listener.ts';
 import type { Address, NodeState } from '../../types.ts';
 import { LEASE_MS } from './agent-container.ts';
@@ -200,8 +200,11 @@ export class PodNode {
       const how = end === undefined ? '' : ` with code ${end.exitCode} (${end.reason})`;
       for (let count = current.exits.get(status.name) ?? 0; count < exitCount(status); count++) {
         current.exits.set(status.name, count + 1);
+        const isServer = status === serverStatus(pod, api.attachment);
+        if (isServer) log.reportEnd({ code: end?.exitCode ?? null, signal: null });
+        const words = isServer ? `; ${quoteLog(log)}` : '';
         onExit({
-          reason: `container ${status.name} of pod ${pod.metadata.name} exited${how}`,
+          reason: `container ${status.name} of pod ${pod.metadata.name} exited${how}${words}`,
           mayBeFromAgent: mayBeKilledForAgent(pod, status),
           isRestarted: restartsAfter(pod, end?.exitCode),
         });
@@ -313,6 +316,8 @@ export class PodNode {
         // Polls quickly, because the replacement has no faults until its agent runs.
         if (!isHeld) void watch.until(() => this.#current !== current, this.#parts.limitMs);
         current.agent.close();
+        const code = serverStatus(last, api.attachment)?.state?.terminated?.exitCode ?? null;
+        if (current === this.#current) log.reportEnd({ code, signal: null, isStopping: true });
         await this.#switchPorts();
       },
     };

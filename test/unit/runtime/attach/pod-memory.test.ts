@@ -75,7 +75,8 @@ it.each([
     directory: temporaryFolder('pods'),
     onWarning: (each) => warnings.push(each),
   };
-  const cluster = new PodCluster(api, spec, [pod(limits)]);
+  const members = [{ pod: pod(limits), api }];
+  const cluster = new PodCluster({ api, spec, members, signal: new AbortController().signal });
   cluster.onNodeExit(({ reason }) => exits.push(reason));
   await cluster.stop();
   expect(exits.map((reason) => reason.includes("Ordeal's agent"))).toEqual([verdict === 'unknown']);

@@ -5,13 +5,20 @@ import { InputError } from '../../../../base/errors.ts';
 import { IMAGE_HINT, START_FAILURE } from '../agent-container.ts';
 import { eventLines } from '../pod-events.ts';
 import { isLive, isReady, type Pod, unreadyText } from '../pods.ts';
-import type { SignalParts } from './pod-signals.ts';
+import type { OwnNamespace } from './own-namespace.ts';
 
 const POLL_MS = 400;
 
+export interface OwnPodParts {
+  readonly namespace: OwnNamespace;
+  readonly image: string;
+  readonly limitMs: number;
+  readonly signal: AbortSignal;
+}
+
 export async function awaitOwnPod(
   name: string,
-  { namespace: { kubectl }, image, limitMs, signal }: SignalParts,
+  { namespace: { kubectl }, image, limitMs, signal }: OwnPodParts,
 ): Promise<Pod> {
   const clock = createRealClock();
   const deadline = clock.now() + limitMs * 1e6;

@@ -9,7 +9,7 @@ export const MACHINE_FAULT: Capability = {
   reason:
     'pods share the disks, the clock and the kernel of a machine, which Ordeal leaves unchanged',
   remedy: 'test such faults with a Compose file of the same servers',
-  gap: 'machine-faults-unavailable',
+  cause: 'shared-machine',
 };
 
 export const NO_SIGNALS = {
@@ -17,7 +17,7 @@ export const NO_SIGNALS = {
   reason:
     'without hostPID, Ordeal cannot signal a pod, and a kill is a deletion that begins with SIGTERM',
   remedy: 'set kubernetes.hostPID to true, if its pods may see the processes of their machines',
-  gap: 'signals-unavailable',
+  cause: 'no-signals',
 } as const satisfies Capability;
 
 const DELAY: Capability = {

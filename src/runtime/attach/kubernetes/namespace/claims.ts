@@ -1,4 +1,4 @@
-// The only disk fault of a pod: its volume claims are deleted, so its replacement starts empty.
+// The volume claims of pods. Their deletion is the only disk fault, after which a pod starts empty.
 
 import { assert } from '../../../../base/errors.ts';
 import type { NodeId } from '../../../../node/types.ts';
@@ -41,5 +41,32 @@ export function ownClaimsOf(pod: Pod): readonly string[] {
     persistentVolumeClaim?.claimName === `${name}-${pod.metadata.name}`
       ? persistentVolumeClaim.claimName
       : [],
+  );
+}
+
+interface Volume {
+  readonly spec: {
+    readonly persistentVolumeReclaimPolicy?: string;
+    readonly storageClassName?: string;
+    readonly claimRef?: { readonly namespace: string };
+  };
+}
+
+/** One sentence for each storage class whose volumes outlast the namespace. None without the right to list them. */
+export async function retentionWarnings({
+  kubectl,
+  name,
+}: OwnNamespace): Promise<readonly string[]> {
+  const volumes = await kubectl.list<Volume>('persistentvolumes').catch(() => []);
+  const classes = volumes
+    .map(({ spec }) => spec)
+    .filter(
+      (spec) =>
+        spec.claimRef?.namespace === name && spec.persistentVolumeReclaimPolicy === 'Retain',
+    )
+    .map(({ storageClassName }) => storageClassName || 'without a name');
+  return [...new Set(classes)].map(
+    (each) =>
+      `the storage class ${each} retains its volumes, so each cluster leaves some behind; delete them, or use a class with the policy Delete`,
   );
 }

@@ -3,9 +3,8 @@
 import { InputError } from '../../../../base/errors.ts';
 import type { Address } from '../../../types.ts';
 import type { Pod } from '../pods.ts';
-import { awaitOwnPod } from './await-own-pod.ts';
+import { awaitOwnPod, type OwnPodParts } from './await-own-pod.ts';
 import { clientWorkload } from './own-pods.ts';
-import type { SignalParts } from './pod-signals.ts';
 
 interface Service {
   readonly metadata: { readonly name: string };
@@ -26,7 +25,7 @@ export async function startClientPod(
   name: string,
   server: Pod,
   ports: readonly number[],
-  parts: SignalParts,
+  parts: OwnPodParts,
 ): Promise<ClientPod> {
   const { namespace, image } = parts;
   const services = await namespace.kubectl.list<Service>('services');

@@ -13,6 +13,7 @@ import { attachTo, commandsOf } from '../pod-backend.ts';
 import type { PodMember } from '../pod-cluster.ts';
 import { choosePods, controllerOf, isLive, type Needs, type Pod, type Workload } from '../pods.ts';
 import { deploymentCapabilities, MACHINE_FAULT, NO_SIGNALS } from './capabilities.ts';
+import { retentionWarnings } from './claims.ts';
 import { startClientPod } from './client-pod.ts';
 import { filledCommand } from './deploy-command.ts';
 import { type Deployed, deployPods } from './deploy-pods.ts';
@@ -74,6 +75,8 @@ async function startIn(
   const deployed = await deploy(namespace, deployment, { api, count, spec, limitMs, signal });
   const pods = choosePods(await api.list(), { ...api.attachment, selector }, count, needs);
   requireWholeWorkloads(pods, deployed);
+  for (const text of await retentionWarnings(namespace))
+    spec.onWarning?.({ code: 'volumes-retained', text });
   const parts = { namespace, image, limitMs, signal };
   const members: PodMember[] = pods.map((pod) => ({ pod, api }));
   if (service !== undefined) {
@@ -86,12 +89,17 @@ async function startIn(
   );
   if (isSignalled && !hostPID) {
     const text = `${NO_SIGNALS.reason}; ${NO_SIGNALS.remedy}`;
-    spec.onWarning?.({ code: NO_SIGNALS.gap, text });
+    spec.onWarning?.({ code: 'signals-unavailable', text });
   }
   const signals = isSignalled && hostPID ? new PodSignals(parts) : undefined;
   const { secrets, workloads } = deployed;
   const own = { namespace, signals, workloads };
   const neighbours = deployed.pods.filter((each) => !pods.some(isSame(each)));
+  const untargeted = new Set(neighbours.map((pod) => controllerOf(pod)?.name ?? pod.metadata.name));
+  if (untargeted.size > 0 && needs.length > 0) {
+    const text = `no fault targets the pods of ${[...untargeted].join(', ')}, which the selector leaves out`;
+    spec.onWarning?.({ code: 'service-untested', text });
+  }
   return await attachTo(
     { api, spec: { ...spec, startWithinMs: limitMs }, members, secrets, signal, own },
     neighbours,

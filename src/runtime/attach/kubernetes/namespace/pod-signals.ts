@@ -7,25 +7,17 @@ import { HarnessError, messageOf } from '../../../../base/errors.ts';
 import { withDeadline } from '../../../host/with-deadline.ts';
 import { LEASE_MS, RENEW_MS } from '../agent-container.ts';
 import { containerIds, type Pod } from '../pods.ts';
-import { awaitOwnPod } from './await-own-pod.ts';
-import type { OwnNamespace } from './own-namespace.ts';
+import { awaitOwnPod, type OwnPodParts } from './await-own-pod.ts';
 import { signalPod } from './own-pods.ts';
 
 /** `LOOK` sends nothing. See `SIGNAL_PROGRAM`. */
 export type Signal = 'SIGSTOP' | 'SIGCONT' | 'SIGKILL' | 'LOOK';
 
-export interface SignalParts {
-  readonly namespace: OwnNamespace;
-  readonly image: string;
-  readonly limitMs: number;
-  readonly signal: AbortSignal;
-}
-
 export class PodSignals {
-  readonly #parts: SignalParts;
+  readonly #parts: OwnPodParts;
   readonly #machines = new Map<string, Promise<SignalLine>>();
 
-  constructor(parts: SignalParts) {
+  constructor(parts: OwnPodParts) {
     this.#parts = parts;
   }
 

@@ -40,8 +40,8 @@ const GENERATED: readonly Weighted<readonly [PodFault, Target]>[] = [
 
 const typeSchema = { enum: Object.keys(TYPES) };
 
-export const kubernetes = defineNemesis<Planned, Resolved>({
-  name: 'kubernetes',
+export const pod = defineNemesis<Planned, Resolved>({
+  name: 'pod',
   summary: 'cuts pods from the API server, crashes or deletes them, or rolls them out',
   needsServers: true,
   onRequestOnly: true,
@@ -71,7 +71,7 @@ export const kubernetes = defineNemesis<Planned, Resolved>({
   },
   evidenceRules: [
     {
-      fault: 'kubernetes',
+      fault: 'pod',
       measured: ['pods'],
       threshold:
         'every target drops a probe to the API server, has ended, or has a new pod that is ready',
