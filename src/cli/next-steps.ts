@@ -11,10 +11,8 @@ import { declaredMap, isReplicated } from '../system/replication.ts';
 import type { System } from '../system/system.ts';
 
 /** `system` is the draft as it was loaded. It decides which commands Ordeal would accept. */
-export function nextSteps(
-  { name, hasClient, isCluster, isApplication, shortensDetectors }: ConfigDraft,
-  system: System,
-): readonly Line[] {
+export function nextSteps(draft: ConfigDraft, system: System): readonly Line[] {
+  const { name, hasClient, isCluster, isApplication, shortensDetectors, preparations = [] } = draft;
   const ordeal = (command: string, flags: readonly string[], purpose: string): Line => [
     span('command', commandLine([command, system.name, ...flags])),
     ` ${purpose}`,
@@ -42,9 +40,10 @@ export function nextSteps(
   ];
   return [
     ...(hasClient ? [] : [[`add ${lacking} to ${name}; ${reason}`]]),
+    ...preparations.map(({ command, purpose }) => [span('command', command), ` ${purpose}`]),
     ...(missingPackages.length === 0 ? [] : [[install, ' to install the client’s dependencies']]),
     ordeal('validate', [], 'to check the config'),
     ...(needsWrites ? [] : tests),
-    [`read ${DOCS}/${guide} for each step, and what to do with a finding`],
+    [`read ${DOCS}/${draft.guide ?? guide} for each step, and what to do with a finding`],
   ];
 }

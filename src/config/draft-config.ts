@@ -11,7 +11,12 @@ import { sentenceList } from '../base/text.ts';
 import { serverNamed } from '../registry/servers.ts';
 import { draftServices } from './compose/choose-services.ts';
 import { draftDirectories } from './compose/data-directories.ts';
-import { draftClient, draftLeadership, withGroupSettings } from './compose/draft-client.ts';
+import {
+  composeContext,
+  draftClient,
+  draftLeadership,
+  withGroupSettings,
+} from './compose/draft-client.ts';
 import { draftGroups, type GroupDraft } from './compose/draft-groups.ts';
 import { explainChoice } from './compose/explain-choice.ts';
 import { exposedBy } from './compose/exposed-ports.ts';
@@ -48,6 +53,16 @@ export interface ConfigDraft {
   readonly shortensDetectors?: boolean;
   /** Whether the draft suggests actions and checks in place of a client. */
   readonly isApplication?: boolean;
+  /** The page of the manual to read next, if it is not the usual one. */
+  readonly guide?: string;
+  /** What the user must do before the first run. */
+  readonly preparations?: readonly Preparation[];
+}
+
+export interface Preparation {
+  readonly command: string;
+  /** It continues the command, as in `to build the image`. */
+  readonly purpose: string;
 }
 
 /** Where it takes connections cannot be seen. */
@@ -139,7 +154,10 @@ function forCompose(
     cluster?.groups[0]?.members ?? all.filter((each) => clientServices.includes(each.name));
   const server = serverNamed(client);
   const { fields = [], notes = [] } = server
-    ? draftClient(server, members, all, cluster?.port)
+    ? draftClient(server, members, all, {
+        ...composeContext(server, members, all),
+        port: cluster?.port,
+      })
     : {};
   const drafted = withGroupSettings(
     groups,
@@ -165,8 +183,9 @@ function forCompose(
     ...fieldLines([...leadership, ...drafted.fields, ...disks.fields]),
   ];
   const isApplication = client === null && hasApplication;
-  const clusterAdvice = `${groups.size === 0 ? CLUSTER : ''}${RECOVERY}`;
-  const withoutClient = isApplication ? NO_RULES : `${cluster ? clusterAdvice : ''}${NO_CLIENT}`;
+  const withoutClient = isApplication
+    ? NO_RULES
+    : guidanceWithoutClient(cluster !== null, groups.size > 0);
   const advice = client === null ? withoutClient : '';
   return {
     name: 'ordeal.yaml',
@@ -182,19 +201,29 @@ function forCompose(
     ],
     seen: `${sentenceList(merged)} with ${nodes.join(', ')}`,
     choices: explainChoice(project, nodes, clientServices, groups),
-    text: `${SCHEMA}systems:\n  ${name}:\n${lines.map((line) => `    ${line}\n`).join('')}${advice}`,
+    text: configText(name, lines, advice),
   };
 }
 
+/** `lines` are the fields of the system. `guidance` is already indented. */
+export function configText(system: string, lines: readonly string[], guidance: string): string {
+  return `${SCHEMA}systems:\n  ${system}:\n${lines.map((line) => `    ${line}\n`).join('')}${guidance}`;
+}
+
+/** The comments that show how to describe an unknown server. */
+export function guidanceWithoutClient(isCluster: boolean, hasGroups: boolean): string {
+  return `${isCluster ? `${hasGroups ? '' : CLUSTER}${RECOVERY}` : ''}${NO_CLIENT}`;
+}
+
 /** A single server cannot fail over, whatever its image is made for. */
-function withoutFailover(fields: DraftFields): DraftFields {
+export function withoutFailover(fields: DraftFields): DraftFields {
   return fields.map(({ comment, values }) => {
     const { automaticFailover, failoverWithin: _, ...others } = values;
     return { comment, values: automaticFailover === true ? others : values };
   });
 }
 
-function groupLines(
+export function groupLines(
   groups: ReadonlyMap<string, GroupDraft>,
   hasClient: boolean,
 ): readonly string[] {

@@ -51,6 +51,8 @@ function yamlLines(key: string, value: Json | undefined): readonly string[] {
       node.flow = node !== document.contents && node.items.every((pair) => isScalar(pair.value));
     },
   });
-  const lines = document.toString({ lineWidth: 116 }).trimEnd().split('\n');
+  // A folded command is hard to read and to edit.
+  const lineWidth = typeof value === 'string' ? 0 : 116;
+  const lines = document.toString({ lineWidth }).trimEnd().split('\n');
   return lines.map((line) => line.replace(/^( *[\w.-]+: )\[ (.*) \]$/, '$1[$2]'));
 }

@@ -19,8 +19,14 @@ const WITH_TRANSACTIONS: Field = {
 
 const TIMEOUTS: Field = {
   comment:
-    'An election starts after 10 s without a primary, and may be repeated. An abandoned transaction blocks its documents for up to 90 s. With startWithin, one failed start ends a gate. Without it, the gate replaces that cluster.',
-  values: { recoverWithin: '2m', startWithin: '3m', load: { opTimeout: '5s' } },
+    'An election starts after 10 s without a primary, and may be repeated. An abandoned transaction blocks its documents for up to 90 s.',
+  values: { recoverWithin: '2m', load: { opTimeout: '5s' } },
+};
+
+const START: Field = {
+  comment:
+    'With startWithin, one failed start ends a gate. Without it, the gate replaces that cluster.',
+  values: { startWithin: '3m' },
 };
 
 const FIRST_START: Field = {
@@ -108,6 +114,7 @@ export function draft(members: Services, all: Services, startup?: string): Serve
       ...(isIsolated ? [WITH_TRANSACTIONS] : []),
       progress,
       TIMEOUTS,
+      START,
       FIRST_START,
     ],
     notes: [

@@ -35,14 +35,17 @@ export function draft(members: readonly ServiceView[]): ServerDraft {
         values: { progress: 'all' },
       },
       {
-        comment:
-          'Time to detect a lost primary, promote a standby, and copy or rewind the data. With startWithin, one failed start ends a gate. Without it, the gate replaces that cluster.',
+        comment: 'Time to detect a lost primary, promote a standby, and copy or rewind the data.',
         values: {
           ...(detectionS !== null && { failoverWithin: `${failoverS}s` }),
           recoverWithin: `${failoverS + REJOIN_S}s`,
-          startWithin: '3m',
           statusTimeoutMs: 1_500,
         },
+      },
+      {
+        comment:
+          'With startWithin, one failed start ends a gate. Without it, the gate replaces that cluster.',
+        values: { startWithin: '3m' },
       },
       {
         comment: 'Entry points write their config files without syncing them.',

@@ -178,7 +178,12 @@ export const services: ServiceFacts = {
   group(members) {
     const automaticFailover = failover(members, isManaged);
     return members.some(runsPatroni)
-      ? { name: 'database', electedBy: ['etcd', 'consul', 'zookeeper'], automaticFailover }
+      ? {
+          name: 'database',
+          electedBy: ['etcd', 'consul', 'zookeeper'],
+          automaticFailover,
+          rejoinsEmpty: true,
+        }
       : { electedBy: ['monitor'], automaticFailover };
   },
   login(service, _all, user) {

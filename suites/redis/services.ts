@@ -88,6 +88,8 @@ function group(members: Services, all: Services): GroupTraits {
     electedBy: ['sentinel'],
     // The client checks that the Sentinels know the replicas and each other.
     clientsUseElector: true,
+    // A member of a Redis Cluster would also lose its identity.
+    rejoinsEmpty: all.some(isSentinel) && !members.some(isSharded),
     automaticFailover: failsOver || (isFixed ? false : undefined),
   };
 }

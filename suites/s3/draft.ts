@@ -21,17 +21,19 @@ export function draft(members: readonly ServiceView[], all: readonly ServiceView
   return {
     fields: [
       {
-        comment: `${
-          isWeed
-            ? 'An election of the masters takes 10 to 20 s, and the other servers then reconnect.'
-            : 'MinIO waits for a silent peer, and the locks of a dead one can last two minutes.'
-        } With startWithin, one failed start ends a gate. Without it, the gate replaces that cluster.`,
+        comment: isWeed
+          ? 'An election of the masters takes 10 to 20 s, and the other servers then reconnect.'
+          : 'MinIO waits for a silent peer, and the locks of a dead one can last two minutes.',
         values: {
           // It would promise writes without one of two nodes, or without the majority of one pool.
           ...(members.length > 2 && !hasPools && { failoverWithin: isWeed ? '60s' : '45s' }),
           recoverWithin: isWeed ? '90s' : '150s',
-          startWithin: '2m',
         },
+      },
+      {
+        comment:
+          'With startWithin, one failed start ends a gate. Without it, the gate replaces that cluster.',
+        values: { startWithin: '2m' },
       },
       {
         comment:

@@ -1,4 +1,4 @@
-// What `ordeal images build` does: finds or makes the images of databases.
+// `ordeal images`: finds or builds the images of databases, or builds the image of the agent in pods.
 
 import { hostMonotonicMs } from '../../base/clock.ts';
 import { formatElapsed } from '../../base/duration.ts';
@@ -7,6 +7,7 @@ import { systemNamed } from '../../registry/named.ts';
 import { nodeKindOf } from '../../registry/node-kind.ts';
 import { registryFor } from '../../registry/open.ts';
 import { type Line, span } from '../../report/line.ts';
+import { AGENT_IMAGE, buildAgentImage } from '../../runtime/docker/agent-image.ts';
 import { type Engine, findEngine } from '../../runtime/docker/engine.ts';
 import { imagesAhead } from '../../runtime/docker/images-ahead.ts';
 import type { System } from '../../system/system.ts';
@@ -31,9 +32,13 @@ export async function run(
   [action, ...names]: readonly string[],
   { config, json }: ImagesOptions,
 ): Promise<ExitCode> {
-  if (action !== 'build') {
-    const hint = 'for example: ordeal images build etcd';
+  const hint = 'for example: ordeal images build etcd, or ordeal images agent';
+  if (action !== 'build' && action !== 'agent')
     throw new UsageError({ message: `images: unknown action '${action}'`, hint });
+  const isAgent = action === 'agent';
+  if (isAgent === names.length > 0) {
+    const message = `images ${action}: expected ${isAgent ? 'no' : 'the name of a'} system`;
+    throw new UsageError({ message, hint });
   }
   const registry = await registryFor(names, config);
   const systems = names.map((name) => systemNamed(name, registry));
@@ -43,11 +48,34 @@ export async function run(
     throw new CapabilityError({ message: search.reason, hint });
   }
   const progress = (text: string) => output.progress([span('dim', 'note  '), ` ${text}`]);
-  const images: ImageRow[] = [];
+  const images: ImageRow[] = isAgent ? [await agentRow(search.engine, progress)] : [];
   for (const system of systems) images.push(...(await imagesOf(system, search.engine, progress)));
   if (json) output.json({ exitCode: exitCodes.valid, images });
-  else output.result(images.map(rowLine));
+  else output.result([...images.map(rowLine), ...(isAgent ? loadLines() : [])]);
   return exitCodes.valid;
+}
+
+async function agentRow(engine: Engine, progress: (text: string) => void): Promise<ImageRow> {
+  const began = hostMonotonicMs();
+  const bytes = await buildAgentImage(engine, progress);
+  const tookMs = Math.round(hostMonotonicMs() - began);
+  return { system: 'agent', name: AGENT_IMAGE, bytes, tookMs };
+}
+
+function loadLines(): readonly Line[] {
+  const pushed = `REGISTRY/${AGENT_IMAGE}`;
+  const ways = {
+    kind: `kind load docker-image ${AGENT_IMAGE} --name CLUSTER`,
+    k3s: `docker save ${AGENT_IMAGE} | sudo k3s ctr images import -`,
+    registry: `docker tag ${AGENT_IMAGE} ${pushed} && docker push ${pushed}`,
+  };
+  return [
+    [],
+    ['Load it into your cluster, whose machines must have the architecture of this Docker engine:'],
+    ...Object.entries(ways).map(([way, line]) => [`  ${way.padEnd(10)}`, span('command', line)]),
+    [],
+    [`With a registry, also set agentImage: ${pushed} in the config.`],
+  ];
 }
 
 async function imagesOf(

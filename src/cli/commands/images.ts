@@ -1,4 +1,4 @@
-// `ordeal images build SYSTEM…`: images of databases, made before a run needs them.
+// `ordeal images`: builds the images of databases before a run needs them, or that of the agent in pods.
 
 import { defineCommand, flagRow } from '../command.ts';
 import { configRow } from '../options/common.ts';
@@ -6,18 +6,30 @@ import { systemNames } from '../registry.ts';
 
 export const imagesCommand = defineCommand({
   name: 'images',
-  summary: 'build database images in advance',
+  summary: "build database images in advance, or the agent's image",
   description:
-    'Finds, pulls or builds the images of the named systems, so that the first run does not ' +
-    'have to wait for them. `ordeal clean --images` removes the images that Ordeal built.',
+    '`build` finds, pulls or builds the images of the named systems, so that the first run does not ' +
+    'have to wait for them. `agent` builds the image that Ordeal adds to Kubernetes pods. `ordeal clean --images` removes the images that Ordeal built.',
   operands: [
-    { name: 'build', summary: 'the only action', required: true, choices: () => ['build'] },
     {
-      ...{ name: 'system', summary: 'the systems whose images to build', required: true },
+      name: 'action',
+      summary: 'build or agent',
+      required: true,
+      choices: () => ['build', 'agent'],
+    },
+    {
+      ...{
+        name: 'system',
+        summary: 'for build: the systems whose images to build',
+        required: false,
+      },
       ...{ variadic: true, choices: systemNames },
     },
   ],
   options: { config: configRow, json: flagRow('print the result as JSON') },
-  examples: [{ line: 'images build etcd redis', what: 'build the images for etcd and Redis' }],
+  examples: [
+    { line: 'images build etcd redis', what: 'build the images for etcd and Redis' },
+    { line: 'images agent', what: 'build ordeal-agent:latest, and print how to load it' },
+  ],
   load: async () => (await import('../actions.ts')).imagesAction,
 });

@@ -2,7 +2,7 @@
 
 import type { JsonObject } from '../../base/json.ts';
 
-/** A Compose service, as the facts of a server see it. */
+/** A Compose service or the container of a pod, as the facts of a server see it. */
 export interface ServiceView {
   readonly name: string;
   /** The image without registry, namespace, version and a vendor's additions; for a build, its base image. */
@@ -127,6 +127,8 @@ export interface GroupTraits {
   readonly topology?: 'leaderless' | undefined;
   /** Undefined if the files do not show it. */
   readonly automaticFailover?: boolean | undefined;
+  /** Whether a replica that has lost all of its data safely copies it from its peers, without an operator. */
+  readonly rejoinsEmpty?: boolean | undefined;
   /** The services that belong to it, if the others neither hold data nor vote. Default: all. */
   readonly members?: readonly ServiceView[] | undefined;
   /** Default: all members. */

@@ -19,27 +19,54 @@ const SHORT_DETECTORS: DraftFields[number] = {
   values: { failureDetectors: 'short' },
 };
 
-/** `members` are those of the main group. The result contains no secret. */
+export interface DraftedLogin {
+  /** Settings of the client. */
+  readonly settings: JsonObject;
+  readonly comment: string;
+  readonly notes: readonly string[];
+}
+
+/** What depends on how the servers are started. */
+export interface ClientContext {
+  readonly login: DraftedLogin;
+  /** The services that the driver can reach, to shorten their timeouts. */
+  readonly reachable: Services;
+  /** The commands that the project runs by itself. Without them, the driver never forms a cluster. */
+  readonly startup?: string | undefined;
+  readonly port?: number | undefined;
+}
+
+/** Each run infers the login from the Compose file again, so the config does not contain it. */
+export function composeContext(
+  server: ServerFacts,
+  members: Services,
+  all: Services,
+): ClientContext {
+  const { source } = inferLogin(server, [...members, ...all]);
+  const comment =
+    source === null
+      ? 'No password was found. If the servers need a login, set user and password.'
+      : `The login comes from ${source}. To use another, set user and password.`;
+  const login = { settings: {}, comment, notes: [] };
+  return { login, reachable: all, startup: startupCommands(members, all) };
+}
+
+/** `members` are those of the main group. */
 export function draftClient(
   server: ServerFacts,
   members: Services,
   all: Services,
-  port: number | undefined,
+  { login, reachable, startup, port }: ClientContext,
 ): { readonly fields: DraftFields; readonly notes: readonly string[] } {
   const {
     client,
     fields = [],
     notes = [],
-  } = server.client?.draft?.(members.map(viewOf), all.map(viewOf), startupCommands(members, all)) ??
-  {};
-  const { source } = inferLogin(server, [...members, ...all]);
-  const login =
-    source === null
-      ? 'No password was found. If the servers need a login, set user and password.'
-      : `The login comes from ${source}. To use another, set user and password.`;
+  } = server.client?.draft?.(members.map(viewOf), all.map(viewOf), startup) ?? {};
   const settings: JsonObject = {
     name: server.name,
     ...(port && { port }),
+    ...login.settings,
     maintenance: true,
     ...client,
   };
@@ -47,7 +74,7 @@ export function draftClient(
     setting.choices && setting.default && !(name in settings) ? `${name} (${setting.default})` : [],
   );
   const comment = [
-    'user' in settings ? 'The driver creates this user in each new cluster.' : login,
+    client?.['user'] ? 'The driver creates this user in each new cluster.' : login.comment,
     'form' in settings &&
       'With form, the driver forms each new cluster before the test. Remove it if a job does that.',
     defaults.length > 0 &&
@@ -57,14 +84,14 @@ export function draftClient(
     .join(' ');
   const shortens =
     isReplicated(members) &&
-    server.client?.detectors?.canShorten?.(members.map(viewOf), all.map(viewOf));
+    server.client?.detectors?.canShorten?.(members.map(viewOf), reachable.map(viewOf));
   return {
     fields: [
       { comment, values: { client: settings } },
       ...fields,
       ...(shortens ? [SHORT_DETECTORS] : []),
     ],
-    notes,
+    notes: [...login.notes, ...notes],
   };
 }
 
@@ -81,7 +108,7 @@ export function draftLeadership({ groups: [main], client }: FoundCluster): Draft
   if (automaticFailover === undefined) return [];
   const comment = automaticFailover
     ? 'A run is unknown if no other node takes over from an isolated leader.'
-    : 'Nothing in the Compose file replaces a lost leader.';
+    : 'Nothing in the deployment replaces a lost leader.';
   return [{ comment, values: { automaticFailover } }];
 }
 

@@ -21,7 +21,7 @@ export type GroupDraft = {
 
 /** By name. Empty if all `nodes` are equal members, which is the default. */
 export function draftGroups(
-  { services }: ComposeProject,
+  { services }: Pick<ComposeProject, 'services'>,
   { groups }: FoundCluster,
   nodes: Names,
 ): ReadonlyMap<string, GroupDraft> {

@@ -105,7 +105,7 @@ export function defaultCandidate(candidates: readonly Candidate[]): Candidate | 
 }
 
 /** By depth. In each folder, the default names are first, in the order of Compose. */
-function yamlFilesIn(top: string): readonly string[] {
+export function yamlFilesIn(top: string): readonly string[] {
   const folders = [{ path: top, depth: 0 }];
   const files: string[] = [];
   for (const { path, depth } of folders) {

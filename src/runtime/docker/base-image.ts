@@ -27,6 +27,8 @@ import { packTar } from './tar.ts';
 export interface BaseImage {
   /** `repository:tag`; the tag changes with the content. */
   readonly tag: string;
+  /** The packages of network tools that the image lacks, because this machine does. */
+  readonly missingPackages: readonly string[];
   /**
    * Makes it without a tag; resolves to its id. Rejects with a `HarnessError` that ends with the
    * build's last output.
@@ -48,12 +50,14 @@ export const BASE_IMAGE_VARIABLE = 'ORDEAL_BASE_IMAGE';
 /** Describes the base image for this machine and engine. Quick; nothing is built. */
 export function describeBaseImage(engine: Engine): BaseImage {
   const given = process.env[BASE_IMAGE_VARIABLE];
-  if (given) return { tag: given, build: () => Promise.reject(missingBase(given)) };
+  if (given)
+    return { tag: given, missingPackages: [], build: () => Promise.reject(missingBase(given)) };
   if (canRunHostFiles(engine)) {
     const files = findHostFiles();
     const tag = `ordeal-base:${shortHash(`${LAYOUT}${describeHostFiles(files)}`)}`;
     return {
       tag,
+      missingPackages: missingNetworkPackages(files),
       build: (progress) => importHostFiles(engine, files, progress),
     };
   }
@@ -62,8 +66,15 @@ export function describeBaseImage(engine: Engine): BaseImage {
   const tag = `ordeal-base:${shortHash(`${LAYOUT}${official}${engine.architecture}`)}`;
   return {
     tag,
+    missingPackages: [],
     build: (progress) => extendOfficialImage(engine, official, progress),
   };
+}
+
+function missingNetworkPackages({ commands }: HostFiles): readonly string[] {
+  const hasIptables = commands.keys().some((name) => name.startsWith('iptables'));
+  const hasIproute = commands.has('ip') && commands.has('tc');
+  return [...(hasIptables ? [] : ['iptables']), ...(hasIproute ? [] : ['iproute2'])];
 }
 
 function canRunHostFiles(engine: Engine): boolean {
