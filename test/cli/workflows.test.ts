@@ -12,6 +12,7 @@ const FILES = ['.github/workflows/test.yml', 'examples/github/.github/workflows/
 const WORKFLOWS = [
   ...FILES.map((path) => [path, readFileSync(join(root, path), 'utf8')]),
   ['docs/clusters/ci.md', yamlBlocksOf('docs/clusters/ci.md')[0]],
+  ['docs/clusters/kubernetes.md', yamlBlocksOf('docs/clusters/kubernetes.md')[1]],
 ];
 
 it.runIf(isThere('actionlint', 'the workflows')).each(WORKFLOWS)(

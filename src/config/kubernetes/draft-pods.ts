@@ -105,8 +105,14 @@ export async function draftPods(
 function portsOf({ nodes, group: { server } }: ChosenNodes, content: NamespaceContent): number[] {
   const node = nodes.find(({ service }) => service.ports.length > 0) ?? nodes[0];
   if (node === undefined) return [];
-  const { service, pod } = node;
-  const ports = server ? serverPorts(server, service) : service.ports;
+  const { service, pod, spec } = node;
+  // The containers of a pod often mount each other's config files, which name the wrong ports.
+  const ofSidecars = pod.spec.containers
+    .flatMap((each) => (each === spec ? [] : (each.ports ?? [])))
+    .map(({ containerPort }) => containerPort);
+  const ports = [...(server ? serverPorts(server, service) : []), ...service.ports].filter(
+    (port) => service.ports.includes(port) || !ofSidecars.includes(port),
+  );
   const preferred = server ? Object.values(server.ports).slice(0, 1) : servedPorts(pod, content);
   const first = preferred.filter((port) => ports.includes(port));
   return [...new Set([...first, ...ports])].filter((port) => !server?.peers?.includes(port));

@@ -1,6 +1,7 @@
 // The notes in which `ordeal init` reports what limits a test of the chosen pods.
 
 import { sentenceList } from '../../base/text.ts';
+import { isWitness } from '../compose/cluster-parts.ts';
 import type { PodContainer } from './pod-containers.ts';
 import { titleOf, type Workload } from './workloads.ts';
 
@@ -34,7 +35,7 @@ export function workloadNotes(
         `Nothing can fail over, because ${titles} has one pod. Many charts need a value that turns on replication; set it, and run init again with --force.`,
     ),
     ...note(
-      workloadsOf(nodes.filter((each) => !hasClaim(each))),
+      workloadsOf(nodes.filter((each) => !hasClaim(each) && !isWitness(each.service))),
       (titles) =>
         `The server has no volume claim in ${titles}, so a deleted pod loses its data. Expect lost writes when several pods are replaced.`,
     ),

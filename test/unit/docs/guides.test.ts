@@ -43,6 +43,7 @@ it.each([
   ...['start', 'describe', 'clients-and-guarantees', 'scenarios'].flatMap((name) =>
     samplesOf(`docs/clusters/${name}.md`, cluster),
   ),
+  ...samplesOf('docs/clusters/kubernetes.md', cluster).slice(0, 1),
   ...samplesOf('README.md', cluster),
   ...samplesOf('docs/applications/rules.md', firstSystemOf('docs/applications/rules.md')),
 ])('sample %# of $page loads', async ({ text, base }) => {
