@@ -1,7 +1,9 @@
 // The steps of `ordeal init` for Kubernetes, from the choice of a context to the draft.
 
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { LIMITS } from '../../base/input/limits.ts';
+import { readText } from '../../base/input/read-file.ts';
 import { START_WITHIN_MS } from '../../base/start-limit.ts';
 import type { AskPort, ConfigDraft, Preparation } from '../../config/draft-config.ts';
 import { systemNameOf } from '../../config/find-config.ts';
@@ -88,7 +90,7 @@ async function agentStep(context: string): Promise<readonly Preparation[]> {
 function helmIgnoreStep(source: DeploySource, folder: string): readonly Preparation[] {
   if (source.kind !== 'chart' || source.chart !== '.') return [];
   const path = join(folder, '.helmignore');
-  const lines = existsSync(path) ? readFileSync(path, 'utf8').split(/\/?\r?\n/) : [];
+  const lines = existsSync(path) ? readText(path, LIMITS.settings).split(/\/?\r?\n/) : [];
   const missing = ['runs', 'node_modules'].filter((name) => !lines.includes(name));
   if (missing.length === 0) return [];
   const command = `printf '\\n${missing.map((name) => `${name}/\\n`).join('')}' >> .helmignore`;

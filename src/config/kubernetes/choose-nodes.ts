@@ -1,6 +1,6 @@
 // Chooses the pods that become the nodes, and the container that runs the server in each.
 
-import { isGateway, mayBeMember, productOf } from '../compose/cluster-parts.ts';
+import { isGateway, isWitness, mayBeMember, productOf } from '../compose/cluster-parts.ts';
 import { type FoundGroup, findGroups } from '../compose/find-groups.ts';
 import { identify } from '../compose/identify.ts';
 import { viewOf } from '../compose/service-view.ts';
@@ -37,7 +37,14 @@ export function chooseNodes(containers: Containers): ChosenNodes {
   const group =
     found && !isMetadata ? found : workloadGroup(custom.length > 0 ? custom : main, all);
   const nodes = main.filter(({ service }) => group.members.includes(service));
-  return { group, nodes: nodes.toSorted((a, b) => byPodName(a.pod, b.pod)) };
+  // An operator fails over a server that cannot do so by itself, such as a plain PostgreSQL.
+  const isOperated =
+    group.traits?.automaticFailover === false &&
+    group.traits.topology === undefined &&
+    !nodes.some(({ service }) => isWitness(service)) &&
+    nodes.some(({ workload }) => workload.operator !== undefined);
+  const traits = { ...group.traits, ...(isOperated && { automaticFailover: true }) };
+  return { group: { ...group, traits }, nodes: nodes.toSorted((a, b) => byPodName(a.pod, b.pod)) };
 }
 
 /** The first item with the best evidence, as a list. Earlier evidence outweighs all later evidence. */

@@ -7,6 +7,7 @@ import { draftGroups, type GroupDraft } from '../compose/draft-groups.ts';
 import type { FoundCluster } from '../compose/find-cluster.ts';
 import { predictFindings } from '../compose/predict-findings.ts';
 import { serverPorts } from '../compose/server-ports.ts';
+import { isReplicated } from '../compose/servers.ts';
 import {
   type AskPort,
   type ConfigDraft,
@@ -59,7 +60,7 @@ export async function draftPods(
         reachable: members,
       })
     : {};
-  const isCluster = nodes.length > 1;
+  const isCluster = isReplicated(members);
   const cluster: FoundCluster = {
     ...{ groups: [{ ...group, elector: undefined }], clientServices: [], hasApplication: false },
     client: server?.name ?? null,

@@ -60,7 +60,7 @@ export function workloadNotes(
     ...(operator === undefined
       ? []
       : [
-          `An operator manages these pods through its ${operator} resource. Support for operators is experimental: check the selector, the count and the login.`,
+          `An operator manages these pods through its ${operator} resource. Support for operators is experimental: check the selector, the count, the login and automaticFailover.`,
         ]),
   ];
 }

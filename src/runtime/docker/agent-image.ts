@@ -1,8 +1,12 @@
-// The image of the agent in pods. The base image has all that it needs: Node.js and the network tools.
+// The image of the agent in pods. It is the base image, which has Node.js and the network tools.
 
 import { CapabilityError } from '../../base/errors.ts';
 import { describeBaseImage, ensureBaseImage } from './base-image.ts';
+import { commitImage } from './commit-image.ts';
 import { call, type Engine } from './engine.ts';
+import { imageChanges } from './labels.ts';
+import { packTar } from './tar.ts';
+import { withThrowaway } from './throwaway.ts';
 
 export const AGENT_IMAGE = 'ordeal-agent:latest';
 
@@ -19,8 +23,13 @@ export async function buildAgentImage(
       hint: `install ${packages}, or build the Dockerfile in docs/reference/attach-kubernetes.md`,
     });
   }
-  const image = engine.docker.getImage(await ensureBaseImage(engine, base, progress));
-  const [repo = '', tag = ''] = AGENT_IMAGE.split(':');
-  await call(`tagging the image ${AGENT_IMAGE}`, image.tag({ repo, tag }));
-  return (await call(`inspecting the image ${AGENT_IMAGE}`, image.inspect())).Size;
+  const what = `building the image ${AGENT_IMAGE}`;
+  const settings = { Image: await ensureBaseImage(engine, base, progress), Cmd: ['node'] };
+  const id = await withThrowaway(engine, what, settings, async (container) => {
+    // Without network faults, the agent does not run as root.
+    const archive = packTar([{ kind: 'directory', path: 'tmp', mode: 0o1777 }]);
+    await call(what, container.putArchive(archive, { path: '/' }));
+    return await call(what, commitImage(container, AGENT_IMAGE, imageChanges()));
+  });
+  return (await call(what, engine.docker.getImage(id).inspect())).Size;
 }

@@ -2,15 +2,28 @@
 
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { checkScope } from '../../../src/cli/init/check-scope.ts';
-import { chooseContext, foundSource, requestedSource } from '../../../src/cli/init/choose-source.ts';
+import {
+  chooseContext,
+  foundSource,
+  requestedSource,
+} from '../../../src/cli/init/choose-source.ts';
 import { inspectDeployment } from '../../../src/cli/init/inspect-deployment.ts';
 import { type DeploySource, deployCommand } from '../../../src/config/kubernetes/sources.ts';
 import { OwnNamespace } from '../../../src/runtime/attach/kubernetes/namespace/own-namespace.ts';
 import { fakeKubectl } from '../../support/fake-kubectl.ts';
-import { projectWith } from '../../support/temporary-folder.ts';
+import { projectWith } from '../../support/project-files.ts';
 
-const NONE = { chart: null, values: [], deploy: null, context: null, hostPid: false, agentImage: null, force: false };
-const object = (kind, more = '', version = 'v1') => `apiVersion: ${version}\nkind: ${kind}\nmetadata: { name: db${more} }\n`;
+const NONE = {
+  chart: null,
+  values: [],
+  deploy: null,
+  context: null,
+  hostPid: false,
+  agentImage: null,
+  force: false,
+};
+const object = (kind, more = '', version = 'v1') =>
+  `apiVersion: ${version}\nkind: ${kind}\nmetadata: { name: db${more} }\n`;
 const SET = object('StatefulSet', '', 'apps/v1');
 const FILES = {
   'chart/Chart.yaml': 'apiVersion: v2\nname: store',
@@ -37,10 +50,18 @@ afterEach(() => {
 
 describe('the source', () => {
   it.each([
-    [[], { chart: 'chart', values: ['my values.yaml'] }, "helm install store ./chart --values './my values.yaml'"],
+    [
+      [],
+      { chart: 'chart', values: ['my values.yaml'] },
+      "helm install store ./chart --values './my values.yaml'",
+    ],
     [['chart/Chart.yaml'], {}, 'helm install store ./chart'],
     [[], { chart: 'nats/nats' }, 'helm install nats nats/nats'],
-    [[], { chart: 'oci://example.test/charts/redis:1.2.3' }, 'helm install redis oci://example.test/charts/redis:1.2.3'],
+    [
+      [],
+      { chart: 'oci://example.test/charts/redis:1.2.3' },
+      'helm install redis oci://example.test/charts/redis:1.2.3',
+    ],
     [['overlay'], {}, 'kubectl apply -k ./overlay'],
     [['k8s'], {}, 'kubectl apply -f ./k8s/service.yaml -f ./k8s/set.yaml'],
   ])('of %j with %j is deployed by %s', (names, options, command) => {
@@ -62,7 +83,9 @@ describe('the source', () => {
     [['compose.yaml'], { context: 'lab' }, 'compose.yaml: expected Kubernetes objects'],
     [[], { context: 'lab' }, 'found 3 charts'],
   ])('of %j with %j is refused', (names, options, message) => {
-    expect(() => requestedSource(projectWith(FILES), names, { ...NONE, ...options })).toThrow(message);
+    expect(() => requestedSource(projectWith(FILES), names, { ...NONE, ...options })).toThrow(
+      message,
+    );
   });
 
   it('is found only if it has a StatefulSet', () => {
@@ -80,13 +103,21 @@ it('has no default context', async () => {
 });
 
 it('refuses cluster-scoped objects and fixed namespaces, and reports fixed host names', async () => {
-  withKubectl().reply('api-resources', 'namespaces  ns  v1  false  Namespace\nclusterroles    rbac.authorization.k8s.io/v1  false  ClusterRole\n');
-  const check = (...objects) => checkScope(MANIFESTS, projectWith({ 'db.yaml': objects.join('---\n') }), 'lab');
+  withKubectl().reply(
+    'api-resources',
+    'namespaces  ns  v1  false  Namespace\nclusterroles    rbac.authorization.k8s.io/v1  false  ClusterRole\n',
+  );
+  const check = (...objects) =>
+    checkScope(MANIFESTS, projectWith({ 'db.yaml': objects.join('---\n') }), 'lab');
   const role = object('ClusterRole', '', 'rbac.authorization.k8s.io/v1');
-  await expect(check(SET, object('Namespace'), role, object('Service', ', namespace: prod'))).rejects.toThrow(
+  await expect(
+    check(SET, object('Namespace'), role, object('Service', ', namespace: prod')),
+  ).rejects.toThrow(
     /db.yaml:5: the Namespace db is cluster-scoped.*:9: the ClusterRole.*:13: the Service db has the fixed namespace prod/,
   );
-  expect(await check(`${SET}peers: db.prod.svc kubernetes.default.svc`)).toEqual([expect.stringContaining('.prod.svc')]);
+  expect(await check(`${SET}peers: db.prod.svc kubernetes.default.svc`)).toEqual([
+    expect.stringContaining('.prod.svc'),
+  ]);
 });
 
 it.each([

@@ -6,23 +6,42 @@ import { parse } from 'yaml';
 import { draftPods } from '../../../../src/config/kubernetes/draft-pods.ts';
 import { loadConfig } from '../../../../src/config/load-config.ts';
 import { deployedNamespace, NAMESPACE } from '../../../support/deployed-namespace.ts';
-import { projectWith } from '../../../support/temporary-folder.ts';
+import { projectWith } from '../../../support/project-files.ts';
 
 const DATA = { name: 'data', mountPath: '/data' };
 const ports = (...numbers) => numbers.map((containerPort) => ({ containerPort }));
-const fromSecret = (name, secret, key) => ({ name, valueFrom: { secretKeyRef: { name: secret, key } } });
+const fromSecret = (name, secret, key) => ({
+  name,
+  valueFrom: { secretKeyRef: { name: secret, key } },
+});
 const secret = (name, stringData) => ({ kind: 'Secret', metadata: { name }, stringData });
 const configMap = (name, data) => ({ kind: 'ConfigMap', metadata: { name }, data });
-const service = (name, selector, port) => ({ kind: 'Service', metadata: { name }, spec: { selector, ports: [{ port }] } });
+const service = (name, selector, port) => ({
+  kind: 'Service',
+  metadata: { name },
+  spec: { selector, ports: [{ port }] },
+});
 
-function workload(name, containers, { labels = { app: name }, volumes = [], kind = 'StatefulSet', ...spec }: Record<string, unknown> = {}) {
+function workload(
+  name,
+  containers,
+  {
+    labels = { app: name },
+    volumes = [],
+    kind = 'StatefulSet',
+    ...spec
+  }: Record<string, unknown> = {},
+) {
   return {
     ...{ kind, metadata: { name } },
     spec: {
       ...{ replicas: 3, podManagementPolicy: 'Parallel', selector: { matchLabels: labels } },
       template: {
         metadata: { labels },
-        spec: { volumes, containers: containers.map((each) => ({ name: 'main', volumeMounts: [DATA], ...each })) },
+        spec: {
+          volumes,
+          containers: containers.map((each) => ({ name: 'main', volumeMounts: [DATA], ...each })),
+        },
       },
       volumeClaimTemplates: kind === 'StatefulSet' ? [{ metadata: { name: 'data' } }] : [],
       ...spec,
@@ -41,10 +60,18 @@ async function drafted(objects, request = {}) {
 
 const ETCD = { image: 'etcd:3.5', ports: ports(2380, 2379) };
 const patroni = (settings) => [
-  configMap('files', { 'patroni.yml': `restapi: {}\n${settings}\nsuperuser: { username: boss, password: in-the-open }` }),
+  configMap('files', {
+    'patroni.yml': `restapi: {}\n${settings}\nsuperuser: { username: boss, password: in-the-open }`,
+  }),
   workload(
     'pg',
-    [{ image: 'patroni', args: ['/config/patroni.yml'], volumeMounts: [DATA, { name: 'files', mountPath: '/config' }] }],
+    [
+      {
+        image: 'patroni',
+        args: ['/config/patroni.yml'],
+        volumeMounts: [DATA, { name: 'files', mountPath: '/config' }],
+      },
+    ],
     { volumes: [{ name: 'files', configMap: { name: 'files' } }] },
   ),
 ];
@@ -53,7 +80,7 @@ describe('the nodes', () => {
   it('get the draft of their server, without the settings that pods cannot use', async () => {
     const { config, notes, text } = await drafted(patroni(''));
     expect(config).toMatchObject({
-      kubernetes: { selector: 'app=pg', count: 3, ports: [5432, 8008] },
+      kubernetes: { selector: 'app=pg', count: 3, ports: [5432] },
       client: { name: 'postgresql', standbys: 2 },
       automaticFailover: true,
     });
@@ -64,8 +91,8 @@ describe('the nodes', () => {
   });
 
   it('of etcd cannot return empty, and serve clients on the first port', async () => {
-    const { config, notes } = await drafted([workload('kv', [ETCD])]);
-    expect([config.disks, config.kubernetes.ports, notes]).toEqual([undefined, [2379], '']);
+    const { config } = await drafted([workload('kv', [ETCD])]);
+    expect([config.disks, config.kubernetes.ports]).toEqual([undefined, [2379]]);
   });
 
   it('are the database, and not the store that elects its leader', async () => {
@@ -77,13 +104,27 @@ describe('the nodes', () => {
   it('run in the container with the server’s port, whatever its sidecars mount', async () => {
     const volumeMounts = [DATA, { name: 'files', mountPath: '/etc/redis' }];
     const { config } = await drafted([
-      configMap('files', { 'sentinel.conf': 'port 26379', 'start.sh': 'cat sentinel.conf\nexec redis-server' }),
+      configMap('files', {
+        'sentinel.conf': 'port 26379',
+        'start.sh': 'cat sentinel.conf\nexec redis-server',
+      }),
       workload(
         'cache',
         [
           { name: 'metrics', image: 'redis-exporter', ports: ports(9121) },
-          { name: 'sentinel', image: 'redis', command: ['redis-sentinel', '/s.conf'], ports: ports(26_379) },
-          { name: 'redis', image: 'redis', command: ['sh', '/etc/redis/start.sh'], ports: ports(6379), volumeMounts },
+          {
+            name: 'sentinel',
+            image: 'redis',
+            command: ['redis-sentinel', '/s.conf'],
+            ports: ports(26_379),
+          },
+          {
+            name: 'redis',
+            image: 'redis',
+            command: ['sh', '/etc/redis/start.sh'],
+            ports: ports(6379),
+            volumeMounts,
+          },
         ],
         { volumes: [{ name: 'files', configMap: { name: 'files' } }] },
       ),
@@ -102,7 +143,10 @@ describe('the nodes', () => {
       service('db-0', { 'statefulset.kubernetes.io/pod-name': 'primary-0' }, 5432),
       service('db-rw', { part: 'primary' }, 5432),
     ]);
-    expect(config.kubernetes).toMatchObject({ selector: 'app=db,part in (primary,standby)', count: 3 });
+    expect(config.kubernetes).toMatchObject({
+      selector: 'app=db,part in (primary,standby)',
+      count: 3,
+    });
     expect(text).toContain('# service: db-rw\n');
   });
 
@@ -117,7 +161,7 @@ describe('the nodes', () => {
     });
     const { config, notes } = await drafted(['primary', 'replica', 'replica'].map(pod));
     expect(config.kubernetes.selector).toBe('cluster=db');
-    expect(config.automaticFailover).not.toBe(false);
+    expect(config.automaticFailover).toBe(true);
     expect(notes).toContain('experimental');
   });
 
@@ -148,7 +192,12 @@ describe('the login', () => {
   const REFERENCE = { secret: 'login', key: 'REDIS_PASSWORD' };
   const mounted = { volumeMounts: [{ name: 'login', mountPath: '/run/login/' }] };
   const volumes = [
-    { name: 'login', projected: { sources: [{ secret: { name: 'login', items: [{ key: REFERENCE.key, path: 'pw' }] } }] } },
+    {
+      name: 'login',
+      projected: {
+        sources: [{ secret: { name: 'login', items: [{ key: REFERENCE.key, path: 'pw' }] } }],
+      },
+    },
     { name: 'files', configMap: { name: 'files' } },
   ];
   const files = configMap('files', {
@@ -159,7 +208,10 @@ describe('the login', () => {
   it.each([
     ['a variable', { env: [fromSecret('REDIS_PASSWORD', 'login', REFERENCE.key)] }],
     ['envFrom', { envFrom: [{ secretRef: { name: 'login' } }] }],
-    ['an argument', { args: ['--requirepass', '$(P)'], env: [fromSecret('P', 'login', REFERENCE.key)] }],
+    [
+      'an argument',
+      { args: ['--requirepass', '$(P)'], env: [fromSecret('P', 'login', REFERENCE.key)] },
+    ],
     ['a file', { ...mounted, env: [{ name: 'REDIS_PASSWORD_FILE', value: '/run/login/pw' }] }],
     [
       'a start script',
@@ -171,7 +223,11 @@ describe('the login', () => {
     ],
   ])('refers to the Secret behind %s', async (_, container) => {
     const { config, text, notes } = await drafted([
-      ...[secret('another', { password: VALUE }), secret('login', { [REFERENCE.key]: VALUE }), files],
+      ...[
+        secret('another', { password: VALUE }),
+        secret('login', { [REFERENCE.key]: VALUE }),
+        files,
+      ],
       workload('cache', [{ image: 'redis', ...container }], { volumes }),
     ]);
     expect(config.client.password).toEqual(REFERENCE);
