@@ -77,7 +77,7 @@ const mistakes: readonly {
     what: 'an unknown runtime',
     text: 'name: x\nmatrix:\n  systems: raft-kv\n  runtimes: [sim, dokcer]\n  seeds: 1',
     at: '4:19',
-    message: /expected one of sim, process, docker, got "dokcer"/,
+    message: /expected one of sim, process, docker, kubernetes, got "dokcer"/,
     hint: /did you mean docker\?/,
   },
   {
