@@ -76,4 +76,6 @@ it('stops all clusters before it throws', async () => {
 
 it('never runs in parallel on an attached system', () => {
   expect([trialJobs(spec, 3), trialJobs({ ...spec, runtime: 'attach' }, 3)]).toEqual([3, 1]);
+  const pods = { ...spec, runtime: 'kubernetes' } as const;
+  expect([trialJobs(pods), trialJobs(pods, 3)]).toEqual([1, 3]);
 });
