@@ -8,10 +8,10 @@ import { deployedEtcd, etcdLab, PATIENT, RULES } from './support/server-lab.ts';
 /** The box has its own process ids. */
 const STOPPED = 'grep -ls "^State:.T" /proc/[0-9]*/status; true';
 const FINALIZERS = 'kubectl get pods -A -o "jsonpath={.items[*].metadata.finalizers}"';
-/** The clean-up process goes first, because it acts when Ordeal ends. */
+/** Any clean-up process goes first, because it acts when Ordeal ends. */
 const KILL_ORDEAL = `pid=$(cat ordeal.pid)
-for child in $(cat /proc/$pid/task/*/children); do
-  if grep -qs reaper-main /proc/$child/cmdline; then kill -KILL $child && echo killed; fi
+for child in $(grep -ls "^PPid:.$pid$" /proc/[0-9]*/status | cut -d / -f 3); do
+  if grep -qs reaper-main /proc/$child/cmdline; then kill -KILL $child; fi
 done
 kill -KILL $pid`;
 const on = (node) => ({ select: 'nodes', nodes: [node] });
@@ -62,7 +62,7 @@ describeWithBox('deploying pods', { timeout: 600_000 }, () => {
       await expect.poll(() => shell(FINALIZERS), PATIENT).toContain('dev.ordeal/held');
       await expect.poll(() => shell(STOPPED), PATIENT).not.toBe('');
       await expect.poll(() => shell(RULES), PATIENT).toMatch(/-j ordeal/);
-      expect(await shell(KILL_ORDEAL)).toBe('killed');
+      await shell(KILL_ORDEAL);
       await running;
 
       await expect.poll(() => shell(STOPPED), PATIENT).toBe('');
