@@ -60,7 +60,7 @@ export async function draftPods(
         reachable: members,
       })
     : {};
-  const isCluster = isReplicated(members);
+  const hasReplicas = isReplicated(members);
   const cluster: FoundCluster = {
     ...{ groups: [{ ...group, elector: undefined }], clientServices: [], hasApplication: false },
     client: server?.name ?? null,
@@ -68,7 +68,7 @@ export async function draftPods(
   const groups = groupsOf(cluster, nodes);
   const drafted = withGroupSettings(
     groups,
-    forPods(isCluster ? fields : withoutFailover(fields), chosen),
+    forPods(hasReplicas ? fields : withoutFailover(fields), chosen),
   );
   const { startWithin } = request;
   const lines = [
@@ -76,16 +76,17 @@ export async function draftPods(
     ...blockLines(nodes, ports, content, request).map((line) => `  ${line}`),
     ...groupLines(drafted.groups, server !== undefined),
     ...fieldLines([
-      ...(isCluster && groups.size === 0 ? draftLeadership(cluster) : []),
+      ...(hasReplicas && groups.size === 0 ? draftLeadership(cluster) : []),
       ...drafted.fields,
       ...(startWithin === null
         ? []
         : [{ comment: 'The first deployment was slow.', values: { startWithin } }]),
     ]),
   ];
-  const guidance = server ? '' : guidanceWithoutClient(isCluster, groups.size > 0);
+  const guidance = server ? '' : guidanceWithoutClient(hasReplicas, groups.size > 0);
   return {
-    ...{ name: 'ordeal.yaml', system: request.system, hasClient: server !== undefined, isCluster },
+    ...{ name: 'ordeal.yaml', system: request.system, hasClient: server !== undefined },
+    isCluster: hasReplicas,
     guide: 'clusters/kubernetes.md',
     shortensDetectors: fields.some(({ values }) => 'failureDetectors' in values),
     seen: `${titles} with ${count(nodes.length, 'pod')}${group.server ? ` of ${group.server.title}` : ''}`,
