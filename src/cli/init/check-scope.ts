@@ -85,7 +85,7 @@ async function manifestsOf(
     throw new InputError({ message: `${program} was not found in PATH`, hint: 'install it' });
   const lines = (stderr || String(shortMessage)).split('\n').filter((line) => line.trim() !== '');
   throw new InputError({
-    message: [`${program} cannot render ${origin}`, ...lines.slice(0, ERROR_LINES)].join('\n  '),
+    message: `${program} cannot render ${origin}: ${lines.slice(0, ERROR_LINES).join(' | ')}`,
     hint: 'correct it; if the deployment needs further steps or flags, pass the whole command with --deploy',
   });
 }

@@ -154,9 +154,9 @@ export function findSources(folder: string): readonly DeploySource[] {
 export function sourceTitle(source: DeploySource): string {
   switch (source.kind) {
     case 'chart':
-      return `the chart ${source.chart}`;
+      return `the chart ${source.chart === '.' ? 'in this directory' : source.chart}`;
     case 'kustomization':
-      return `the kustomization ${source.directory}`;
+      return `the kustomization in ${source.directory === '.' ? 'this directory' : source.directory}`;
     case 'manifests':
       return `the manifests in ${sentenceList(source.files)}`;
     case 'command':

@@ -121,7 +121,7 @@ it('refuses cluster-scoped objects and fixed namespaces, and reports fixed host 
 });
 
 it.each([
-  ['a failure', 'echo no such chart; exit 3', false, /exited with 3\s+no such chart/],
+  ['a failure', 'echo no such chart; exit 3', false, /exited with 3.*no such chart/],
   ['an interruption', 'true', true, /abort/],
 ])('removes its namespace after %s', async (_, deploy, isAborted, error) => {
   withKubectl();
