@@ -69,7 +69,7 @@ it('gives the deploy command its context and namespace, and reports its last lin
     'echo {context} {namespace} $HELM_NAMESPACE; cat $(echo $KUBECONFIG | cut -d: -f1); exit 3';
   const { signal } = new AbortController();
   const failure = await runDeployCommand({ deploy, folder: '.' }, namespace, 60_000, signal);
-  const [reason, words, config] = failure.split('\n  ');
+  const [reason, words, config] = failure.split(' | ');
   expect([reason, words]).toEqual(['exited with 3', `lab ${name} ${name}`]);
   expect(JSON.parse(config)).toMatchObject({
     'current-context': 'lab',

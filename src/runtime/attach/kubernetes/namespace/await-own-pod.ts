@@ -30,7 +30,7 @@ export async function awaitOwnPod(
     if (START_FAILURE.test(reason) || (pod && !isLive(pod)) || clock.now() >= deadline) {
       const cause = pod ? unreadyText(pod) : `pod ${name} was not created`;
       const events = await eventLines(kubectl, pod ? [pod] : []);
-      const message = [`the agent image ${image} did not start: ${cause}`, ...events].join('\n  ');
+      const message = [`the agent image ${image} did not start: ${cause}`, ...events].join(' | ');
       throw new InputError({ message, hint: IMAGE_HINT });
     }
     await sleep(clock, POLL_MS, signal);

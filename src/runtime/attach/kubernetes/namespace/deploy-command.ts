@@ -93,7 +93,7 @@ function run(
     child.on('error', reject).on('close', (code, killedBy) => {
       const lines = output.split('\n').filter((each) => each.trim() !== '');
       const reason = stopped ?? `exited with ${code ?? killedBy}`;
-      resolve(code === 0 ? null : [reason, ...lines.slice(-OUTPUT.lines)].join('\n  '));
+      resolve(code === 0 ? null : [reason, ...lines.slice(-OUTPUT.lines)].join(' | '));
     });
   }).finally(() => {
     timer.cancel();

@@ -120,6 +120,6 @@ async function startError(
   const { pods } = await look(namespace).catch(() => ({ pods: [] }));
   const unready = pods.filter((pod) => !isReady(pod));
   const logs = unready[0] === undefined ? [] : await logLines(kubectl, unready[0]);
-  const message = [cause, ...(await eventLines(kubectl, unready)), ...logs].join('\n  ');
+  const message = [cause, ...(await eventLines(kubectl, unready)), ...logs].join(' | ');
   return new InputError({ message: secrets?.redact(message) ?? message, hint });
 }
