@@ -70,10 +70,13 @@ export function chartSource(
       message: `--chart: ${reference} ${isLocal ? `has no ${CHART}` : 'does not exist'}`,
       hint: 'name the directory or archive of a chart, REPOSITORY/NAME, or an oci:// URL',
     });
-  const missing = values.find((name) => !existsSync(resolve(folder, name)));
+  const missing = values.find(
+    // Each run reads it again, so a pipe is not enough.
+    (name) => !statSync(resolve(folder, name), { throwIfNoEntry: false })?.isFile(),
+  );
   if (missing !== undefined)
     throw new UsageError({
-      message: `--values: ${missing} does not exist`,
+      message: `--values: ${missing} does not exist, or is not a file`,
       hint: 'name a values file',
     });
   const declared = isDirectory(path)
