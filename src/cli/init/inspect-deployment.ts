@@ -72,8 +72,7 @@ async function deployAndRead(
     // The runtime's hints refer to a config, which does not exist yet.
     const hint =
       'correct the deployment, and run init again; kind and k3s see a local image only once it is loaded';
-    // Only the first line of a message is printed, and the others have the output and the events.
-    throw new InputError({ message: cause.message.replace(/\n\s*/g, ' | '), hint });
+    throw new InputError({ message: cause.message, hint });
   });
   const tookMs = hostMonotonicMs() - began;
   const [services, maps] = await Promise.all([
