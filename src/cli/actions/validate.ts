@@ -8,7 +8,13 @@ import { baseName } from '../../../checkers/result-names.ts';
 import { kindNamed, OWN } from '../../../nemeses/index.ts';
 import { hostTimestamp } from '../../base/clock.ts';
 import { formatElapsed } from '../../base/duration.ts';
-import { HookError, InputError, messageOf, UsageError } from '../../base/errors.ts';
+import {
+  CapabilityError,
+  HookError,
+  InputError,
+  messageOf,
+  UsageError,
+} from '../../base/errors.ts';
 import { randomSeed } from '../../base/random.ts';
 import { count, sentenceList } from '../../base/text.ts';
 import type { FaultRecord } from '../../faults/fault-record.ts';
@@ -33,6 +39,7 @@ import { chooseRuntime } from '../../runtime/choose-runtime.ts';
 import { ignoredSettings } from '../../runtime/deployment/check-settings.ts';
 import { sharedVolumes } from '../../runtime/deployment/volumes.ts';
 import { triedCapabilities } from '../../runtime/disk/capabilities.ts';
+import type { Runtime } from '../../runtime/types.ts';
 import { type Chosen, chooseParts } from '../../spec/choose-parts.ts';
 import { planRun } from '../../spec/plan-run.ts';
 import { hasCustomNemeses } from '../../system/application-nemeses.ts';
@@ -83,6 +90,41 @@ export async function run(
       hint,
     });
   }
+  const subject = { request, registry, system, kind };
+  try {
+    return await validate(output, subject, runtime, asked);
+  } catch (error) {
+    // Only a running pod shows whether its kernel can shape traffic.
+    if (runtime.name !== 'kubernetes' || !(error instanceof CapabilityError)) throw error;
+    const text = `${error.message}; trying again without traffic shaping`;
+    output.progress([span('dim', 'note  '), ` ${text}`]);
+    return validate(output, subject, withoutShaping(runtime, error), asked);
+  }
+}
+
+function withoutShaping(runtime: Runtime, { message: reason, hint }: CapabilityError): Runtime {
+  const lack = { available: false, reason, remedy: hint ?? 'use other nemeses' } as const;
+  return {
+    ...runtime,
+    capabilities: async (kind) => ({
+      ...(await runtime.capabilities(kind)),
+      ...{ 'delay-messages': lack, 'reorder-messages': lack },
+      ...{ 'duplicate-messages': lack, 'limit-bandwidth': lack },
+    }),
+  };
+}
+
+interface Subject extends Pick<Chosen, 'registry' | 'system'> {
+  readonly request: ReturnType<typeof requestOf>;
+  readonly kind: ReturnType<typeof nodeKindOf>;
+}
+
+async function validate(
+  output: CommandContext['output'],
+  { request, registry, system, kind }: Subject,
+  runtime: Runtime,
+  asked: ValidateOptions,
+): Promise<ExitCode> {
   const capabilities = await triedCapabilities(runtime, kind);
   const chances = chancesOf(system, capabilities);
   const trials = changeTrials(system);
