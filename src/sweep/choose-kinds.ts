@@ -119,7 +119,8 @@ export function chooseKinds(request: KindRequest): SweptKinds {
   }
   refuseEmptyLevels(namedLevels, [...kinds, ...(events ? ['events'] : [])]);
   if (events === undefined) refuseEventSettings(chosen);
-  const unswept = unsweptKinds(lacks);
+  // A gate has no faults at calls or files in any case.
+  const unswept = events && !includesCore(selection) ? [] : unsweptKinds(lacks);
   const notes = unswept.map(({ text }) => text);
   if (
     events === undefined &&

@@ -87,6 +87,15 @@ start();`;
   return [...NODE, '-e', script];
 }
 
+/** Runs that bundle as a tunnel, as soon as the loader has stored it. */
+export const TUNNEL_COMMAND: readonly string[] = [
+  ...NODE,
+  '-e',
+  `const start = () => (require('node:fs').existsSync('${FILES.pid}') ? import('${FILES.agent}') : setTimeout(start, 20)); start();`,
+  '--',
+  '--tunnel',
+];
+
 /** It targets no other container, because it would end for good when that one restarts. */
 export function agentContainer(
   name: string,

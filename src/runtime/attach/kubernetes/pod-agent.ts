@@ -15,10 +15,10 @@ import {
   IMAGE_HINT,
   LEASE_MS,
   loaderCommand,
-  NODE,
   RELEASED,
   RENEW_MS,
   START_FAILURE,
+  TUNNEL_COMMAND,
 } from './agent-container.ts';
 import type { OwnNamespace } from './namespace/own-namespace.ts';
 import type { PodSignals } from './namespace/pod-signals.ts';
@@ -59,6 +59,7 @@ export class PodAgent {
   readonly #closed = new AbortController();
   #tunnelProcess: ChildProcessWithoutNullStreams | null = null;
   #agent: Agent | null = null;
+  #added: Promise<void> | null = null;
 
   constructor(context: PodContext, pod: Pod, onLost: (reason: string) => void) {
     this.#context = context;
@@ -84,19 +85,33 @@ export class PodAgent {
     return this.#closed.signal.aborted;
   }
 
+  /** Adds its container to the pod, which need not run yet. `start` reports a failure. */
+  add(): Promise<void> {
+    const { api, needs } = this.#context;
+    const { uid } = this.#pod.metadata;
+    const container = agentContainer(
+      this.#name,
+      api.attachment.agentImage,
+      uid,
+      changesNetwork(needs),
+    );
+    this.#added ??= api.addContainer(this.#pod, container);
+    return this.#added;
+  }
+
   async start(): Promise<Agent> {
-    await this.#awaitOtherRuns();
+    if (this.#added === null) await this.#awaitOtherRuns();
     await this.#startContainer();
     const agent = this.#connect();
-    await agent.ready();
-    this.#agent = agent;
-    agent.onLost((reason) => this.tunnel.break(reason));
-    this.#renew(agent).catch((error) => this.tunnel.break(messageOf(error)));
-    const child = this.#exec([...NODE, FILES.agent, '--tunnel']);
+    const child = this.#exec(TUNNEL_COMMAND);
     this.#tunnelProcess = child;
     child.stdout.on('data', this.tunnel.receive);
     child.stderr.resume();
     child.on('close', () => this.tunnel.break('kubectl exec ended'));
+    await agent.ready();
+    this.#agent = agent;
+    agent.onLost((reason) => this.tunnel.break(reason));
+    this.#renew(agent).catch((error) => this.tunnel.break(messageOf(error)));
     await withDeadline(
       this.tunnel.start(),
       LEASE_MS,
@@ -154,14 +169,11 @@ export class PodAgent {
   }
 
   async #startContainer(): Promise<void> {
-    const { api, watch, needs, limitMs, signal } = this.#context;
+    const { api, watch, limitMs, signal } = this.#context;
     const { agentImage } = api.attachment;
-    const { name, uid } = this.#pod.metadata;
+    const { name } = this.#pod.metadata;
     signal.throwIfAborted();
-    await api.addContainer(
-      this.#pod,
-      agentContainer(this.#name, agentImage, uid, changesNetwork(needs)),
-    );
+    await this.add();
     const isSettled = (): boolean => {
       const { running, terminated, waiting } = this.#state ?? {};
       return Boolean(running ?? terminated) || START_FAILURE.test(waiting?.reason ?? '');

@@ -311,7 +311,8 @@ export class PodCluster implements Cluster {
         node.watch.pods,
         this.#all.map(({ pod }) => pod),
       );
-      if (next !== undefined) node.adopt(next);
+      if (next?.status.podIP) node.adopt(next);
+      else if (next?.metadata.name === node.pod.metadata.name) node.prepare(next);
     }
   }
 

@@ -79,6 +79,7 @@ export class PodNode {
   readonly #listeners = new Map<number, SwitchedListener>();
   readonly #incarnations: Incarnation[] = [];
   #current: Incarnation;
+  #next: Incarnation | null = null;
   #attaching: Promise<unknown> = Promise.resolve();
   /** Set until the fault is healed, with the incarnation of the server that it has hit. */
   #fault: { readonly life: string | null } | null = null;
@@ -91,6 +92,7 @@ export class PodNode {
       pod,
       new PodLog(parts.api, parts.log, parts.own ? undefined : pod),
     );
+    this.#begin(this.#current, pod);
     for (const status of pod.status.containerStatuses ?? []) {
       this.#current.exits.set(status.name, exitCount(status));
     }
@@ -232,12 +234,21 @@ export class PodNode {
     });
   }
 
+  /** Lets the kubelet start the agent together with a replacement that has no address yet. */
+  prepare(pod: Pod): void {
+    if (this.#next?.pod.metadata.uid === pod.metadata.uid) return;
+    this.#next = this.#incarnate(pod, new PodLog(this.#parts.api, this.#parts.log));
+    this.#next.agent.add().catch(() => undefined);
+  }
+
   /** The pod must have an address. */
   adopt(pod: Pod): void {
     const { api, log, network, id, needs, onFailure } = this.#parts;
     this.agent.close();
-    const next = this.#incarnate(pod, new PodLog(api, log));
-    this.#current = next;
+    const early = this.#next?.pod.metadata.uid === pod.metadata.uid ? this.#next : null;
+    const next = early ?? this.#incarnate(pod, new PodLog(api, log));
+    this.#next = null;
+    this.#begin(next, pod);
     const attach = async (): Promise<void> => {
       checkSafety(pod, needs);
       await this.#switchPorts();
@@ -354,13 +365,18 @@ export class PodNode {
       isRolledOut: false,
       isGone: false,
     };
+    return incarnation;
+  }
+
+  #begin(incarnation: Incarnation, pod: Pod): void {
+    incarnation.pod = pod;
+    this.#current = incarnation;
     this.#incarnations.push(incarnation);
     this.#parts.log.beginIncarnation();
     this.#parts.log.note(
       'pod',
       `${pod.metadata.name} (${pod.metadata.uid}) at ${pod.status.podIP}`,
     );
-    return incarnation;
   }
 
   async #attach(incarnation: Incarnation): Promise<void> {

@@ -291,7 +291,7 @@ export function replacementOf(
   taken: readonly Pod[],
 ): Pod | undefined {
   const { name, uid, ownerReferences = [] } = gone.metadata;
-  const fresh = all.filter((pod) => isLive(pod) && pod.status.podIP && pod.metadata.uid !== uid);
+  const fresh = all.filter((pod) => isLive(pod) && pod.metadata.uid !== uid);
   const namesake = fresh.find(({ metadata }) => metadata.name === name);
   if (namesake || ownerReferences.some(({ kind }) => kind === 'StatefulSet')) return namesake;
   // The selector may also match a new pod of another controller, which Ordeal must not delete.
