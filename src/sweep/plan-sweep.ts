@@ -12,7 +12,7 @@ import { type ClusterMeter, createMeter } from '../run/capacity/cluster-meter.ts
 import { HostLoad } from '../run/capacity/host-load.ts';
 import { affordableJobs, committingJobs } from '../run/capacity/jobs.ts';
 import type { PointSelection } from '../run/points/types.ts';
-import type { Capabilities, Runtime } from '../runtime/types.ts';
+import type { Capabilities, Runtime, RuntimeName } from '../runtime/types.ts';
 import type { Software } from '../software/types.ts';
 import type { Chosen } from '../spec/choose-parts.ts';
 import { gateWorkloadsOf } from '../spec/gate-workloads.ts';
@@ -65,6 +65,8 @@ export interface PlannedSweep
 export const TIME_LIMIT_MS = 600_000;
 /** This level ends with its last scenario, so its limit can be generous. It fits into the timeout of the CI recipes. */
 const SCENARIOS_LIMIT_MS = 1_800_000;
+/** Namespaces run one at a time, where the same gate would use about three clusters of containers. */
+const POD_SCENARIOS_LIMIT_MS = 3 * SCENARIOS_LIMIT_MS;
 
 export async function planSweep(
   request: SweepRequest,
@@ -148,7 +150,7 @@ export async function planSweep(
       ...opened.notes,
     ],
     timeLimitMs:
-      settings.timeLimitMs ?? (String(levels) === 'scenarios' ? SCENARIOS_LIMIT_MS : TIME_LIMIT_MS),
+      settings.timeLimitMs ?? defaultLimitMs(String(levels) === 'scenarios', runtime.name),
     meter: derivesJobs ? createMeter(runtime) : undefined,
     load: events !== undefined && runtime.name !== 'sim' ? new HostLoad() : undefined,
     jobs: jobs ?? defaultJobs(chosen, planned, events),
@@ -211,4 +213,9 @@ function baseRun(chosen: Chosen, { name }: Runtime, seed: number): PlannedRun {
     liveness: 'none' as const,
   };
   return { ...planned, spec, notes: [...planned.notes, ...settingNotes(chosen.system, spec)] };
+}
+
+function defaultLimitMs(isGate: boolean, runtime: RuntimeName): number {
+  if (!isGate) return TIME_LIMIT_MS;
+  return runtime === 'kubernetes' ? POD_SCENARIOS_LIMIT_MS : SCENARIOS_LIMIT_MS;
 }

@@ -68,7 +68,7 @@ export const sweepOptions = {
     ...runOptions.timeLimit,
     group,
     summary: 'time limit of the whole sweep; runs in progress are then checked',
-    shown: '10m; 30m for --level scenarios',
+    shown: '10m; 30m for --level scenarios, or 90m on Kubernetes',
   },
   bail: flagRow('stop at the first violation', group),
   only: valueRow<readonly string[] | undefined>({
