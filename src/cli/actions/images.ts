@@ -1,5 +1,6 @@
 // `ordeal images`: finds or builds the images of databases, or builds the image of the agent in pods.
 
+import { AGENT_IMAGE } from '../../base/agent-image.ts';
 import { hostMonotonicMs } from '../../base/clock.ts';
 import { formatElapsed } from '../../base/duration.ts';
 import { CapabilityError, UsageError } from '../../base/errors.ts';
@@ -7,7 +8,7 @@ import { systemNamed } from '../../registry/named.ts';
 import { nodeKindOf } from '../../registry/node-kind.ts';
 import { registryFor } from '../../registry/open.ts';
 import { type Line, span } from '../../report/line.ts';
-import { AGENT_IMAGE, buildAgentImage } from '../../runtime/docker/agent-image.ts';
+import { buildAgentImage } from '../../runtime/docker/agent-image.ts';
 import { type Engine, findEngine } from '../../runtime/docker/engine.ts';
 import { imagesAhead } from '../../runtime/docker/images-ahead.ts';
 import type { System } from '../../system/system.ts';

@@ -1,5 +1,6 @@
 // `ordeal images`: builds the images of databases before a run needs them, or that of the agent in pods.
 
+import { AGENT_IMAGE } from '../../base/agent-image.ts';
 import { defineCommand, flagRow } from '../command.ts';
 import { configRow } from '../options/common.ts';
 import { systemNames } from '../registry.ts';
@@ -29,7 +30,7 @@ export const imagesCommand = defineCommand({
   options: { config: configRow, json: flagRow('print the result as JSON') },
   examples: [
     { line: 'images build etcd redis', what: 'build the images for etcd and Redis' },
-    { line: 'images agent', what: 'build ordeal-agent:latest, and print how to load it' },
+    { line: 'images agent', what: `build ${AGENT_IMAGE}, and print how to load it` },
   ],
   load: async () => (await import('../actions.ts')).imagesAction,
 });

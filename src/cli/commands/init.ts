@@ -1,5 +1,6 @@
 // `ordeal init`: a config file for what is in this folder.
 
+import { AGENT_IMAGE } from '../../base/agent-image.ts';
 import { defineCommand, flagRow, type Parsed, type ValueRow, valueRow } from '../command.ts';
 import { names } from '../option-values.ts';
 
@@ -75,7 +76,7 @@ export const initCommand = defineCommand({
       'permit a pod with hostPID on each machine, for crashes and pauses',
       KUBERNETES,
     ),
-    agentImage: textRow('image', "the image of Ordeal's agent; default: ordeal-agent:latest"),
+    agentImage: textRow('image', `the image of Ordeal's agent; default: ${AGENT_IMAGE}`),
   },
   examples: [
     { line: 'init', what: 'run it in your project' },

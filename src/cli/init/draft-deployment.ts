@@ -2,6 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { AGENT_IMAGE } from '../../base/agent-image.ts';
 import { LIMITS } from '../../base/input/limits.ts';
 import { readText } from '../../base/input/read-file.ts';
 import { START_WITHIN_MS } from '../../base/start-limit.ts';
@@ -11,7 +12,6 @@ import { draftPods } from '../../config/kubernetes/draft-pods.ts';
 import { type DeploySource, deployCommand, sourceTitle } from '../../config/kubernetes/sources.ts';
 import { span } from '../../report/line.ts';
 import { commandLine } from '../../report/repeat-command.ts';
-import { AGENT_IMAGE } from '../../runtime/docker/agent-image.ts';
 import { Kubectl } from '../../runtime/host/kubectl.ts';
 import type { Output } from '../output.ts';
 import { interruptible } from '../signals.ts';

@@ -1,5 +1,6 @@
 // Turns `attach` into the nodes of a system.
 
+import { AGENT_IMAGE } from '../../base/agent-image.ts';
 import { InputError } from '../../base/errors.ts';
 import { portName } from '../../registry/servers.ts';
 import type { Attachment, HostAttachment, PodSelection } from '../../runtime/attachment.ts';
@@ -10,7 +11,6 @@ import { type FoundFile, placeOfPath } from '../place-in.ts';
 
 type Problem = (field: string, text: string, hint: string) => InputError;
 
-const AGENT_IMAGE = 'ordeal-agent:latest';
 /** These settings need nodes that Ordeal starts. */
 const REFUSED = [
   'nodes',

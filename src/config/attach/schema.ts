@@ -1,5 +1,6 @@
 // The schemas of `kubernetes` and `attach`, and of the commands that inject faults with `attach`.
 
+import { AGENT_IMAGE } from '../../base/agent-image.ts';
 import type { JsonObject } from '../../base/json.ts';
 import { text } from '../../schema/text.ts';
 
@@ -22,7 +23,7 @@ const pods: JsonObject = {
     description: 'how many pods the selector must match; default: 3',
   },
   container: text("the server's container; default: the pod's default container"),
-  agentImage: text("the image of Ordeal's agent; default: ordeal-agent:latest"),
+  agentImage: text(`the image of Ordeal's agent; default: ${AGENT_IMAGE}`),
 };
 
 const kubernetes: JsonObject = {

@@ -1,5 +1,6 @@
 // The image of the agent in pods. It is the base image, which has Node.js and the network tools.
 
+import { AGENT_IMAGE } from '../../base/agent-image.ts';
 import { CapabilityError } from '../../base/errors.ts';
 import { describeBaseImage, ensureBaseImage } from './base-image.ts';
 import { commitImage } from './commit-image.ts';
@@ -7,8 +8,6 @@ import { call, type Engine } from './engine.ts';
 import { imageChanges } from './labels.ts';
 import { packTar } from './tar.ts';
 import { withThrowaway } from './throwaway.ts';
-
-export const AGENT_IMAGE = 'ordeal-agent:latest';
 
 /** Resolves to its size in bytes. Rejects with a `HarnessError` or a `CapabilityError`. */
 export async function buildAgentImage(
