@@ -6,9 +6,11 @@ import type { PodDeployment } from '../runtime/attachment.ts';
 import type { ProgramInputs } from '../runtime/sim/os/program-inputs.ts';
 import { VOLATILE } from './client-variables.ts';
 
-/** A quoted string, or a word. A path may follow `=`, as in `--values=a.yaml,b.yaml`. */
-const WORDS = /"([^"]*)"|'([^']*)'|[^\s"'=,;&|()<>`]+/g;
-const VARIABLE = /\$\{?(\w+)\}?/g;
+/** A word of the shell, which may have quoted parts. A path may follow `=`, as in `--values=a,b`. */
+const WORDS = /(?:"[^"]*"|'[^']*'|\\.|[^\s"'=,;&|()<>`\\])+/g;
+const QUOTED = /"([^"]*)"|'([^']*)'|\\(.)/g;
+/** Such as `$NAME`, `${NAME}` or `${NAME:-fallback}`. */
+const VARIABLE = /\$(?:(\w+)|\{(\w+)(?::?[-=]([^${}]*)|[^${}]*)\}?)/g;
 /** Each checkout and each machine has other contents there. */
 const NOT_SOFTWARE = /^\/(tmp\/?|(dev|proc|sys)(\/.*)?)?$/;
 
@@ -17,11 +19,14 @@ export function deployInputs({ folder, ...deployment }: PodDeployment): ProgramI
   const { deploy } = deployment;
   const expand = (name: string): string => (name === 'PWD' ? folder : (process.env[name] ?? ''));
   const variables = [...deploy.matchAll(VARIABLE)]
-    .map(([, name = '']) => name)
+    .map(([, bare, braced = '']) => bare ?? braced)
     .filter((name) => !VOLATILE.has(name))
     .map((name) => [name, process.env[name]]);
-  const words = [...deploy.replace(VARIABLE, (_, name) => expand(name)).matchAll(WORDS)].map(
-    ([word, double, single]) => double ?? single ?? word,
+  const words = wordsIn(
+    deploy.replace(
+      VARIABLE,
+      (_, bare, braced, fallback = '') => expand(bare ?? braced) || fallback,
+    ),
   );
   const paths = words
     // A pattern stands for its directory.
@@ -29,6 +34,16 @@ export function deployInputs({ folder, ...deployment }: PodDeployment): ProgramI
     .map((word) => resolve(folder, word.replace(/^~(?=\/)/, expand('HOME'))))
     .filter((path) => !NOT_SOFTWARE.test(path) && isFileOrDirectory(path));
   return { settings: [deployment, variables], paths: [...new Set(paths)] };
+}
+
+/** Quoted text may be a path, or a command for another shell, as in `sh -c 'helm install …'`. */
+function wordsIn(command: string): readonly string[] {
+  return (command.match(WORDS) ?? []).flatMap((written) => {
+    const word = written.replace(QUOTED, '$1$2$3');
+    if (word !== written) return word === '' ? [] : [word, ...wordsIn(word)];
+    // A short flag needs no space before its value.
+    return [word.replace(/^-[a-z](?=[./])/, '')];
+  });
 }
 
 function isFileOrDirectory(path: string): boolean {

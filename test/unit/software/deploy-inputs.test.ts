@@ -20,6 +20,10 @@ describe('deployInputs', () => {
     ['helm install db oci://example.com/db -f "../b c.yaml" >/dev/null', ['b c.yaml']],
     ['cat ../k8s/*.yaml|kubectl apply -f -', ['k8s']],
     ['kubectl apply -f $PWD/../a.yaml', ['a.yaml']],
+    ['kubectl apply -f "$PWD"/../a.yaml', ['a.yaml']],
+    ['kubectl apply -f../a.yaml -f ../b\\ c.yaml', ['a.yaml', 'b c.yaml']],
+    [`sh -c 'helm install db ../chart -f "../b c.yaml"'`, ['chart', 'b c.yaml']],
+    [`helm install db "\${ORDEAL_UNSET:-../chart}"`, ['chart']],
   ])('finds the paths of %s', (deploy, paths) => {
     expect(inputsOf(deploy).paths).toEqual(paths);
   });
