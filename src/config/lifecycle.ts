@@ -6,6 +6,7 @@ import type { NodeId } from '../node/types.ts';
 import type { Lifecycle, OutageStep, StartHook } from '../system/lifecycle.ts';
 import type { NodeAccess, NodeOperation } from '../system/node-access.ts';
 import type { LocatedValue } from '../yaml/located-value.ts';
+import { podsBehindService } from './attach/deployed-nodes.ts';
 import { callHook } from './call-hook.ts';
 import { problemsOf } from './changes/check-changes.ts';
 import type {
@@ -58,7 +59,7 @@ function startHookOf(own: OwnSystem, step: AfterStartDefinition): StartHook {
   const hook = maintenanceHook({ ...step, name });
   return {
     place: own.placeOfField(own.definition.name, name),
-    nodes: nodesOf(own, step),
+    nodes: nodesOf(own, step) ?? podsBehindService(own.definition),
     async isListening(access, timeoutMs) {
       const [port] = own.shapeOf(access.node, access.nodes, access.options).ports;
       return port === undefined || access.isListening(port, timeoutMs);

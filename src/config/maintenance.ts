@@ -7,6 +7,7 @@ import { maintenanceHook } from '../clients/hooks/maintenance.ts';
 import type { NodeId } from '../node/types.ts';
 import type { Maintenance } from '../system/maintenance.ts';
 import { usualNodes } from '../system/node-names.ts';
+import { podsBehindService } from './attach/deployed-nodes.ts';
 import { callHook } from './call-hook.ts';
 import { NAME, NAME_HINT, problemsOf } from './changes/check-changes.ts';
 import type { MaintenanceDefinition } from './definition.ts';
@@ -25,7 +26,7 @@ export function maintenanceOf(
 ): readonly Maintenance[] {
   return commands.map((command) => {
     const { name, workloads } = command;
-    const nodes = nodesOf(own, command);
+    const nodes = nodesOf(own, command) ?? podsBehindService(own.definition);
     const hook = maintenanceHook(command);
     return {
       name,

@@ -12,7 +12,7 @@ export interface Lifecycle {
 interface OperatorStep {
   /** Its position in the config, such as `ordeal.yaml:12`. */
   readonly place: string;
-  /** Absent unless the config lists `services`. */
+  /** Absent unless the config lists `services`, or a node is only a Kubernetes Service. */
   readonly nodes: readonly NodeId[] | undefined;
 }
 

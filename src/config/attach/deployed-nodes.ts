@@ -50,6 +50,13 @@ export function deployedNames(pods: Pods): readonly string[] {
   return [...podNames(pods), ...(pods.service === undefined ? [] : [pods.service])];
 }
 
+/** Undefined without a Service. That node is a pod of Ordeal's, so no command of the config runs in it. */
+export function podsBehindService({ node }: SystemDefinition): readonly string[] | undefined {
+  return 'kubernetes' in node && node.kubernetes.service !== undefined
+    ? podNames(node.kubernetes)
+    : undefined;
+}
+
 function* refusedSettings(
   definition: SystemDefinition,
 ): Iterable<{ readonly path: readonly string[]; readonly hint: string }> {

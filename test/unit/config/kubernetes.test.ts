@@ -62,6 +62,12 @@ describe.each([
     expect(system.reportsRoles).toBe(true);
   });
 
+  it('runs its commands in the pods, and not in the node of its Service', async () => {
+    const commands = { maintenance: [{ name: 'compact', run: 'a' }], afterStart: { run: 'b' } };
+    const { afterStart, maintenance } = await read(commands, { service: 'db-rw' });
+    expect([afterStart.nodes, maintenance[0].nodes]).toEqual([THREE, THREE]);
+  });
+
   it('accepts the settings that work for pods', async () => {
     const system = await read({
       restartPolicy: 'always',
