@@ -33,6 +33,8 @@ export interface ClientContext {
   readonly reachable: Services;
   /** The commands that the project runs by itself. Without them, the driver never forms a cluster. */
   readonly startup?: string | undefined;
+  /** Whether the servers start with settings that Ordeal cannot change, as pods do. */
+  readonly hasFixedStart?: boolean;
   readonly port?: number | undefined;
 }
 
@@ -56,7 +58,7 @@ export function draftClient(
   server: ServerFacts,
   members: Services,
   all: Services,
-  { login, reachable, startup, port }: ClientContext,
+  { login, reachable, startup, hasFixedStart, port }: ClientContext,
 ): { readonly fields: DraftFields; readonly notes: readonly string[] } {
   const {
     client,
@@ -84,6 +86,7 @@ export function draftClient(
     .join(' ');
   const shortens =
     isReplicated(members) &&
+    !(hasFixedStart && server.client?.detectors?.atStart) &&
     server.client?.detectors?.canShorten?.(members.map(viewOf), reachable.map(viewOf));
   return {
     fields: [

@@ -14,7 +14,9 @@ import type { PodContainer } from './pod-containers.ts';
 const PASSWORD_NAME = /pass(word)?|(^|[-_])auth$/i;
 /** The logins of other programs. */
 const NOT_FOR_CLIENTS = /repl|standby|sentinel|metric|exporter|monitor|tls|ssl|store/i;
-const NAMING_KEY = /user|database|db/i;
+const NAMING_KEY = /user|database|db|vhost|login|access.?key/i;
+/** A shorter value of a Secret may be a part of a password by chance. */
+const PART_MIN = 6;
 const EXAMPLE = '{ secret: NAME, key: KEY }';
 
 type SecretInput = Input & { readonly source: SecretKey };
@@ -27,13 +29,15 @@ export function draftLogin(
 ): DraftedLogin {
   const sentinels = containers.filter(({ service }) => identify(service)?.kind === 'sentinel');
   const services = [...nodes, ...sentinels].map(({ service }) => service);
-  const inputs = secretInputs(nodes, content);
+  const everywhere = secretInputs(nodes, content);
+  // The next namespace has another name.
+  const inputs = everywhere.filter(({ source }) => !source.secret.includes(content.name));
   const settings: Record<string, Json> = {};
   const notes: string[] = [];
   const secrets = new Set<string>();
   for (const [name, value] of Object.entries(inferLogin(server, services).settings)) {
     const isSecret = name === 'password' || server.client?.settings?.[name]?.isSecret === true;
-    const { source } =
+    const { source, text } =
       inputs.find(
         ({ text, source }) =>
           text.trim() === value.trim() && (isSecret || NAMING_KEY.test(source.key)),
@@ -43,11 +47,15 @@ export function draftLogin(
     if (reference !== undefined) {
       settings[name] = { ...reference };
       secrets.add(reference.secret);
+      if (text !== undefined && text !== value)
+        notes.push(
+          `The value of ${keyText(reference)} has white space around it, which the server drops and the client does not. Remove it from the Secret.`,
+        );
     } else if (isTemplate) continue;
     else if (!isSecret) settings[name] = value;
-    else if (isInsideSecret(value, nodes, inputs)) {
+    else if (comesFromSecret(value, nodes, everywhere)) {
       notes.push(
-        `The client's ${name} is only a part of a Secret's value, which a config cannot refer to. Choose a fixed one in your deployment, and set ${name}: \${VARIABLE} in the client.`,
+        `The client's ${name} comes from a Secret, but is not the whole value of a Secret with a fixed name, so a config cannot refer to it. Choose a fixed one in your deployment, and set ${name}: \${VARIABLE} in the client.`,
       );
     } else {
       settings[name] = value;
@@ -62,7 +70,7 @@ export function draftLogin(
 /** The values that the nodes receive are first, because other Secrets may have the same ones. */
 function secretInputs(
   nodes: readonly PodContainer[],
-  { name, secrets }: NamespaceContent,
+  { secrets }: NamespaceContent,
 ): readonly SecretInput[] {
   const received = nodes.flatMap(({ variables, files }) => [
     ...variables.values(),
@@ -72,11 +80,9 @@ function secretInputs(
     [...data].map(([key, text]) => ({ text, source: { secret, key } })),
   );
   const inputs = [...received, ...all].filter((each): each is SecretInput => !!each.source);
-  // The next namespace has another name.
-  const stable = inputs.filter(({ source }) => !source.secret.includes(name));
   // Several keys may have one value by coincidence.
   const rank = ({ source }: SecretInput): number => Number(NOT_FOR_CLIENTS.test(source.key));
-  return stable.toSorted((a, b) => rank(a) - rank(b));
+  return inputs.toSorted((a, b) => rank(a) - rank(b));
 }
 
 /** Whether a start script replaces it, as with `sed s/PLACEHOLDER/$PASSWORD/`, `printf` or `envsubst`. */
@@ -103,7 +109,7 @@ function onlyPassword(nodes: readonly PodContainer[]): SecretKey | undefined {
 }
 
 /** A short password may occur in any certificate by chance, unless a ConfigMap has it too. */
-function isInsideSecret(
+function comesFromSecret(
   value: string,
   nodes: readonly PodContainer[],
   inputs: readonly SecretInput[],
@@ -111,7 +117,8 @@ function isInsideSecret(
   const isPublic = nodes.some(({ files }) =>
     files.values().some(({ text, source }) => source === undefined && text.includes(value)),
   );
-  return !isPublic && inputs.some(({ text }) => text.includes(value));
+  const isPart = (text: string): boolean => text.length >= PART_MIN && value.includes(text);
+  return !isPublic && inputs.some(({ text }) => text.includes(value) || isPart(text.trim()));
 }
 
 function keyText({ secret, key }: SecretKey): string {

@@ -1,6 +1,6 @@
 // The config that `ordeal init` writes for the pods of a deployment.
 
-import type { Json } from '../../base/json.ts';
+import { type Json, type JsonObject, objectIn } from '../../base/json.ts';
 import { count, sentenceList } from '../../base/text.ts';
 import { draftClient, draftLeadership, withGroupSettings } from '../compose/draft-client.ts';
 import { draftGroups, type GroupDraft } from '../compose/draft-groups.ts';
@@ -38,6 +38,8 @@ export interface PodDraftRequest {
 
 const WITHOUT_HOST_PID =
   'With hostPID: false, a kill is a forced deletion of the pod, and crashes and pauses are a gap. To test them, set hostPID: true. Ordeal then runs a pod on each machine that can see and signal all of its processes.';
+const WITHOUT_BOOTSTRAP =
+  'Ordeal cannot bootstrap pods after an outage, so the deployment must recover from a lost quorum by itself. If that needs an operator, add the step as afterOutage.run: see docs/reference/recovery.md.';
 /** Such a Service belongs to one pod, or to the replicas. */
 const NOT_PRIMARY = /pod-name|pod-index|replica|slave|standby|secondary|read\b|-ro\b/;
 
@@ -58,6 +60,7 @@ export async function draftPods(
     ? draftClient(server, members, all, {
         login: draftLogin(server, nodes, containers, content),
         reachable: members,
+        hasFixedStart: true,
       })
     : {};
   const hasReplicas = isReplicated(members);
@@ -97,6 +100,7 @@ export async function draftPods(
         : [`The pods declare no port. Check that ${ports} is the right one.`]),
       ...workloadNotes(nodes, containers),
       ...(request.hostPID ? [] : [WITHOUT_HOST_PID]),
+      ...(fields.some(({ values }) => hasBootstrap(values)) ? [WITHOUT_BOOTSTRAP] : []),
       ...notes,
       ...(server ? predictFindings(server, members, all, fields, ['power']) : []),
     ],
@@ -200,6 +204,11 @@ function groupsOf(
   );
 }
 
+/** That step of a client restarts a server with other arguments. */
+function hasBootstrap(values: JsonObject): boolean {
+  return 'bootstrap' in objectIn(values['client']);
+}
+
 /**
  * A pod's only storage fault is the loss of its claim. A server's `startWithin` does not allow for
  * the deploy command, and would let one failed start end a gate.
@@ -215,6 +224,10 @@ function forPods(fields: DraftFields, { nodes, group }: ChosenNodes): DraftField
   return [
     ...fields.flatMap(({ comment, values }) => {
       const { disks: _, startWithin: __, ...kept } = values;
+      if (hasBootstrap(values)) {
+        const { bootstrap: _, ...client } = objectIn(values['client']);
+        return { comment, values: { ...kept, client } };
+      }
       const isEmptied = Object.keys(kept).length === 0 && Object.keys(values).length > 0;
       return isEmptied ? [] : { comment, values: kept };
     }),

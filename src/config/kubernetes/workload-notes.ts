@@ -2,6 +2,7 @@
 
 import { sentenceList } from '../../base/text.ts';
 import { isWitness } from '../compose/cluster-parts.ts';
+import { defaultContainer } from './objects.ts';
 import type { PodContainer } from './pod-containers.ts';
 import { titleOf, type Workload } from './workloads.ts';
 
@@ -27,6 +28,7 @@ export function workloadNotes(
     kind === 'StatefulSet' &&
     pods.length > 1 &&
     controller?.spec.podManagementPolicy !== 'Parallel';
+  const hasOneName = new Set(nodes.map(({ spec }) => spec.name)).size === 1;
   const [operator] = chosen.flatMap((each) => each.operator ?? []);
   return [
     ...note(
@@ -38,6 +40,13 @@ export function workloadNotes(
       workloadsOf(nodes.filter((each) => !hasClaim(each) && !isWitness(each.service))),
       (titles) =>
         `The server has no volume claim in ${titles}, so a deleted pod loses its data. Expect lost writes when several pods are replaced.`,
+    ),
+    ...note(
+      workloadsOf(
+        nodes.filter(({ pod, spec }) => !hasOneName && spec.name !== defaultContainer(pod)),
+      ),
+      (titles) =>
+        `The server is not the default container in ${titles}, and the nodes' containers have different names, so runs would read the log and the exits of a sidecar. Name the server in the pods' annotation kubectl.kubernetes.io/default-container.`,
     ),
     ...note(
       chosen.filter(isOrdered),

@@ -95,6 +95,26 @@ describe('the nodes', () => {
     expect([config.disks, config.kubernetes.ports]).toEqual([undefined, [2379]]);
   });
 
+  it('of Galera get no bootstrap, which a config for pods refuses', async () => {
+    const args = ['--wsrep-on=ON', '--wsrep-cluster-address=gcomm://db-0,db-1,db-2'];
+    const { config, notes } = await drafted([workload('db', [{ image: 'mariadb', args }])]);
+    expect([config.topology, config.client.bootstrap]).toEqual(['leaderless', undefined]);
+    expect(notes).toContain('cannot bootstrap pods');
+  });
+
+  it('get a note if no single name selects the container of their server', async () => {
+    const sidecar = { name: 'metrics', image: 'postgres-exporter' };
+    const part = (name) =>
+      workload(name, [sidecar, { name, image: 'postgres', ports: ports(5432) }]);
+    const { notes } = await drafted([part('primary'), part('standby')]);
+    expect(notes).toContain('not the default container');
+  });
+
+  it.each(['zookeeper', 'rabbitmq'])('of %s keep the timeouts of their start', async (image) => {
+    const { config } = await drafted([workload('db', [{ image }])]);
+    expect([config.client.name, config.failureDetectors]).toEqual([image, undefined]);
+  });
+
   it('are the database, and not the store that elects its leader', async () => {
     const { config, notes } = await drafted([workload('dcs', [ETCD]), ...patroni('')]);
     expect(config.kubernetes.selector).toBe('app=pg');
@@ -243,7 +263,41 @@ describe('the login', () => {
       }),
     ]);
     expect(`${text}${notes}`).not.toContain(VALUE);
-    expect(notes).toContain("only a part of a Secret's value");
+    expect(notes).toContain('a config cannot refer to it');
+  });
+
+  it.each([
+    ['a Secret that is named after its namespace', `${NAMESPACE}-login`, '$(P)'],
+    ['a Secret and other text', 'login', 'app-$(P)'],
+  ])('is never copied from %s', async (_, name, password) => {
+    const container = { args: ['--requirepass', password], env: [fromSecret('P', name, 'pw')] };
+    const { text, notes } = await drafted([
+      secret(name, { pw: VALUE }),
+      workload('cache', [{ image: 'redis', ...container }]),
+    ]);
+    expect(`${text}${notes}`).not.toContain(VALUE);
+    expect(notes).toContain('a config cannot refer to it');
+  });
+
+  it('refers to an access key', async () => {
+    const env = [
+      fromSecret('MINIO_ROOT_USER', 's3', 'accesskey'),
+      fromSecret('MINIO_ROOT_PASSWORD', 's3', 'secretkey'),
+    ];
+    const { config } = await drafted([
+      secret('s3', { accesskey: 'AK1234567', secretkey: VALUE }),
+      workload('s3', [{ image: 'minio', args: ['server', '/data'], env }], { replicas: 1 }),
+    ]);
+    expect(config.client.user).toEqual({ secret: 's3', key: 'accesskey' });
+  });
+
+  it('gets a note if the server drops a newline of the Secret', async () => {
+    const env = [{ name: 'REDIS_PASSWORD_FILE', value: '/run/login/pw' }];
+    const { notes } = await drafted([
+      secret('login', { [REFERENCE.key]: `${VALUE}\n` }),
+      workload('cache', [{ image: 'redis', ...mounted, env }], { volumes }),
+    ]);
+    expect(notes).toContain('has white space around it');
   });
 
   it('is copied from a ConfigMap, with a note', async () => {
