@@ -58,7 +58,8 @@ export class OutsideEvidence implements EvidenceCollector {
         : `${node} still reached the API server`;
     });
     return {
-      effective: [...this.#probed.values()].every(({ holds }) => holds),
+      effective: this.#probed.size > 0 && [...this.#probed.values()].every(({ holds }) => holds),
+      ...(this.#probed.size === 0 && { missed: true }),
       summary: words.join(', '),
       mechanism: this.#mechanism,
       measurements: Object.fromEntries(
@@ -68,7 +69,7 @@ export class OutsideEvidence implements EvidenceCollector {
   }
 }
 
-/** Both must take effect. The result has the mechanism of the first. */
+/** Both must take effect, unless the second had nothing to act on. The result has the mechanism of the first. */
 export function bothEvidence(
   first: EvidenceCollector,
   second: EvidenceCollector,
@@ -80,7 +81,7 @@ export function bothEvidence(
       const [one, other] = await Promise.all([first.conclude(), second.conclude()]);
       return {
         ...one,
-        effective: one.effective && other.effective,
+        effective: one.effective && (other.effective || other.missed === true),
         summary: `${one.summary}; ${other.summary}`,
         measurements: { ...objectIn(one.measurements), ...objectIn(other.measurements) },
       };

@@ -13,12 +13,13 @@ export function rolloutEvidence({ cluster }: EvidenceContext): EvidenceCollector
     endTells: () => true,
     async conclude() {
       const rollout = abilityOf(cluster, 'orchestrator').lastRollout();
-      const { replaced = [], problem, isImpossible } = rollout ?? {};
+      const { replaced = [], problem, isImpossible, isStuck } = rollout ?? {};
       const done = replaced.length > 0 ? `${nodesText(replaced)} replaced and ready` : null;
       return {
-        effective: done !== null && problem === undefined,
+        // The recovery check reports a new pod that does not become ready.
+        effective: isStuck === true || (done !== null && problem === undefined),
         ...(isImpossible && { missed: true }),
-        summary: [done ?? 'no pod was replaced', problem].filter(Boolean).join('; '),
+        summary: [done ?? 'no new pod is ready', problem].filter(Boolean).join('; '),
         mechanism: 'kubectl rollout restart',
         measurements: { replaced: [...replaced] },
       };

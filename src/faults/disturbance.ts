@@ -17,7 +17,7 @@ import { Roster } from './roster.ts';
 import { Throttles } from './throttles.ts';
 import type { Places } from './turns.ts';
 import { abilityOf } from './vocabulary/ability-of.ts';
-import type { Asks } from './vocabulary/asks.ts';
+import type { Asks, NodeAsk } from './vocabulary/asks.ts';
 import {
   checksRestart,
   clockOf,
@@ -58,6 +58,7 @@ export class Disturbance {
   readonly #health = new Map<NodeId, NodeHealth>();
   /** The power losses that were already injected. */
   readonly #cut = new WeakSet<PowerAsk>();
+  readonly #seen = new WeakSet<NodeAsk>();
   /** Settings whose last change failed, and may have been applied in part. */
   readonly #uncertain = new Set<string>();
   /** For each node whose last change of status failed, the status that it was to get. */
@@ -260,7 +261,8 @@ export class Disturbance {
     }
     const before = this.#statusBefore(node);
     const after = this.#roster.active.includes(node) ? statusOf(node, asks) : 'down';
-    if (before === after) return;
+    const isRenewed = this.#cluster.orchestrator && (await this.#hasNewAskAfterReturn(node, asks));
+    if (before === after && !isRenewed) return;
     this.#attempted.set(node, after);
     if (after === 'down' || after === 'stopped') {
       if (checksRestart(node, asks)) this.#healthOf(node).restartCheck ??= 'if-crashed';
@@ -289,6 +291,16 @@ export class Disturbance {
     }
     this.#attempted.delete(node);
     this.#status.set(node, after);
+  }
+
+  /** A further fault must end a node again that its orchestrator has restarted during the first. */
+  async #hasNewAskAfterReturn(node: NodeId, asks: readonly Asks[]): Promise<boolean> {
+    const fresh = asks
+      .flatMap(({ nodes = [] }) => nodes)
+      .filter((ask) => ask.node === node && !this.#seen.has(ask));
+    for (const ask of fresh) this.#seen.add(ask);
+    if (fresh.length === 0 || this.#statusBefore(node) === 'running') return false;
+    return (await this.#cluster.nodeState(node)).isReplaced === true;
   }
 
   /** Brings a node and its recorded status into agreement after a change failed halfway. */

@@ -47,7 +47,7 @@ export async function leaveCoreAlone(
     suffices(some) && (asked.length === 0 || asked.some((node) => some.includes(node)));
   const drawn = drawCore(roster.active, undamaged, isTestable, capabilities, random);
   if (drawn === null) return null;
-  await faults.hold(breakagesOf(drawn, roster.active));
+  await faults.hold(breakagesOf(drawn, roster.active, live.cluster.orchestrator !== undefined));
   const from = cluster.clock.now();
   const note = (edge: 'start' | 'heal', what: object): void => {
     const value = { id: 'liveness', ...what };

@@ -54,8 +54,8 @@ export function drawCore(
   };
 }
 
-/** What makes the others as broken as was drawn. */
-export function breakagesOf({ broken }: Core, nodes: readonly NodeId[]): Asks {
+/** The desired state of the nodes outside the core. `arePods`: cut nodes also lose the API server. */
+export function breakagesOf({ broken }: Core, nodes: readonly NodeId[], arePods = false): Asks {
   const withFate = (fate: Breakage): NodeId[] =>
     Object.keys(broken).filter((node) => broken[node] === fate);
   const stopped = (fate: 'down' | 'paused'): NodeAsk[] =>
@@ -69,7 +69,9 @@ export function breakagesOf({ broken }: Core, nodes: readonly NodeId[]): Asks {
           cut: true,
         })),
     );
+  const isolated = (['cut off', 'deaf', 'mute'] as const).flatMap(withFate);
   return {
+    ...(arePods && { outside: isolated.map((node) => ({ node, reach: 'all-but-probes' })) }),
     nodes: [...stopped('down'), ...stopped('paused')],
     links: [
       ...cut('cut off', 'in'),

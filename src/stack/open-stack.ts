@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { hostTimestamp } from '../base/clock.ts';
 import { InterruptedError, messageOf } from '../base/errors.ts';
+import { ownerName } from '../base/owner.ts';
 import { packageVersion } from '../base/package-root.ts';
 import { randomSeed } from '../base/random.ts';
 import { redactError } from '../base/secrets/redact-json.ts';
@@ -60,7 +61,16 @@ async function runStack(launch: StackLaunch, onReady: (parts: StackParts) => voi
   const prepared = await prepareStack(launch);
   const { spec, runId, dependencies } = prepared;
   const folder = mkdtempSync(join(tmpdir(), 'ordeal-stack-'));
-  const dismissReaper = startReaper({ run: runId, folder, runtime: spec.runtime }, launch.warn);
+  const dismissReaper = startReaper(
+    // Namespaces are journalled by their owner.
+    {
+      run: runId,
+      folder,
+      runtime: spec.runtime,
+      ...(spec.runtime === 'kubernetes' && { owner: ownerName() }),
+    },
+    launch.warn,
+  );
   try {
     const directory = createRunDirectory(folder, spec.system, hostTimestamp(), spec.seed);
     await serve({ ...prepared, dependencies: { ...dependencies, directory } }, onReady);

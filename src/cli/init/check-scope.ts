@@ -10,6 +10,7 @@ import {
   scopeProblems,
 } from '../../config/kubernetes/manifests.ts';
 import { type DeploySource, helmArguments, sourceTitle } from '../../config/kubernetes/sources.ts';
+import { withoutHelmOverrides } from '../../runtime/attach/kubernetes/namespace/deploy-command.ts';
 import { Kubectl } from '../../runtime/host/kubectl.ts';
 
 /** It stands for the new namespace while a chart is rendered, and is never created. */
@@ -79,7 +80,11 @@ async function manifestsOf(
   const origin = sourceTitle(source);
   const { execa } = await import('execa');
   const options = { cwd: folder, timeout: RENDER_MS, stdin: 'ignore', reject: false } as const;
-  const { stdout, stderr, failed, code, shortMessage } = await execa(program, words, options);
+  const { stdout, stderr, failed, code, shortMessage } = await execa(program, words, {
+    ...options,
+    env: withoutHelmOverrides(),
+    extendEnv: false,
+  });
   if (!failed) return [{ origin, isFile: false, text: stdout }];
   if (code === 'ENOENT')
     throw new InputError({ message: `${program} was not found in PATH`, hint: 'install it' });

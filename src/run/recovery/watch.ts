@@ -15,6 +15,7 @@ import { type Clock, nextPoll, OVER, sleep } from '../../base/clock.ts';
 import type { FaultRecord, FaultRecovery } from '../../faults/fault-record.ts';
 import type { Op } from '../../history/types.ts';
 import type { NodeId } from '../../node/types.ts';
+import type { Orchestrator } from '../../runtime/abilities/orchestrator.ts';
 import type { Remote } from '../../runtime/abilities/remote.ts';
 import type { NodeNeeds } from '../nodes/node-needs.ts';
 import type { ShardRecovery } from '../nodes/shard-recovery.ts';
@@ -58,6 +59,8 @@ export interface RecoveryWatchParts {
   readonly nodesObstacle: (since: number) => Obstacle | null;
   /** Why a node is down that something else than Ordeal starts. A clause. */
   readonly whyDown?: () => string | undefined;
+  /** Always null unless the nodes are pods. */
+  readonly unreadyPod?: Orchestrator['unready'] | undefined;
   /** See `RunObserver.repeatsRecovery`. */
   readonly isRepetition?: boolean;
   /** Whether waiting is pointless, because the run cannot be `valid` any more. */
@@ -327,6 +330,7 @@ export class RecoveryWatch {
     try {
       const perNode = nodeNeeds?.afterFault();
       const servedAt = await this.#awaitRound(acceptsRefusals, signal, upSince, perNode);
+      if (servedAt !== null && !(await this.#awaitPods(from, signal))) return null;
       if (servedAt === null || shards === null) return servedAt;
       endWait = this.#parts.onWait({
         awaited: 'each shard to serve',
@@ -343,6 +347,31 @@ export class RecoveryWatch {
     } finally {
       endWait?.();
       if (this.#shards === shards) this.#shards = null;
+    }
+  }
+
+  /** Ordeal's clients reach a pod that is not ready, but those of an application do not. */
+  async #awaitPods(from: number, signal: AbortSignal): Promise<boolean> {
+    const { clock, unreadyPod, isFutile, onWait, remoteShare } = this.#parts;
+    if (!unreadyPod?.() || this.#healed.length === 0) return true;
+    const starvation = new Starvation(this.limitMs, remoteShare);
+    const endWait = onWait({ awaited: 'each pod to be ready', unserved: () => unreadyPod()?.text });
+    try {
+      for (let pod = unreadyPod(); pod !== null; pod = unreadyPod()) {
+        const { node, text, startingUntil, probeMs } = pod;
+        const before = clock.now();
+        if (before > Math.max(startingUntil, from + (this.limitMs + probeMs) * 1e6)) {
+          const obstacle = { kind: 'not-recovered', text, isCertain: true, ops: [], node } as const;
+          this.#fail(this.#failureOf(obstacle, from, starvation, node));
+          return false;
+        }
+        await nextPoll(clock, TICK_MS, signal);
+        if (signal.aborted || this.#parts.signal.aborted || isFutile()) return false;
+        starvation.paused(TICK_MS, (clock.now() - before) / 1e6);
+      }
+      return true;
+    } finally {
+      endWait();
     }
   }
 
@@ -427,7 +456,8 @@ export class RecoveryWatch {
     const why = this.#parts.whyDown?.();
     return {
       ...{ faults: [...this.#healed], waitedMs: (now - from) / 1e6 },
-      obstacle: why ? { ...obstacle, text: `${obstacle.text}; ${why}` } : obstacle,
+      obstacle:
+        why && why !== obstacle.text ? { ...obstacle, text: `${obstacle.text}; ${why}` } : obstacle,
       stall: stallExcuse(stalls?.() ?? [], { from, to: now }),
       starvation: starvation?.evidence ?? null,
       absent: node && !obstacle.exit ? node : undefined,

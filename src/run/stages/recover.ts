@@ -83,6 +83,10 @@ export function watchRecovery(
     },
     whyDown: () =>
       live.roster.members.map((id) => live.cluster.servers?.whyDown?.(id)).find(Boolean),
+    unreadyPod: () => {
+      const pod = live.cluster.orchestrator?.unready() ?? null;
+      return pod && hasDamage(live, faults) ? null : pod;
+    },
     isRepetition: isGuaranteed(run) && observer.repeatsRecovery?.() === true,
     isFutile: () => !isGuaranteed(run) && live.exits.hasAbandonedNode,
     onFailure({ exit }) {

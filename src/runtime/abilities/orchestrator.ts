@@ -21,6 +21,18 @@ export interface Rollout {
   /** Why it did not finish, or could not begin. */
   readonly problem?: string;
   readonly isImpossible?: true;
+  /** It waits for a pod that it has deleted, which is the system's failure and not the fault's. */
+  readonly isStuck?: true;
+}
+
+export interface UnreadyPod {
+  readonly node: NodeId;
+  /** A clause, such as `pod db-0 is not ready: container db has not passed its probes`. */
+  readonly text: string;
+  /** Until then it may still be starting. In nanoseconds since the start of the run. */
+  readonly startingUntil: number;
+  /** How long its readiness probe needs to see that it serves again. */
+  readonly probeMs: number;
 }
 
 export interface Orchestrator {
@@ -35,6 +47,8 @@ export interface Orchestrator {
   hasNetwork(node: NodeId): boolean;
   /** Whether no fault keeps a node down, but its pod must wait for another one to become ready. */
   isBlocked(node: NodeId): boolean;
+  /** Null if as many pods are ready as at the start. No Service sends requests to the others. */
+  unready(): UnreadyPod | null;
   /** Kills a node's containers, which the kubelet restarts in the same pod (`crash-in-place`). */
   crash(node: NodeId): Promise<void>;
   /** Deletes a node's pod gracefully, and lets its controller replace it at once (`replace-pods`). */

@@ -22,7 +22,13 @@ export const DEPLOYMENT_RIGHTS: readonly string[] = [
   ...['watch pods', 'create pods', 'patch pods', 'create pods/attach'],
   ...['list secrets', 'list services', 'list events', 'delete persistentvolumeclaims'],
   ...['list', 'get', 'create', 'patch'].map((verb) => `${verb} statefulsets.apps`),
-  'list replicasets.apps',
+  ...['list replicasets.apps', 'list jobs.batch', 'list endpointslices.discovery.k8s.io'],
+];
+
+/** Without them, a run knows neither the API server's addresses nor whether its volumes are retained. */
+export const OPTIONAL_RIGHTS: readonly string[] = [
+  'get endpointslices.discovery.k8s.io',
+  'list persistentvolumes',
 ];
 
 /** `where` follows "lacks permissions", as in `in namespace test`. Throws an `InputError`. */
@@ -58,7 +64,7 @@ export function roleLines(rights: readonly string[]): readonly string[] {
     'metadata: { name: ordeal }',
     'rules:',
     ...[...rules].map(([name, all]) => {
-      const [resource, group = '""'] = name.split('.');
+      const [, resource, group = '""'] = /^([^.]+)(?:\.(.+))?$/.exec(name) ?? [];
       const verbs = all.map((right) => right.split(' ')[0]);
       // kubectl opens a WebSocket with GET.
       if (/\/(exec|attach)$/.test(name)) verbs.unshift('get');

@@ -39,6 +39,7 @@ import { PodNetwork, type Surroundings } from './pod-network.ts';
 import { type PodExit, PodNode, type PodNodeParts } from './pod-node.ts';
 import { PodReturns, type ReturnParts } from './pod-returns.ts';
 import { type SecretValues, secretValue } from './pod-secrets.ts';
+import { softwareOf } from './pod-software.ts';
 import { PodWatch } from './pod-watch.ts';
 import {
   changesLinks,
@@ -103,6 +104,7 @@ export class PodCluster implements Cluster {
     probeCut: (id) => this.#network.probeCut(id),
     hasNetwork: (id) => this.#network.hasAgent(id),
     isBlocked: (id) => this.#returns.isBlocked(this.#member(id)),
+    unready: () => this.#returns.unready(),
     crash: (id) => this.#faults.crash(id),
     replace: (id) => this.#faults.replace(id),
     rollOut: async (ids) => {
@@ -188,7 +190,9 @@ export class PodCluster implements Cluster {
       this.disks = claimDisks(own.namespace, nodeOf, spares);
     }
     const names = Object.fromEntries(members.map(({ id, pod }) => [id, pod.metadata.name]));
-    this.facts = { context, namespace, selector, agentImage, pods: names };
+    const servers = members.flatMap(({ pod, targets }) => (targets ? [] : pod));
+    const software = softwareOf(servers, own?.workloads ?? []);
+    this.facts = { context, namespace, selector, agentImage, pods: names, ...software };
     for (const member of members) this.#members.set(member.id, this.#createNode(member.id, member));
   }
 
@@ -210,6 +214,7 @@ export class PodCluster implements Cluster {
       if (changesLinks(this.#context.needs) && (servers.length > 1 || !own))
         await this.#network.requireTraffic(servers);
       if (shapesPackets(this.#context.needs)) await this.#network.requireDirectConnections();
+      this.#returns.noteStart();
       this.#isAttached = true;
     } catch (error) {
       await this.stop();

@@ -8,7 +8,7 @@ import type { PodSignals } from './namespace/pod-signals.ts';
 import type { PodContext } from './pod-agent.ts';
 import { type Deletion, PodDeleter } from './pod-deleter.ts';
 import type { PodNetwork } from './pod-network.ts';
-import type { PodNode } from './pod-node.ts';
+import type { Ending, PodNode } from './pod-node.ts';
 import type { PodReturns } from './pod-returns.ts';
 import { checkSafety, controllerOf, graceMsOf, type Pod, shutdownOf } from './pods.ts';
 
@@ -73,23 +73,25 @@ export class PodFaults implements Processes {
 
   /** Resolves when its server has ended. `mayHold`: it is to stay down until `restart`. */
   async #delete(id: NodeId, isForced: boolean, mayHold: boolean): Promise<Shutdown | null> {
-    const { context, network, nodeOf } = this.#parts;
+    const { context, nodeOf } = this.#parts;
     const { api, clock, own } = context;
     const node = nodeOf(id);
     checkSafety(node.pod, ['kill']);
     node.beginFault();
     const signals = isForced && !node.isGone ? own?.signals : undefined;
-    // A stopped server cannot react to the kubelet's SIGTERM, and the kubelet does not restart it.
-    if (signals) await this.#stopProcesses(node);
-    // A crash since the last poll, and the counters of its links, would disappear with the pod.
-    await Promise.all([node.watch.refresh(), network.saveCounters(id)]);
-    if (node.isGone) return null;
     // A Deployment replaces a held pod anyway.
     const isHeld = mayHold && own !== undefined && controllerOf(node.pod)?.kind === 'StatefulSet';
     const { pod } = node;
     const start = clock.now();
-    const deletion: Deletion = { isForced, isHeld };
-    const ending = await node.deleteWith(deletion, () => this.#deleter.delete(pod, deletion));
+    const ending = await this.#beginDeletion(
+      node,
+      { isForced, isHeld },
+      signals !== undefined,
+    ).catch(async (error: unknown) => {
+      await this.#undo(node, pod);
+      throw error;
+    });
+    if (ending === null) return null;
     if (signals) await this.#killProcesses(node, pod);
     else {
       if (this.#paused.has(id)) await this.#continue(id);
@@ -99,6 +101,27 @@ export class PodFaults implements Processes {
     const tookMs = (clock.now() - start) / 1e6;
     await ending.close();
     return isForced ? null : shutdownOf(ending.lastSeen(), api.attachment, tookMs);
+  }
+
+  /** Null if the pod is already gone. */
+  async #beginDeletion(node: PodNode, deletion: Deletion, stops: boolean): Promise<Ending | null> {
+    // A stopped server cannot react to the kubelet's SIGTERM, and the kubelet does not restart it.
+    if (stops) await this.#stopProcesses(node);
+    // A crash since the last poll, and the counters of its links, would disappear with the pod.
+    await Promise.all([node.watch.refresh(), this.#parts.network.saveCounters(node.id)]);
+    if (node.isGone) return null;
+    return await node.deleteWith(deletion, () => this.#deleter.delete(node.pod, deletion));
+  }
+
+  /** After a failed deletion, as far as the cluster still answers. The caller reports the failure. */
+  async #undo(node: PodNode, pod: Pod): Promise<void> {
+    const { own } = this.#parts.context;
+    if (this.#paused.has(node.id)) return;
+    await Promise.allSettled([
+      own?.signals?.send(pod, 'SIGCONT'),
+      node.isHeld && own?.namespace.release([pod.metadata.name]),
+    ]);
+    node.endFault();
   }
 
   /** A machine does not list the processes of a runtime such as gVisor, and the fault would miss. */
@@ -122,10 +145,10 @@ export class PodFaults implements Processes {
   }
 
   async #require(node: PodNode, holds: () => boolean, text: string, moreMs = 0): Promise<void> {
-    const { limitMs, signal } = this.#parts.context;
+    const { limitMs, hurry } = this.#parts.context;
     const { name } = node.pod.metadata;
-    if (await node.watch.until(holds, limitMs + moreMs, signal)) return;
-    signal.throwIfAborted();
+    if (await node.watch.until(holds, limitMs + moreMs, hurry)) return;
+    hurry.throwIfAborted();
     throw new HarnessError({
       message: `pod ${name} ${text} within ${(limitMs + moreMs) / 1_000} s`,
     });

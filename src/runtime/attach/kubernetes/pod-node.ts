@@ -26,6 +26,7 @@ import {
   controllerOf,
   exitCount,
   isLive,
+  lastingStatuses,
   type Pod,
   restartsAfter,
   serverStatus,
@@ -85,6 +86,10 @@ export class PodNode {
   #fault: { readonly life: string | null } | null = null;
   /** Whether a finalizer of Ordeal's keeps its deleted pod from being replaced. */
   isHeld = false;
+  /** When its server's container last began, or it was last healed without a pod. */
+  startedAt = Number.NEGATIVE_INFINITY;
+  /** The exits of its containers that no fault caused. */
+  exitCount = 0;
 
   constructor(parts: PodNodeParts, pod: Pod) {
     this.#parts = parts;
@@ -93,7 +98,7 @@ export class PodNode {
       new PodLog(parts.api, parts.log, parts.own ? undefined : pod),
     );
     this.#begin(this.#current, pod);
-    for (const status of pod.status.containerStatuses ?? []) {
+    for (const status of lastingStatuses(pod)) {
       this.#current.exits.set(status.name, exitCount(status));
     }
   }
@@ -197,11 +202,12 @@ export class PodNode {
     const hasRestarted = restarts(pod) > restarts(current.pod);
     current.pod = pod;
     if (current.isDeletedByOrdeal) return;
-    for (const status of pod.status.containerStatuses ?? []) {
+    for (const status of lastingStatuses(pod)) {
       const end = status.state?.terminated ?? status.lastState?.terminated;
       const how = end === undefined ? '' : ` with code ${end.exitCode} (${end.reason})`;
       for (let count = current.exits.get(status.name) ?? 0; count < exitCount(status); count++) {
         current.exits.set(status.name, count + 1);
+        this.exitCount++;
         const isServer = status === serverStatus(pod, api.attachment);
         if (isServer) log.reportEnd({ code: end?.exitCode ?? null, signal: null });
         const words = isServer ? `; ${quoteLog(log)}` : '';
@@ -212,7 +218,10 @@ export class PodNode {
         });
       }
     }
-    if (hasRestarted) log.beginIncarnation();
+    if (hasRestarted) {
+      log.beginIncarnation();
+      this.startedAt = this.#parts.clock.now();
+    }
     current.log.follow(pod);
   }
 
@@ -248,6 +257,7 @@ export class PodNode {
     const early = this.#next?.pod.metadata.uid === pod.metadata.uid ? this.#next : null;
     const next = early ?? this.#incarnate(pod, new PodLog(api, log));
     this.#next = null;
+    this.startedAt = this.#parts.clock.now();
     this.#begin(next, pod);
     const attach = async (): Promise<void> => {
       checkSafety(pod, needs);
@@ -282,6 +292,7 @@ export class PodNode {
   }
 
   endFault(): void {
+    if (this.#fault !== null && this.isGone) this.startedAt = this.#parts.clock.now();
     this.#fault = null;
     this.isHeld = false;
   }
@@ -289,7 +300,7 @@ export class PodNode {
   /** The next exit of each running container is a fault's effect. */
   expectExits(): void {
     const { pod, exits } = this.#current;
-    for (const status of pod.status.containerStatuses ?? [])
+    for (const status of lastingStatuses(pod))
       if (status.state?.running) exits.set(status.name, exitCount(status) + 1);
   }
 

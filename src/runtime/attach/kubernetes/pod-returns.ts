@@ -1,15 +1,19 @@
 // Waits for the pods that Kubernetes starts again. A pod that does not return is no error here: its
 // node stays down, and the run's recovery check reports that with `whyDown`.
 
+import type { UnreadyPod } from '../../abilities/orchestrator.ts';
 import type { PodContext } from './pod-agent.ts';
 import type { PodNode } from './pod-node.ts';
-import { backOffMsOf, byName, controllerOf, isReady, unreadyText } from './pods.ts';
+import { backOffMsOf, byName, controllerOf, isReady, probeMsOf, unreadyText } from './pods.ts';
 
 /**
  * An earlier pod that has no fault may still be unready because of another pod's fault, for lack of a
  * quorum. This is enough for it to start and pass its probes otherwise.
  */
 const BESIDE_FAULT_MS = 30_000;
+
+/** After these, which take the kubelet half a minute, the recovery check takes over. */
+const EXITS_MAX = 3;
 
 export interface ReturnParts {
   readonly context: PodContext;
@@ -22,11 +26,32 @@ export interface ReturnParts {
 
 export class PodReturns {
   readonly #parts: ReturnParts;
-  /** By node, the pod for whose start or replacement the whole limit has already passed. */
+  /** By node, the pod for whose start or replacement a wait has already been in vain. */
   readonly #overdue = new Map<PodNode, string>();
+
+  /** In some systems only the leader is ready, so the number counts, and not the pods. */
+  #readyAtStart = 0;
 
   constructor(parts: ReturnParts) {
     this.#parts = parts;
+  }
+
+  noteStart(): void {
+    this.#readyAtStart = this.#parts.nodes().filter(({ pod }) => isReady(pod)).length;
+  }
+
+  unready(): UnreadyPod | null {
+    const all = this.#parts.nodes();
+    const unready = all.filter(({ pod, isGone }) => isGone || !isReady(pod));
+    const [node] = unready.toSorted((a, b) => b.startedAt - a.startedAt);
+    if (node === undefined || all.length - unready.length >= this.#readyAtStart) return null;
+    const isFailing = this.#overdue.get(node) === node.pod.metadata.uid;
+    return {
+      node: node.id,
+      text: this.whyDown(node) ?? unreadyText(node.pod),
+      startingUntil: isFailing ? 0 : node.startedAt + this.#parts.context.limitMs * 1e6,
+      probeMs: probeMsOf(node.pod),
+    };
   }
 
   isBlocked(node: PodNode): boolean {
@@ -63,15 +88,17 @@ export class PodReturns {
   async #await(node: PodNode): Promise<void> {
     const { context, isCut } = this.#parts;
     const { watch, clock, limitMs, hurry } = context;
+    if (node.isUp && isReady(node.pod)) this.#overdue.delete(node);
     if (this.#overdue.get(node) === node.pod.metadata.uid) return;
-    const start = clock.now();
+    const [start, exits] = [clock.now(), node.exitCount];
     let backOffMs = 0;
     const isOver = (): boolean => {
       // The kubelet's delay doubles with each restart, and says nothing about the server.
-      backOffMs = Math.max(backOffMs, backOffMsOf(node.pod));
+      backOffMs ||= backOffMsOf(node.pod);
       const waitedMs = (clock.now() - start) / 1e6;
-      if (waitedMs >= limitMs + backOffMs) this.#overdue.set(node, node.pod.metadata.uid);
-      if (node.isUp || node.isFaulted || waitedMs >= limitMs + backOffMs) return true;
+      const isInVain = waitedMs >= limitMs + backOffMs || node.exitCount >= exits + EXITS_MAX;
+      if (isInVain) this.#overdue.set(node, node.pod.metadata.uid);
+      if (node.isUp || node.isFaulted || isInVain) return true;
       const obstacles = this.#obstacles(node);
       if (obstacles.some((each) => each.isFaulted || isCut(each))) return true;
       return obstacles.length > 0 && this.#hasFault && waitedMs >= BESIDE_FAULT_MS;

@@ -23,6 +23,7 @@ export interface ContainerStatus {
   readonly ready?: boolean;
   /** Such as `containerd://4f…`. */
   readonly containerID?: string;
+  readonly imageID?: string;
   readonly state?: ContainerState;
   readonly lastState?: ContainerState;
 }
@@ -41,12 +42,17 @@ interface Container extends Limited {
   readonly livenessProbe?: Probe;
 }
 
-type Probe = Partial<Record<'httpGet' | 'tcpSocket' | 'grpc', { readonly port: number | string }>>;
+interface Probe
+  extends Partial<Record<'httpGet' | 'tcpSocket' | 'grpc', { readonly port: number | string }>> {
+  readonly initialDelaySeconds?: number;
+  readonly periodSeconds?: number;
+  readonly successThreshold?: number;
+}
 
 /** A StatefulSet or a ReplicaSet. */
 export interface Workload {
   readonly kind: string;
-  readonly metadata: Pick<Pod['metadata'], 'name' | 'uid' | 'ownerReferences'>;
+  readonly metadata: Pick<Pod['metadata'], 'name' | 'uid' | 'ownerReferences' | 'labels'>;
   readonly spec: {
     readonly replicas?: number;
     readonly podManagementPolicy?: string;
@@ -169,6 +175,25 @@ export function exitCount({ restartCount, state, lastState }: ContainerStatus): 
   return restartCount + (end === undefined ? 0 : 1);
 }
 
+/** Those of its containers, and of the init containers that keep running beside them. */
+export function lastingStatuses({ spec, status }: Pod): readonly ContainerStatus[] {
+  const isSidecar = ({ name }: ContainerStatus): boolean =>
+    spec.initContainers?.some((each) => each.name === name && each.restartPolicy === 'Always') ===
+    true;
+  return [
+    ...(status.containerStatuses ?? []),
+    ...(status.initContainerStatuses ?? []).filter(isSidecar),
+  ];
+}
+
+/** The longest time for which a readiness probe may not have passed, although its server is healthy. */
+export function probeMsOf({ spec }: Pod): number {
+  const seconds = spec.containers.map(({ readinessProbe: probe }) =>
+    probe ? (probe.periodSeconds ?? 10) * (probe.successThreshold ?? 1) : 0,
+  );
+  return Math.max(0, ...seconds) * 1_000;
+}
+
 /** Whether the kubelet starts a container again after this exit. */
 export function restartsAfter({ spec }: Pod, exitCode: number | undefined): boolean {
   const { restartPolicy = 'Always' } = spec;
@@ -176,8 +201,8 @@ export function restartsAfter({ spec }: Pod, exitCode: number | undefined): bool
 }
 
 /** The delay that the kubelet has announced before a restart, as in `back-off 1m20s restarting…`. */
-export function backOffMsOf({ status: { containerStatuses = [] } }: Pod): number {
-  const delays = containerStatuses.map(({ state }) => {
+export function backOffMsOf(pod: Pod): number {
+  const delays = lastingStatuses(pod).map(({ state }) => {
     const [, minutes = 0, seconds = 0] =
       /^back-off (?:(\d+)m)?(\d+)s/.exec(state?.waiting?.message ?? '') ?? [];
     return (Number(minutes) * 60 + Number(seconds)) * 1_000;

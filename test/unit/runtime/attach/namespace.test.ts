@@ -65,8 +65,9 @@ it('gives the deploy command its context and namespace, and reports its last lin
   const namespace = await create();
   const { name } = namespace;
   kubectl.reply('config view', { contexts: [{ context: { cluster: 'c', namespace: 'default' } }] });
+  vi.stubEnv('HELM_KUBEAPISERVER', 'https://127.0.0.1:1');
   const deploy =
-    'echo {context} {namespace} $HELM_NAMESPACE; cat $(echo $KUBECONFIG | cut -d: -f1); exit 3';
+    'echo {context} {namespace} $HELM_NAMESPACE $(printenv HELM_KUBEAPISERVER); cat $(echo $KUBECONFIG | cut -d: -f1); exit 3';
   const { signal } = new AbortController();
   const failure = await runDeployCommand({ deploy, folder: '.' }, namespace, 60_000, signal);
   const [reason, words, config] = failure.split(' | ');

@@ -198,6 +198,20 @@ describe('the return of a pod', () => {
     );
   });
 
+  it('is incomplete while fewer pods are ready than at the start, whichever they are', () => {
+    const [leader, standby] = [true, false].map((isReady, index) => ({
+      ...{ id: `n${index + 1}`, pod: pod(`db-${index}`, isReady), startedAt: index },
+      whyDown: () => undefined,
+    }));
+    const parts = { context: { limitMs: 1 }, nodes: () => [leader, standby], ordered: new Set() };
+    const returns = new PodReturns(parts);
+    returns.noteStart();
+    leader.pod = pod('db-0', false);
+    expect(returns.unready()).toMatchObject({ node: 'n2', startingUntil: 1_000_001 });
+    standby.pod = pod('db-1');
+    expect(returns.unready()).toBeNull();
+  });
+
   it("follows the pod's policy and the kubelet's back-off", () => {
     const after = (restartPolicy) =>
       [0, 1].map((code) => restartsAfter({ spec: { restartPolicy } }, code));
@@ -207,6 +221,6 @@ describe('the return of a pod', () => {
       [false, false],
     ]);
     const state = { waiting: { message: 'back-off 1m20s restarting failed container=db' } };
-    expect(backOffMsOf({ status: { containerStatuses: [{ state }] } })).toBe(80_000);
+    expect(backOffMsOf({ spec: {}, status: { containerStatuses: [{ state }] } })).toBe(80_000);
   });
 });

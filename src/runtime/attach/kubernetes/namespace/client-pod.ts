@@ -1,5 +1,6 @@
 // The node through which clients reach a Service, as the pod of an application does.
 
+import { createRealClock, sleep } from '../../../../base/clock.ts';
 import { InputError } from '../../../../base/errors.ts';
 import type { Address } from '../../../types.ts';
 import type { Pod } from '../pods.ts';
@@ -14,24 +15,64 @@ interface Service {
   };
 }
 
+interface EndpointSlice {
+  readonly endpoints: readonly { readonly addresses: readonly string[] }[] | null;
+}
+
+/** The Service of a primary has no endpoint until one has been elected and labelled. */
+const ENDPOINT = { limitMs: 60_000, pollMs: 500 };
+
 export interface ClientPod {
   readonly pod: Pod;
   /** By the port of the servers. A port that the Service lacks refuses connections. */
   readonly targets: ReadonlyMap<number, Address>;
 }
 
-/** `server` is any pod behind the Service, and the first of `ports` is the one that clients need. */
+/** The first of `ports` is the one that clients need. */
 export async function startClientPod(
   name: string,
-  server: Pod,
+  servers: readonly Pod[],
   ports: readonly number[],
   parts: OwnPodParts,
 ): Promise<ClientPod> {
   const { namespace, image } = parts;
   const services = await namespace.kubectl.list<Service>('services');
-  const targets = serviceTargets(name, services, server, ports);
+  const targets = serviceTargets(name, services, servers[0] as Pod, ports);
   await namespace.create('the pod of the clients', clientWorkload(image));
-  return { pod: await awaitOwnPod('ordeal-client-0', parts), targets };
+  const pod = await awaitOwnPod('ordeal-client-0', parts);
+  await requireEndpoint(name, servers, parts);
+  return { pod, targets };
+}
+
+/** Clients of another database would pass every fault, because none would concern them. */
+async function requireEndpoint(
+  name: string,
+  servers: readonly Pod[],
+  { namespace, signal }: OwnPodParts,
+): Promise<void> {
+  const clock = createRealClock();
+  const deadline = clock.now() + ENDPOINT.limitMs * 1e6;
+  const selector = `--selector=kubernetes.io/service-name=${name}`;
+  for (;;) {
+    const slices = await namespace.kubectl.list<EndpointSlice>(
+      'endpointslices.discovery.k8s.io',
+      selector,
+    );
+    const addresses = slices
+      .flatMap(({ endpoints }) => endpoints ?? [])
+      .flatMap((each) => each.addresses);
+    const isServer = (address: string): boolean =>
+      servers.some(({ status }) => status.podIP === address);
+    if (addresses.some(isServer)) return;
+    signal.throwIfAborted();
+    if (addresses.length > 0 || clock.now() >= deadline) {
+      throw new InputError({
+        message: `the Service ${name} leads to none of the selected pods`,
+        hint: 'correct kubernetes.service or selector; the Service of a proxy is not supported',
+      });
+    }
+    await sleep(clock, ENDPOINT.pollMs, signal);
+  }
 }
 
 export function serviceTargets(

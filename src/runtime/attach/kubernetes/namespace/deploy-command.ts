@@ -39,7 +39,7 @@ export async function runDeployCommand(
     writeFileSync(first, JSON.stringify(await defaultsOf(namespace)), { mode: 0o600 });
     const others = namespace.kubeconfig || join(homedir(), '.kube', 'config');
     const env = {
-      ...{ ...process.env, KUBECONFIG: first + delimiter + others },
+      ...{ ...withoutHelmOverrides(), KUBECONFIG: first + delimiter + others },
       ...{ HELM_KUBECONTEXT: context, HELM_NAMESPACE: name },
     };
     signal.throwIfAborted();
@@ -47,6 +47,13 @@ export async function runDeployCommand(
   } finally {
     rmSync(directory, { recursive: true, force: true });
   }
+}
+
+/** `HELM_KUBEAPISERVER`, for one, would send a release to another cluster than that of the context. */
+export function withoutHelmOverrides(): NodeJS.ProcessEnv {
+  return Object.fromEntries(
+    Object.entries(process.env).filter(([name]) => !name.startsWith('HELM_KUBE')),
+  );
 }
 
 /** A kubeconfig that only refers to the user's cluster and credentials. */
@@ -64,8 +71,8 @@ function run(
   signal: AbortSignal,
 ): Promise<string | null> {
   const clock = createRealClock();
-  // Its own process group lets a timeout end all of its processes.
-  const child = spawn('sh', ['-c', line], {
+  // Its own process group lets a timeout end all of its processes. An unset variable is an error.
+  const child = spawn('sh', ['-uc', line], {
     ...options,
     detached: true,
     stdio: ['ignore', 'pipe', 'pipe'],

@@ -56,8 +56,16 @@ export async function deployPods(
   }
   await namespace.verify();
   for (;;) {
-    const { pods, workloads } = await look(namespace);
-    const problem = whyUnready(pods, workloads) ?? (await whyIncomplete?.({ pods, workloads }));
+    const { pods, workloads, jobs } = await look(namespace);
+    const failed = jobs.find((job) => hasCondition(job, 'Failed'));
+    if (failed !== undefined) {
+      const text = `the Job ${failed.metadata.name} has failed`;
+      throw await startError(namespace, options, text, 'correct the deployment');
+    }
+    const problem =
+      whyUnready(pods, workloads) ??
+      whyUnfinished(jobs) ??
+      (await whyIncomplete?.({ pods, workloads }));
     signal.throwIfAborted();
     if (problem === undefined)
       return { pods, workloads, secrets: await readSecrets(namespace.kubectl, options.secrets) };
@@ -75,24 +83,44 @@ export async function deployPods(
   }
 }
 
-async function look({ kubectl }: OwnNamespace): Promise<Omit<Deployed, 'secrets'>> {
-  const kinds = 'pods,statefulsets.apps,replicasets.apps';
-  const all = await kubectl.list<Workload | (Pod & { kind: 'Pod' })>(
-    kinds,
-    `--selector=!${ROLE_LABEL}`,
-  );
+interface Job {
+  readonly kind: 'Job';
+  readonly metadata: Workload['metadata'];
+  readonly spec: { readonly suspend?: boolean };
+  readonly status?: Pick<Pod['status'], 'conditions'>;
+}
+
+async function look({
+  kubectl,
+}: OwnNamespace): Promise<Omit<Deployed, 'secrets'> & { readonly jobs: readonly Job[] }> {
+  const kinds = 'pods,statefulsets.apps,replicasets.apps,jobs.batch';
+  const all = await kubectl.list<{ readonly kind: string }>(kinds, `--selector=!${ROLE_LABEL}`);
+  const of = <T>(...names: readonly string[]): readonly T[] =>
+    all.filter(({ kind }) => names.includes(kind)) as T[];
   return {
-    pods: all.filter((each): each is Pod & { kind: 'Pod' } => each.kind === 'Pod').filter(isLive),
-    workloads: all.filter((each): each is Workload => each.kind !== 'Pod'),
+    pods: of<Pod>('Pod').filter(isLive),
+    workloads: of<Workload>('StatefulSet', 'ReplicaSet'),
+    // A CronJob's, such as a backup, is no part of the start.
+    jobs: of<Job>('Job').filter(
+      ({ metadata, spec }) =>
+        !spec.suspend && !metadata.ownerReferences?.some(({ kind }) => kind === 'CronJob'),
+    ),
   };
+}
+
+function hasCondition({ status }: Job, name: string): boolean {
+  return status?.conditions?.some((each) => each.type === name && each.status === 'True') === true;
+}
+
+function whyUnfinished(jobs: readonly Job[]): string | undefined {
+  const job = jobs.find((each) => !hasCondition(each, 'Complete'));
+  return job && `the Job ${job.metadata.name} has not finished`;
 }
 
 function whyUnready(pods: readonly Pod[], workloads: readonly Workload[]): string | undefined {
   const unready = pods.find((pod) => !isReady(pod));
   if (unready !== undefined) return unreadyText(unready);
   const owners = pods.flatMap(({ metadata }) => metadata.ownerReferences ?? []);
-  const job = owners.find(({ kind }) => kind === 'Job');
-  if (job !== undefined) return `the Job ${job.name} has not finished`;
   for (const { kind, metadata, spec } of workloads) {
     const found = owners.filter(({ uid }) => uid === metadata.uid).length;
     if (found < (spec.replicas ?? 1))

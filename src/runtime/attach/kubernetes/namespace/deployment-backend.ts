@@ -7,7 +7,13 @@ import type { PodDeployment } from '../../../attachment.ts';
 import { Kubectl } from '../../../host/kubectl.ts';
 import type { Cluster, ClusterSpec } from '../../../types.ts';
 import type { AttachBackend } from '../../backend.ts';
-import { checkRights, DEPLOYMENT_RIGHTS, NAMESPACE_RIGHTS, roleLines } from '../permissions.ts';
+import {
+  checkRights,
+  DEPLOYMENT_RIGHTS,
+  NAMESPACE_RIGHTS,
+  OPTIONAL_RIGHTS,
+  roleLines,
+} from '../permissions.ts';
 import { PodApi } from '../pod-api.ts';
 import { attachTo, commandsOf } from '../pod-backend.ts';
 import type { PodMember } from '../pod-cluster.ts';
@@ -80,7 +86,7 @@ async function startIn(
   const parts = { namespace, image, limitMs, signal };
   const members: PodMember[] = pods.map((pod) => ({ pod, api }));
   if (service !== undefined) {
-    const client = await startClientPod(service, pods[0] as Pod, Object.values(ports), parts);
+    const client = await startClientPod(service, pods, Object.values(ports), parts);
     const { container: _, ...rest } = deployment;
     members.push({ ...client, api: apiOf(rest, namespace.name, CLIENT_SELECTOR) });
   }
@@ -181,5 +187,6 @@ function* describe(deployment: PodDeployment, needs: Needs): Iterable<string> {
   yield 'a finalizer keeps a deleted pod from being replaced until its fault is healed';
   if (hostPID) yield 'signals: one pod on each machine, with hostPID and only CAP_KILL';
   yield 'the rights that a run needs, besides those of the deploy command:';
-  for (const line of roleLines([...NAMESPACE_RIGHTS, ...DEPLOYMENT_RIGHTS])) yield `  ${line}`;
+  for (const line of roleLines([...NAMESPACE_RIGHTS, ...DEPLOYMENT_RIGHTS, ...OPTIONAL_RIGHTS]))
+    yield `  ${line}`;
 }

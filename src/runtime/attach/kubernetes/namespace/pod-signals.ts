@@ -68,6 +68,10 @@ class SignalLine {
     });
     createInterface({ input: child.stdout }).on('line', (line) => {
       if (/^\d+$/.test(line)) this.#waiting.shift()?.resolve(Number(line));
+      else if (line.startsWith('refused '))
+        this.#waiting
+          .shift()
+          ?.reject(new Error(`the signal was ${line}, as by AppArmor or SELinux`));
     });
     child.on('close', () => {
       const error = new Error(`kubectl attach ended: ${complaint}`);
@@ -85,7 +89,7 @@ class SignalLine {
       this.#child.stdin.write(`${request}\n`);
       return await withDeadline(answer.promise, LEASE_MS, 'its answer');
     } catch (cause) {
-      const message = `lost the connection to pod ${this.#name}: ${messageOf(cause)}`;
+      const message = `cannot send a signal through pod ${this.#name}: ${messageOf(cause)}`;
       throw new HarnessError({ message, cause });
     }
   }

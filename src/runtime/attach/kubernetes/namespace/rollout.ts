@@ -30,11 +30,13 @@ export async function rollOut(
   await namespace.rollOut([...new Set(names)]);
   const stepMs = limitMs + Math.max(...nodes.map(({ pod }) => graceMsOf(pod)));
   for (let done = 1; done <= nodes.length; done++) {
-    if (await watch.until(() => replaced().length >= done, stepMs, hurry)) continue;
+    await watch.until(() => replaced().length >= done, stepMs, hurry);
+    if (replaced().length >= done) continue;
     const stuck = nodes.find((node) => node.isGone || !node.isUp || !isReady(node.pod));
     const why = stuck ? (stuck.whyDown() ?? unreadyText(stuck.pod)) : 'no further pod was deleted';
-    const problem = `the rollout made no progress for ${stepMs / 1_000} s: ${why}`;
-    return { replaced: replaced().map(({ id }) => id), problem };
+    const problem = `the rollout has stalled: ${why}`;
+    const isStuck = stuck !== undefined && (stuck.isGone || isNew(stuck));
+    return { replaced: replaced().map(({ id }) => id), problem, ...(isStuck && { isStuck }) };
   }
   return { replaced: nodes.map(({ id }) => id) };
 }

@@ -2,7 +2,8 @@
 //
 // Each line of its input is `SIGNAL ID…`, with the ids of containers. It answers with the number of
 // their processes that it found and, for `LOOK`, with the number of those that it has stopped and
-// that still are. An empty line renews its lease. When that expires, it resumes all of them.
+// that still are. If the kernel refuses a signal, it answers
+// `refused CODE`. An empty line renews its lease. When that expires, it resumes all of them.
 
 import { LEASE_MS } from '../agent-container.ts';
 
@@ -17,17 +18,18 @@ const find = (ids) => fs.readdirSync('/proc').filter((pid) => {
 const stopped = new Map();
 const send = (signal, ids) => {
   const seen = new Set();
+  let refusal;
   // A process may fork before its signal arrives.
   for (let before = -1; seen.size > before; ) {
     before = seen.size;
     for (const pid of find(ids).filter((each) => !seen.has(each))) {
       seen.add(pid);
-      try { process.kill(Number(pid), signal); } catch {}
+      try { process.kill(Number(pid), signal); } catch ({ code }) { if (code !== 'ESRCH') refusal = code; }
     }
   }
   if (signal === 'SIGSTOP') stopped.set(ids.join(' '), [...seen]);
   else stopped.delete(ids.join(' '));
-  return seen.size;
+  return refusal ? 'refused ' + refusal : seen.size;
 };
 const resumeAll = () => { for (const key of [...stopped.keys()]) send('SIGCONT', key.split(' ')); };
 let renewed = process.uptime();
