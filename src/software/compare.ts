@@ -1,12 +1,16 @@
 // Decides whether stored results still apply to the software, for every `--resume` and corpus.
 
+import { InterruptedError, messageOf } from '../base/errors.ts';
+import type { JsonObject } from '../base/json.ts';
 import { formatNumber, sentenceList } from '../base/text.ts';
 import { keptResults, type SoftwareLimit } from '../verdict/untested/software.ts';
 import { isWithin, wholeListing } from './files.ts';
 import { identifySoftware, type SoftwareSource } from './identify.ts';
 import { hasSoftware } from './parts.ts';
+import { changedPods, podSoftwareOf } from './pods.ts';
 import {
   type Digests,
+  type PodSoftware,
   SOFTWARE_FORMAT,
   type Software,
   type SoftwareOptions,
@@ -32,9 +36,24 @@ export interface Comparison {
   readonly limit: SoftwareLimit | null;
 }
 
+export interface PodSource {
+  /** Deploys each system of the runtime `kubernetes` once, and resolves to the clusters' facts. */
+  readonly deploy: () => Promise<readonly JsonObject[]>;
+  /** The caller passes each later cluster to `comparePods`, so a new record needs no deployment. */
+  readonly isWatched?: boolean;
+}
+
+type Source = SoftwareSource & SoftwareOptions & { readonly pods?: PodSource | undefined };
+
+/** The pods as they are now, and why they cannot be compared. */
+interface FoundPods {
+  readonly pods?: PodSoftware;
+  readonly obstacle?: string | undefined;
+}
+
 /** `earlier` is null if there are no results yet, and undefined if they have no record. */
 export async function compareSoftware(
-  source: SoftwareSource & SoftwareOptions,
+  source: Source,
   earlier: StoredSoftware | null | undefined,
 ): Promise<Comparison> {
   const setups = source.setups.filter((setup) => hasSoftware(setup, source.registry));
@@ -42,12 +61,54 @@ export async function compareSoftware(
   const before = isComparable(earlier) ? earlier : null;
   const outputs = isTexts(earlier?.outputs) ? earlier.outputs : [];
   const ignoredFiles = [...(source.ignoredFiles ?? []), ...outputs];
-  const software = await identifySoftware({ ...source, setups, ignoredFiles }, before);
-  const difference = earlier === null ? null : differenceOf(before, software);
-  if (difference !== null && !source.acceptChanges) return { software, difference, limit: null };
+  const local = await identifySoftware({ ...source, setups, ignoredFiles }, before);
+  const { pods, obstacle } = await findPods(source, before, local);
+  const software = { ...local, ...(pods && { pods }) };
+  const difference = earlier === null ? null : differenceOf(before, software, obstacle);
+  return decide(before, software, difference, source);
+}
+
+/** For a cluster that starts after `compareSoftware`. The first one completes the record. */
+export function comparePods(
+  before: Software,
+  pods: PodSoftware,
+  options: SoftwareOptions,
+): Comparison {
+  const [text] = clause(changedPods(before.pods ?? pods, pods), 'changed');
+  const difference = text === undefined ? null : { text, isInProject: true };
+  return decide(before, { ...before, pods }, difference, options);
+}
+
+async function findPods(
+  { pods: source, acceptChanges, signal }: Source,
+  before: Software | null,
+  local: Software,
+): Promise<FoundPods> {
+  if (source === undefined) return {};
+  const obstacle = before?.pods === undefined ? 'not recorded' : undefined;
+  const isRejected = !acceptChanges && differenceOf(before, local)?.isInProject;
+  // A deployment is slow, and would not change the decision.
+  if (source.isWatched && (obstacle !== undefined || isRejected)) return { obstacle };
+  try {
+    return { pods: podSoftwareOf(await source.deploy()), obstacle };
+  } catch (cause) {
+    if (signal?.aborted) throw new InterruptedError({ message: 'interrupted', cause });
+    return { obstacle: messageOf(cause).split('\n')[0] };
+  }
+}
+
+function decide(
+  before: Software | null,
+  software: Software,
+  difference: Difference | null,
+  { acceptChanges }: SoftwareOptions,
+): Comparison {
+  if (difference !== null && !acceptChanges) return { software, difference, limit: null };
   const limit = difference && keptResults(difference.text);
   const accepted = [...new Set([...(before?.accepted ?? []), ...(limit ? [limit.text] : [])])];
-  return { software: { ...software, accepted }, difference: null, limit };
+  // After a failed deployment, the kept results still belong to the earlier pods.
+  const pods = software.pods ?? before?.pods;
+  return { software: { ...software, ...(pods && { pods }), accepted }, difference: null, limit };
 }
 
 /** A stored record may have any shape. */
@@ -58,7 +119,8 @@ function isComparable(stored: StoredSoftware | null | undefined): stored is Soft
   return (
     tables.every((table) => table && isTexts(Object.values(table))) &&
     [files?.depth, dependencies?.depth].every(Number.isInteger) &&
-    [outputs, accepted].every(isTexts)
+    [outputs, accepted].every(isTexts) &&
+    (stored.pods === undefined || [stored.pods?.images, stored.pods?.charts].every(isTexts))
   );
 }
 
@@ -66,12 +128,20 @@ function isTexts(value: unknown): value is readonly string[] {
   return Array.isArray(value) && value.every((each) => typeof each === 'string');
 }
 
-function differenceOf(before: Software | null, now: Software): Difference | null {
+function differenceOf(
+  before: Software | null,
+  now: Software,
+  podObstacle?: string,
+): Difference | null {
   if (before === null) {
     const text = 'the software cannot be compared (not recorded by this version of Ordeal)';
     return { text, isInProject: false };
   }
-  const unidentified = { ...before.unidentified, ...now.unidentified };
+  const unidentified: Software['unidentified'] = {
+    ...before.unidentified,
+    ...now.unidentified,
+    ...(podObstacle !== undefined && { 'the images and charts of the pods': podObstacle }),
+  };
   // A file may have become an output since, for example as the argument of --known.
   const newOutputs = now.outputs.filter((name) => !before.outputs.includes(name));
   const changedIn = (old: Digests, current: Digests): readonly string[] =>
@@ -83,7 +153,11 @@ function differenceOf(before: Software | null, now: Software): Difference | null
     });
   const changedFiles = (kind: 'files' | 'dependencies'): readonly string[] =>
     wholeListing(kind) in unidentified ? [] : changedIn(before[kind].digests, now[kind].digests);
-  const inProject = [...changedFiles('files'), ...changedIn(before.parts, now.parts)];
+  const inProject = [
+    ...changedFiles('files'),
+    ...changedIn(before.parts, now.parts),
+    ...(before.pods && now.pods ? changedPods(before.pods, now.pods) : []),
+  ];
   const changed = [
     ...inProject,
     ...changedIn(before.environment, now.environment),

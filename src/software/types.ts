@@ -12,6 +12,13 @@ export interface Listing {
   readonly digests: Digests;
 }
 
+export interface PodSoftware {
+  /** Each is `CONTAINER=IMAGE_ID`. */
+  readonly images: readonly string[];
+  /** Names with versions, such as `etcd-1.2.0`. */
+  readonly charts: readonly string[];
+}
+
 export interface Software {
   readonly format: number;
   /** The project's settings and images, by a name such as `the image of app`. */
@@ -21,6 +28,8 @@ export interface Software {
   readonly environment: Digests;
   /** Installed packages, and the database servers that a simulation runs. */
   readonly dependencies: Listing;
+  /** Set once the runtime `kubernetes` has started a cluster. */
+  readonly pods?: PodSoftware | undefined;
   /** The reason why a part or path could not be identified, by its name. */
   readonly unidentified: Readonly<Record<string, string>>;
   /** The paths to which commands wrote, relative to the project. */

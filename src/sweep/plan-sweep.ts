@@ -56,7 +56,9 @@ export interface PlannedSweep
   readonly load?: HostLoad | undefined;
   readonly bail: boolean;
   readonly fingerprint: string;
+  /** The record at the start. `SweptSoftware` has the current one. */
   readonly software: Software | undefined;
+  readonly acceptChanges?: boolean | undefined;
   /** Set if the sweep is resumed. */
   readonly stored: SweepResults | null;
 }
@@ -114,7 +116,9 @@ export async function planSweep(
       : wanted;
   const scope = { system, spec: planned.spec, levels, events };
   const only = stored === null && named ? checkOnly(named, scope) : named;
-  const opened = await openSweep(request, usual.planned.spec, earlier);
+  const opened = await openSweep(request, usual.planned.spec, earlier, (text) =>
+    observer.warning?.(text),
+  );
   for (const text of opened.notes) observer.warning?.(text);
   if ('successor' in opened)
     return planSweep({ ...request, settings: { ...settings, resume: opened.successor } }, observer);
@@ -155,6 +159,7 @@ export async function planSweep(
     load: events !== undefined && runtime.name !== 'sim' ? new HostLoad() : undefined,
     jobs: jobs ?? defaultJobs(chosen, planned, events),
     policy: request.policy,
+    acceptChanges: settings.acceptChanges,
     bail: settings.bail === true,
   };
 }

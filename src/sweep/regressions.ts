@@ -44,7 +44,8 @@ export async function runRegressions(
 }
 
 async function runOne(state: SweepState, regression: Regression): Promise<void> {
-  const { chosen, runtime, directory } = state.sweep;
+  const { chosen, directory } = state.sweep;
+  const { runtime } = state.software;
   const { name, trials: needed } = regression;
   const digest = shortHash(canonicalJson({ ...regression, measurements: [] } as unknown as Json));
   const earlier = state.regressions.get(name);

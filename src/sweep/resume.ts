@@ -6,9 +6,10 @@ import { hostTimestamp } from '../base/clock.ts';
 import { InterruptedError, UsageError } from '../base/errors.ts';
 import { LIMITS } from '../base/input/limits.ts';
 import { readText } from '../base/input/read-file.ts';
-import { canonicalJson, type Json } from '../base/json.ts';
+import { canonicalJson, type Json, type JsonObject } from '../base/json.ts';
 import { shortHash } from '../base/short-hash.ts';
 import { count } from '../base/text.ts';
+import { readClusterFacts } from '../launch/cluster-facts.ts';
 import { runDefaults } from '../run/defaults.ts';
 import { createRunDirectory, RunFile, readStoredTest, writeWholeFile } from '../run/stored-run.ts';
 import type { RunSpec } from '../run/types.ts';
@@ -91,9 +92,13 @@ export async function openSweep(
   request: SweepRequest,
   spec: RunSpec,
   earlier: SweepOutcome | null,
+  onNote: (text: string) => void,
 ): Promise<OpenedSweep | ReplacedSweep> {
   const { chosen, runtime, signal, settings, ignoredFiles = [] } = request;
   const written = [chosen.request.out, earlier?.directory, request.directory];
+  const deploy = async (): Promise<readonly JsonObject[]> => [
+    await readClusterFacts(spec, { chosen, runtime, signal, note: onNote }),
+  ];
   const { software, difference } = await compareSoftware(
     {
       registry: chosen.registry,
@@ -102,6 +107,7 @@ export async function openSweep(
       signal,
       ignoredFiles: [...ignoredFiles, ...written.flatMap((path) => (path ? resolve(path) : []))],
       acceptChanges: settings.acceptChanges,
+      pods: runtime.name === 'kubernetes' ? { deploy, isWatched: true } : undefined,
     },
     earlier === null ? null : earlier.results.resume?.software,
   );

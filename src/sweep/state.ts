@@ -46,6 +46,7 @@ import { OVERTIME_MS } from './run-limit.ts';
 import { SWEEP_FILE } from './stored-sweep.ts';
 import { SweepAudit } from './sweep-audit.ts';
 import { type FinishedRun, SweepRuns } from './sweep-runs.ts';
+import { SweptSoftware } from './swept-software.ts';
 import type { RegressionResult, SweepObserver, SweepResults, SweepViolation } from './types.ts';
 import { Violations } from './violations.ts';
 import { Warnings } from './warnings.ts';
@@ -75,6 +76,7 @@ export class SweepState {
   readonly early: EarlyFindings = new EarlyFindings(this, (text) => this.#observer.warning?.(text));
   readonly gaps: Gaps;
   readonly audit: SweepAudit;
+  readonly software: SweptSoftware;
   readonly notes: Set<string>;
   readonly regressions: Map<string, RegressionResult>;
   readonly warnings: Warnings;
@@ -119,6 +121,7 @@ export class SweepState {
     this.learned = stored?.resume?.learned as Learned | undefined;
     this.cluster = stored ? resumedCluster(stored, selection) : undefined;
     this.audit = new SweepAudit(sweep);
+    this.software = new SweptSoftware(sweep, (error) => this.fail(error));
     this.regressions = new Map(stored?.regressions?.map((each) => [each.name, each]));
     this.gaps = new Gaps(stored);
     this.notes = new Set([...notes, ...(stored?.notes ?? [])]);
@@ -163,6 +166,7 @@ export class SweepState {
     this.runs = new SweepRuns(
       {
         ...sweep,
+        runtime: this.software.runtime,
         costs,
         clock,
         signal: this.signal,
@@ -530,7 +534,7 @@ export class SweepState {
       ...decided,
       resume: {
         fingerprint,
-        software: this.sweep.software,
+        software: this.software.record,
         learned,
         ...(this.sweep.events && { hasEvents: true, cluster: this.cluster }),
         missedFailoverIn: this.audit.runsWithoutFailover[0],

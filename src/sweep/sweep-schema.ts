@@ -324,6 +324,7 @@ export const sweepSchema: JsonObject = {
                 files: listing,
                 environment: record(text),
                 dependencies: listing,
+                pods: object({ images: list(text), charts: list(text) }),
                 unidentified: record(text),
                 accepted: list(text),
               },

@@ -2,6 +2,7 @@
 
 import { resolve } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
+import type { JsonObject } from '../../base/json.ts';
 import { count } from '../../base/text.ts';
 import {
   CampaignFolder,
@@ -11,8 +12,10 @@ import {
 } from '../../campaign/campaign-folder.ts';
 import { isUnfinishedSweep } from '../../campaign/cell-gate.ts';
 import type { CampaignPlan, PlannedCell } from '../../campaign/types.ts';
+import { readClusterFacts } from '../../launch/cluster-facts.ts';
 import type { Registry } from '../../registry/registry.ts';
 import { partsOf } from '../../run/parts.ts';
+import type { RunSpec } from '../../run/types.ts';
 import type { Runtime, RuntimeName } from '../../runtime/types.ts';
 import { compareSoftware } from '../../software/compare.ts';
 import type { Setup } from '../../software/parts.ts';
@@ -51,11 +54,14 @@ export async function openFolder(
   const { acceptChanges, ignoredFiles = [] } = context.software;
   const ordinary = cells.filter(({ regression }) => regression === undefined);
   const earlier = resume ? findResumable({ out, plan, shard }) : null;
+  // Saving a regression test must not look like a change of the software.
+  const specs = distinctSpecs(ordinary.length > 0 ? ordinary : cells);
+  const deployed = specs.filter(({ runtime }) => runtime === 'kubernetes');
   const { software, difference, limit } = await compareSoftware(
     {
       registry,
-      // Saving a regression test must not look like a change of the software.
-      setups: setupsOf(ordinary.length > 0 ? ordinary : cells, context),
+      setups: specs.map((spec) => setupOf(spec, context)),
+      pods: deployed.length > 0 ? { deploy: () => deployEach(deployed, context) } : undefined,
       salt: plan.name,
       ignoredFiles: [...ignoredFiles, ...(earlier === null ? [] : outputsOf(earlier))],
       acceptChanges,
@@ -81,24 +87,35 @@ export async function openFolder(
   return resumed;
 }
 
-/** The distinct setups, in an order that does not depend on the order of the cells. */
-function setupsOf(
-  cells: readonly PlannedCell[],
-  { registry, runtimes }: FolderContext,
-): readonly Setup[] {
+/** One spec for each setup, in an order that does not depend on the order of the cells. */
+function distinctSpecs(cells: readonly PlannedCell[]): readonly RunSpec[] {
   const specs = new Map(
     cells.map(({ spec }) => {
       const { system, runtime, nodes, options, program } = spec;
       return [JSON.stringify([system, runtime, nodes, options, program]), spec];
     }),
   );
-  return [...specs]
-    .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([, spec]) => ({
-      ...spec,
-      system: partsOf(spec, registry).system,
-      runtime: runtimes.get(spec.runtime) as Runtime,
-    }));
+  return [...specs].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, spec]) => spec);
+}
+
+function setupOf(spec: RunSpec, { registry, runtimes }: FolderContext): Setup {
+  const { system } = partsOf(spec, registry);
+  return { ...spec, system, runtime: runtimes.get(spec.runtime) as Runtime };
+}
+
+/** An interruption ends the process here, and the reaper then removes the namespace. */
+async function deployEach(
+  specs: readonly RunSpec[],
+  { registry, runtimes, note }: FolderContext,
+): Promise<readonly JsonObject[]> {
+  const launch = { runtime: runtimes.get('kubernetes') as Runtime, note };
+  const { signal } = new AbortController();
+  const facts: JsonObject[] = [];
+  for (const spec of specs)
+    facts.push(
+      await readClusterFacts(spec, { ...launch, signal, chosen: partsOf(spec, registry) }),
+    );
+  return facts;
 }
 
 function resumeNotes(

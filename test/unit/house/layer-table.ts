@@ -346,6 +346,7 @@ export const layers: readonly Layer[] = [
       ...base,
       'checkers/footprints/reading.ts',
       'src/run/',
+      'src/runtime/lifecycle/reaper.ts',
       'src/search/',
       'src/spec/',
       'workloads/recovery.ts',
@@ -436,6 +437,7 @@ export const layers: readonly Layer[] = [
       // The catalog of scenarios is its list of points.
       'nemeses/scenario/',
       'src/faults/',
+      'src/launch/cluster-facts.ts',
       'src/launch/execute.ts',
       'src/launch/snapshot.ts',
       'src/registry/node-kind.ts',

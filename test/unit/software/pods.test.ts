@@ -1,0 +1,106 @@
+// The comparison of the pods' images and charts, at a resume and between the clusters of a sweep.
+
+import { join } from 'node:path';
+import { describe, expect, it, vi } from 'vitest';
+import { registryFor } from '../../../src/registry/open.ts';
+import { compareSoftware } from '../../../src/software/compare.ts';
+import { chooseParts } from '../../../src/spec/choose-parts.ts';
+import { SweptSoftware } from '../../../src/sweep/swept-software.ts';
+import { projectWith } from '../../support/project-files.ts';
+
+const OLD = { images: ['db=sha256:a', 'proxy=sha256:p'], charts: ['db-1.0'] };
+const REBUILT = { ...OLD, images: ['db=sha256:b', 'proxy=sha256:p'] };
+const CHANGED = 'the image of the container db changed';
+const ACCEPTED = [`--accept-changes kept earlier results, although ${CHANGED}`];
+
+const CONFIG = `systems:
+  db:
+    kubernetes: { context: test, deploy: helm install db remote/db, selector: app=db, ports: [2379] }
+    client: etcd
+`;
+const deploying = (facts) => vi.fn(async () => [facts]);
+
+/** `record` is that of a campaign which has deployed `OLD`. */
+async function project() {
+  const registry = await registryFor(
+    ['db'],
+    join(projectWith({ 'ordeal.yaml': CONFIG }), 'ordeal.yaml'),
+  );
+  const setups = [{ ...chooseParts({ system: 'db' }, registry), runtime: { name: 'kubernetes' } }];
+  const compare = (earlier, pods, options = {}) =>
+    compareSoftware({ registry, setups, salt: '', pods, ...options }, earlier);
+  return { compare, record: (await compare(null, { deploy: deploying(OLD) })).software };
+}
+
+describe('a resume', () => {
+  it.each([
+    [OLD, null],
+    [{ ...OLD, images: ['db=example.com/db@sha256:a', 'proxy=docker://sha256:p'] }, null],
+    [REBUILT, CHANGED],
+    [{ ...OLD, charts: ['db-1.1'] }, 'the chart (from db-1.0 to db-1.1) changed'],
+  ])('compares %j', async (facts, text) => {
+    const { compare, record } = await project();
+    const { difference } = await compare(record, { deploy: deploying(facts), isWatched: true });
+    expect(difference).toEqual(text && { text, isInProject: true });
+  });
+
+  it('stores an accepted change', async () => {
+    const { compare, record } = await project();
+    const pods = { deploy: deploying(REBUILT) };
+    const { software } = await compare(record, pods, { acceptChanges: true });
+    expect(software).toMatchObject({ pods: REBUILT, accepted: ACCEPTED });
+    expect((await compare(software, pods)).difference).toBeNull();
+  });
+
+  it('does not deploy for a new sweep, or for one without a record of its pods', async () => {
+    const { compare } = await project();
+    const pods = { deploy: deploying(OLD), isWatched: true };
+    const { software } = await compare(null, pods);
+    expect((await compare(software, pods)).difference).toEqual({
+      text: 'the images and charts of the pods (not recorded) cannot be compared',
+      isInProject: false,
+    });
+    expect(pods.deploy).not.toHaveBeenCalled();
+  });
+
+  it('keeps results after a failed deployment only on request', async () => {
+    const { compare, record } = await project();
+    const pods = { deploy: () => Promise.reject(new Error('no cluster')) };
+    expect((await compare(record, pods)).difference.text).toMatch(
+      /no cluster\) cannot be compared/,
+    );
+    expect((await compare(record, pods, { acceptChanges: true })).software.pods).toEqual(OLD);
+    const signal = AbortSignal.abort();
+    await expect(compare(record, pods, { signal, acceptChanges: true })).rejects.toThrow(
+      'interrupted',
+    );
+  });
+});
+
+describe('a later cluster', () => {
+  async function afterTwoClusters(acceptChanges: boolean) {
+    const facts = [OLD, OLD, REBUILT];
+    const [stop, fail] = [vi.fn(), vi.fn()];
+    const runtime = { name: 'kubernetes', start: async () => ({ facts: facts.shift(), stop }) };
+    const software = { accepted: [] };
+    const swept = new SweptSoftware({ software, runtime, directory: 'd', acceptChanges }, fail);
+    await swept.runtime.start();
+    await swept.runtime.start();
+    return { swept, stop, fail };
+  }
+
+  it('is removed, and ends the sweep, if its software differs', async () => {
+    const { swept, stop, fail } = await afterTwoClusters(false);
+    await expect(swept.runtime.start()).rejects.toThrow(CHANGED);
+    expect(stop).toHaveBeenCalledOnce();
+    expect(fail).toHaveBeenCalledOnce();
+    expect(swept.record).toMatchObject({ pods: OLD, accepted: [] });
+  });
+
+  it('leaves a gap if changes are accepted', async () => {
+    const { swept, fail } = await afterTwoClusters(true);
+    await swept.runtime.start();
+    expect(fail).not.toHaveBeenCalled();
+    expect(swept.record).toMatchObject({ pods: REBUILT, accepted: ACCEPTED });
+  });
+});
