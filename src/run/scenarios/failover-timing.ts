@@ -82,7 +82,11 @@ export class FailoverTiming {
     const { groups, gateways, bystanders } = topology.map;
     const isVisible =
       gateways.length + bystanders.length === 0 && groups.every(({ electedBy }) => !electedBy);
-    if (isVisible || !recovery?.recoveredAt || !this.hasFailedOver) return 0;
+    // The API server or an operator may elect among pods, unless their own majority is said to suffice.
+    const mayBeElected =
+      cluster.orchestrator !== undefined &&
+      this.#run.dependencies.system.progressCore !== 'majority';
+    if ((isVisible && !mayBeElected) || !recovery?.recoveredAt || !this.hasFailedOver) return 0;
     if (this.#awaitsReadiness && unreadyAt > readyAt) return this.of(1);
     const since = Math.max(recovery.recoveredAt, this.#awaitsReadiness ? unreadyAt : 0);
     return Math.ceil(this.of(1) - (cluster.clock.now() - since) / 1e6);
