@@ -70,7 +70,7 @@ function reasonFor(
     case 'absence':
       return `Kubernetes started ${faults.returnedEarly} again before its fault was healed; a pod stays down only if it belongs to a StatefulSet in a namespace that Ordeal has created, and stays paused only until its liveness probe fails`;
     case 'return':
-      return 'a pod could not start, because its StatefulSet waits until the earlier pods are ready; `podManagementPolicy: Parallel` avoids that';
+      return 'a pod could not start while another one had a fault; if its StatefulSet waits until the earlier pods are ready, set `podManagementPolicy: Parallel`';
     case 'transfer':
       return 'the leadership did not move to another node; check the nemesis that has `deposesLeader`';
     case 'promotion':

@@ -45,7 +45,7 @@ export interface Orchestrator {
   probeCut(node: NodeId): Promise<{ readonly before: number; readonly after: number } | null>;
   /** False while a node has no pod, in which a link could be measured. */
   hasNetwork(node: NodeId): boolean;
-  /** Whether no fault keeps a node down, but its pod must wait for another one to become ready. */
+  /** Whether no fault keeps a node down, but its pod cannot start while another one is faulty or not ready. */
   isBlocked(node: NodeId): boolean;
   /** Null if as many pods are ready as at the start. No Service sends requests to the others. */
   unready(): UnreadyPod | null;

@@ -30,7 +30,7 @@ const PREMISES: Readonly<Record<Premise, readonly [cause: string, remedy: string
     'Kubernetes restarted a node early',
     'see "Faults" in docs/reference/attach-kubernetes.md',
   ],
-  return: ['a pod waited for an earlier one', 'set `podManagementPolicy: Parallel`'],
+  return: ['a pod waited for a faulty one', 'set `podManagementPolicy: Parallel`'],
 };
 
 /** These follow the subjects. The text of any other limit is short, or cannot be derived from its code. */

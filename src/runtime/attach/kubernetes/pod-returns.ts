@@ -7,8 +7,8 @@ import type { PodNode } from './pod-node.ts';
 import { backOffMsOf, byName, controllerOf, isReady, probeMsOf, unreadyText } from './pods.ts';
 
 /**
- * An earlier pod that has no fault may still be unready because of another pod's fault, for lack of a
- * quorum. This is enough for it to start and pass its probes otherwise.
+ * A pod may wait for the end of another pod's fault, in an init container or behind a pod that has no
+ * quorum. This is enough for one that does not.
  */
 const BESIDE_FAULT_MS = 30_000;
 
@@ -29,6 +29,8 @@ export class PodReturns {
   /** By node, the pod for whose start or replacement a wait has already been in vain. */
   readonly #overdue = new Map<PodNode, string>();
 
+  /** Those that did not start beside another fault, until they have. */
+  readonly #delayed = new Set<PodNode>();
   /** In some systems only the leader is ready, so the number counts, and not the pods. */
   #readyAtStart = 0;
 
@@ -55,7 +57,8 @@ export class PodReturns {
   }
 
   isBlocked(node: PodNode): boolean {
-    return !node.isFaulted && this.#obstacles(node).length > 0;
+    if (node.isUp) this.#delayed.delete(node);
+    return !node.isFaulted && (this.#delayed.has(node) || this.#obstacles(node).length > 0);
   }
 
   whyDown(node: PodNode): string | undefined {
@@ -99,9 +102,10 @@ export class PodReturns {
       const isInVain = waitedMs >= limitMs + backOffMs || node.exitCount >= exits + EXITS_MAX;
       if (isInVain) this.#overdue.set(node, node.pod.metadata.uid);
       if (node.isUp || node.isFaulted || isInVain) return true;
-      const obstacles = this.#obstacles(node);
-      if (obstacles.some((each) => each.isFaulted || isCut(each))) return true;
-      return obstacles.length > 0 && this.#hasFault && waitedMs >= BESIDE_FAULT_MS;
+      if (this.#obstacles(node).some((each) => each.isFaulted || isCut(each))) return true;
+      if (!this.#hasFault || waitedMs < BESIDE_FAULT_MS + backOffMs) return false;
+      this.#delayed.add(node);
+      return true;
     };
     await watch.until(isOver, Number.POSITIVE_INFINITY, hurry);
   }

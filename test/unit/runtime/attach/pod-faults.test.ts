@@ -190,6 +190,16 @@ describe('the return of a pod', () => {
     expect(parallel.returns.isBlocked(parallel.node)).toBe(false);
   });
 
+  it('counts as blocked once it has not started beside another fault, until it runs', async () => {
+    const { returns, node, context } = setUp({ isFaulted: true }, []);
+    let now = 0;
+    Object.assign(context, { limitMs: 1e9, clock: { now: () => (now += 60e9) } });
+    await returns.afterHealing(node);
+    expect(returns.isBlocked(node)).toBe(true);
+    node.isUp = true;
+    expect(returns.isBlocked(node)).toBe(false);
+  });
+
   it('is no error if it never happens, and names the pod that is not ready', async () => {
     const { returns, node } = setUp({});
     await returns.afterHealing(node);
