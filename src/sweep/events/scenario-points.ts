@@ -93,7 +93,7 @@ export function churnMsOf(failoverMs: number): number {
 
 function durationOfStep(step: ScenarioStep, failoverMs: number): number {
   if ('promote' in step) return DURATIONS.promotion;
-  if ('inTurn' in step) return DURATIONS.turns;
+  if ('inTurn' in step || ('inject' in step && step.inject === 'rollout')) return DURATIONS.turns;
   if (!('await' in step)) return 0;
   if (step.await === 'writes' || step.await === 'reads') return DURATIONS.operations;
   if (step.await === 'recovery' || step.await === 'repair') return DURATIONS.recovery;

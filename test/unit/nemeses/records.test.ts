@@ -85,6 +85,7 @@ describe.each(nemeses.map((nemesis) => [nemesis.name, nemesis] as const))('%s', 
       const asks = [nemesis.asks(resolved), ...beatsOf(nemesis, resolved)];
       if (nemesis.script !== undefined) asks.push(nemesis.script.scope(resolved));
       const deeds = (nemesis.once?.(resolved) ?? []).map(({ node }) => node);
+      deeds.push(...asks.flatMap(({ outside = [] }) => outside.map(({ node }) => node)));
       const asked = asks.flatMap(
         ({ nodes: own = [], links = [], clocks = [], disks = [], cpus = [], holds = [] }) => [
           // A hold applies to the messages for every node.

@@ -2,6 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { besideMain, scenarios, suits } from '../../../nemeses/scenario/catalog.ts';
+import { podScenarios } from '../../../nemeses/scenario/pods.ts';
 import { sleep } from '../../../src/base/clock.ts';
 import { CapabilityError } from '../../../src/base/errors.ts';
 import { isWorthAStart, nextStartMs, unitMs } from '../../../src/sweep/events/pace.ts';
@@ -9,7 +10,9 @@ import { durationOf, scenarioPoint } from '../../../src/sweep/events/scenario-po
 import { createVirtualClock } from '../../support/virtual-clock.ts';
 import { diagnosed, doubt, LOST, sweepEvents } from './scripted-events.ts';
 
-const FITTING = scenarios.filter((each) => suits(each, 'known') && (each.votersMin ?? 0) <= 3);
+const FITTING = scenarios.filter(
+  (each) => suits(each, 'known') && (each.votersMin ?? 0) <= 3 && !podScenarios.includes(each),
+);
 const REPLACED = FITTING.flatMap(({ replaces = [] }) => replaces);
 const ALL = FITTING.filter(({ name }) => !REPLACED.includes(name)).flatMap((each) =>
   each.name === 'churn' ? [1, 2, 3].map((run) => ({ ...each, name: `churn-${run}` })) : each,

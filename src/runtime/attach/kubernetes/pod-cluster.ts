@@ -119,11 +119,11 @@ export class PodCluster implements Cluster {
 
   readonly servers: Servers = {
     host: (id) => this.#network.addressOf(id),
-    endpoint: async (_client, id, port) => this.#member(id).endpoint(port),
+    endpoint: async (_client, id, port) => this.#member(id).ports.endpoint(port),
     whyDown: (id) => this.#returns.whyDown(this.#member(id)),
     secret: (key) => secretValue(this.#parts.secrets, key),
-    ports: async (id) => this.#member(id).ports(),
-    isListening: async (id, port) => this.#member(id).isListening(port),
+    ports: async (id) => this.#member(id).ports.describe(),
+    isListening: async (id, port) => this.#member(id).ports.isListening(port),
     execute: async (id, argv, signal) => {
       const { api, limitMs } = this.#context;
       const { pod } = this.#member(id);

@@ -1,12 +1,10 @@
-// One node: a pod, and then each pod that replaces it. Its local ports stay the same throughout.
+// One node: a pod, and then each pod that replaces it.
 
-import { assert, HarnessError } from '../../../base/errors.ts';
+import { HarnessError } from '../../../base/errors.ts';
 import type { NodeId } from '../../../node/types.ts';
 import type { Stall } from '../../abilities/remote.ts';
-import type { NodePorts } from '../../abilities/servers.ts';
 import type { StartWait } from '../../lifecycle/start-wait.ts';
 import { type NodeLog, quoteLog } from '../../observation/node-log.ts';
-import { LOOPBACK, SwitchedListener } from '../../sandbox/switched-listener.ts';
 import type { Address, NodeState } from '../../types.ts';
 import { LEASE_MS } from './agent-container.ts';
 import { PodAgent, type PodContext } from './pod-agent.ts';
@@ -20,6 +18,7 @@ import {
   memoryLimit,
 } from './pod-memory.ts';
 import type { PodNetwork } from './pod-network.ts';
+import { PodPorts } from './pod-ports.ts';
 import type { PodWatch } from './pod-watch.ts';
 import {
   checkSafety,
@@ -76,8 +75,8 @@ interface Incarnation {
 }
 
 export class PodNode {
+  readonly ports: PodPorts;
   readonly #parts: PodNodeParts;
-  readonly #listeners = new Map<number, SwitchedListener>();
   readonly #incarnations: Incarnation[] = [];
   #current: Incarnation;
   #next: Incarnation | null = null;
@@ -93,6 +92,9 @@ export class PodNode {
 
   constructor(parts: PodNodeParts, pod: Pod) {
     this.#parts = parts;
+    this.ports = new PodPorts(parts.api.attachment.ports, () =>
+      this.agent.isClosed ? [] : this.#current.listening,
+    );
     this.#current = this.#incarnate(
       pod,
       new PodLog(parts.api, parts.log, parts.own ? undefined : pod),
@@ -140,32 +142,11 @@ export class PodNode {
   }
 
   async attach(): Promise<void> {
-    const { api, network, id, targets } = this.#parts;
-    for (const port of new Set(Object.values(api.attachment.ports))) {
-      const listener = await SwitchedListener.onFreePort((socket) =>
-        this.agent.tunnel.carry(
-          socket,
-          targets?.get(port) ?? { host: network.addressOf(id), port },
-        ),
-      );
-      this.#listeners.set(port, listener);
-    }
+    const { network, id, targets } = this.#parts;
+    await this.ports.open((socket, port) =>
+      this.agent.tunnel.carry(socket, targets?.get(port) ?? { host: network.addressOf(id), port }),
+    );
     await this.#attach(this.#current);
-  }
-
-  endpoint(name: string): Address {
-    const listener = this.#listeners.get(this.#portOf(name));
-    assert(listener !== undefined, 'the node is attached');
-    return { host: LOOPBACK, port: listener.port };
-  }
-
-  isListening(name: string): boolean {
-    return this.#isOpen(this.#portOf(name));
-  }
-
-  ports(): NodePorts {
-    const listening = this.#current.listening.map((port) => ({ host: '0.0.0.0', port }));
-    return { declared: this.#parts.api.attachment.ports, listening };
   }
 
   whyDown(): string | undefined {
@@ -261,7 +242,7 @@ export class PodNode {
     this.#begin(next, pod);
     const attach = async (): Promise<void> => {
       checkSafety(pod, needs);
-      await this.#switchPorts();
+      await this.ports.update();
       await network.move(id, pod.status.podIP ?? '');
       await this.#attach(next);
     };
@@ -340,7 +321,7 @@ export class PodNode {
         current.agent.close();
         const code = serverStatus(last, api.attachment)?.state?.terminated?.exitCode ?? null;
         if (current === this.#current) log.reportEnd({ code, signal: null, isStopping: true });
-        await this.#switchPorts();
+        await this.ports.update();
       },
     };
     function hasEnded(pod: Pod): boolean {
@@ -351,7 +332,7 @@ export class PodNode {
   /** See `PodAgent.release`. */
   async detach(): Promise<boolean> {
     await this.#attaching;
-    await Promise.all([...this.#listeners.values()].map((listener) => listener.close()));
+    await this.ports.close();
     for (const { log } of this.#incarnations) log.close();
     if (this.#parts.own === undefined) return await this.agent.release();
     // Its rules go with its namespace.
@@ -399,14 +380,14 @@ export class PodNode {
     incarnation.listening = [...(targets?.keys() ?? [])];
     await agent.watchPorts((ports) => {
       if (targets === undefined) incarnation.listening = ports;
-      this.#switchPorts().catch(onFailure);
+      this.ports.update().catch(onFailure);
     });
-    await this.#switchPorts();
+    await this.ports.update();
     incarnation.isAttached = true;
   }
 
   async #lost(incarnation: Incarnation, reason: string): Promise<void> {
-    await this.#switchPorts();
+    await this.ports.update();
     const isExplained = (): boolean => incarnation.isDeletedByOrdeal || incarnation.isGone;
     if (await this.#parts.watch.until(isExplained, EXPLANATION_MS)) return;
     const memory = Number.isFinite(memoryLimit(incarnation.pod))
@@ -416,21 +397,5 @@ export class PodNode {
       message: `lost the connection to the agent in pod ${incarnation.pod.metadata.name}: ${reason}`,
       hint: `check the connection to the cluster${memory}; the pod's network faults expire after ${LEASE_MS / 1_000} s`,
     });
-  }
-
-  #portOf(name: string): number {
-    const port = this.#parts.api.attachment.ports[name];
-    assert(port !== undefined, `the pods have the port ${name}`);
-    return port;
-  }
-
-  #isOpen(port: number): boolean {
-    return !this.agent.isClosed && this.#current.listening.includes(port);
-  }
-
-  async #switchPorts(): Promise<void> {
-    await Promise.all(
-      [...this.#listeners].map(([port, listener]) => listener.set(this.#isOpen(port))),
-    );
   }
 }
