@@ -1,6 +1,8 @@
 // Fresh namespaces, with a kubectl that never contacts a cluster.
 
+import { Ajv } from 'ajv';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import testSchema from '../../../../schemas/test.schema.json' with { type: 'json' };
 import { Secrets } from '../../../../src/base/secrets/secrets.ts';
 import { ownClaimsOf } from '../../../../src/runtime/attach/kubernetes/namespace/claims.ts';
 import { cleanNamespaces } from '../../../../src/runtime/attach/kubernetes/namespace/clean-namespaces.ts';
@@ -9,6 +11,7 @@ import { runDeployCommand } from '../../../../src/runtime/attach/kubernetes/name
 import { journalledNamespaces } from '../../../../src/runtime/attach/kubernetes/namespace/journal.ts';
 import { OwnNamespace } from '../../../../src/runtime/attach/kubernetes/namespace/own-namespace.ts';
 import { readSecrets, secretValue } from '../../../../src/runtime/attach/kubernetes/pod-secrets.ts';
+import { createAttachRuntime } from '../../../../src/runtime/attach/runtime.ts';
 import { fakeKubectl } from '../../../support/fake-kubectl.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
@@ -88,6 +91,18 @@ it('conceals the values of Secrets, but not the names in them', async () => {
   expect(() => secretValue(values, { secret: 'db', key: 'token' })).toThrow('has no key token');
   expect(() => secretValue(values, { secret: 'x', key: 'token' })).toThrow('no Secret x');
 });
+
+it.each([true, false])(
+  'has capabilities that a stored run accepts, with hostPID %s',
+  async (hostPID) => {
+    const attachment = { kind: 'deployment', hostPID };
+    const runtime = createAttachRuntime('kubernetes');
+    const capabilities = await runtime.capabilities({ kind: 'server', attachment });
+    const validate = new Ajv().compile(testSchema.properties.capabilities);
+    expect(validate(capabilities), JSON.stringify(validate.errors)).toBe(true);
+    expect(capabilities.pause.available).toBe(hostPID);
+  },
+);
 
 describe('what a pod declares', () => {
   const pod = {
