@@ -19,7 +19,7 @@ describeWithBox('a finding on deployed pods', { timeout: 600_000 }, () => {
     expect(stale?.advice.join(), JSON.stringify(results.violations)).toMatch('serializable');
 
     write('ordeal.yaml', deployedEtcd());
-    const verified = await json(`verify ${directory} --id ${stale.id}`, 0);
+    const verified = await json(`verify ${directory} --id ${stale.id} --confidence 80`, 0);
     expect(verified).toMatchObject({ id: stale.id, answer: 'gone' });
     expect(JSON.parse(read(verified.regression)).finding.id).toBe(stale.id);
     await expectNoNamespace();
