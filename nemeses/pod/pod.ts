@@ -44,6 +44,7 @@ export const pod = defineNemesis<Planned, Resolved>({
   name: 'pod',
   summary: 'cuts pods from the API server, crashes or deletes them, or rolls them out',
   needsServers: true,
+  needsPods: true,
   onRequestOnly: true,
   includes: 'kill',
   durationMs: { minimum: 2_000, maximum: 8_000 },

@@ -46,6 +46,7 @@ export function chancesOf(system: System, capabilities: Capabilities): readonly 
   return names.flatMap((name): NemesisChance[] => {
     const nemesis = findNemesis(name, system);
     if (nemesis === null || nodes.length < (nemesis.nodesMin ?? 1)) return [];
+    if (nemesis.needsPods && missingFor('cut-outside', capabilities) !== null) return [];
     return [{ name, obstacle: obstacleTo(nemesis, { system, nodes }, capabilities, random) }];
   });
 }

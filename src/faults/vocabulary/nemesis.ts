@@ -67,6 +67,8 @@ export interface NemesisRecord<Fields extends FaultFields, Resolved extends obje
   readonly needsRoles?: true;
   /** It is for nodes that are real servers. */
   readonly needsServers?: true;
+  /** It is for pods, so it is not reported as unavailable for other nodes. */
+  readonly needsPods?: true;
   /** Among an application's defaults, it is left out unless the rehearsal shows HTTP between services. */
   readonly needsHttpCalls?: true;
   /** It is never a default of searches, so that existing seeds keep their plans. */

@@ -91,7 +91,7 @@ start();`;
 export const TUNNEL_COMMAND: readonly string[] = [
   ...NODE,
   '-e',
-  `const start = () => (require('node:fs').existsSync('${FILES.pid}') ? import('${FILES.agent}') : setTimeout(start, 20)); start();`,
+  `const start = () => (require('node:fs').existsSync('${FILES.pid}') ? import(${JSON.stringify(FILES.agent)}) : setTimeout(start, 20)); start();`,
   '--',
   '--tunnel',
 ];
