@@ -108,6 +108,7 @@ export interface RuntimeWarning {
     | 'agent-memory-kill'
     | 'signals-unavailable'
     | 'service-untested'
+    | 'not-removed'
     | 'volumes-retained';
   /** One sentence. */
   readonly text: string;

@@ -7,7 +7,7 @@ import { keptResults, type SoftwareLimit } from '../verdict/untested/software.ts
 import { isWithin, wholeListing } from './files.ts';
 import { identifySoftware, type SoftwareSource } from './identify.ts';
 import { hasSoftware } from './parts.ts';
-import { changedPods, podSoftwareOf } from './pods.ts';
+import { changedPods, podSoftwareOf, withDefinitionsOf } from './pods.ts';
 import {
   type Digests,
   type PodSoftware,
@@ -74,9 +74,11 @@ export function comparePods(
   pods: PodSoftware,
   options: SoftwareOptions,
 ): Comparison {
-  const [text] = clause(changedPods(before.pods ?? pods, pods), 'changed');
+  const next = withDefinitionsOf(before.pods ?? pods, pods);
+  const known = { ...(before.pods ?? pods), definitions: next.definitions ?? [] };
+  const [text] = clause(changedPods(known, next), 'changed');
   const difference = text === undefined ? null : { text, isInProject: true };
-  return decide(before, { ...before, pods }, difference, options);
+  return decide(before, { ...before, pods: next }, difference, options);
 }
 
 async function findPods(
@@ -120,7 +122,8 @@ function isComparable(stored: StoredSoftware | null | undefined): stored is Soft
     tables.every((table) => table && isTexts(Object.values(table))) &&
     [files?.depth, dependencies?.depth].every(Number.isInteger) &&
     [outputs, accepted].every(isTexts) &&
-    (stored.pods === undefined || [stored.pods?.images, stored.pods?.charts].every(isTexts))
+    (stored.pods === undefined ||
+      [stored.pods?.images, stored.pods?.charts, stored.pods?.definitions ?? []].every(isTexts))
   );
 }
 

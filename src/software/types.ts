@@ -17,6 +17,8 @@ export interface PodSoftware {
   readonly images: readonly string[];
   /** Names with versions, such as `etcd-1.2.0`. */
   readonly charts: readonly string[];
+  /** Each is `KIND NAME=DIGEST`, for a workload or a ConfigMap. One that varies has several digests. */
+  readonly definitions?: readonly string[];
 }
 
 export interface Software {

@@ -324,7 +324,10 @@ export const sweepSchema: JsonObject = {
                 files: listing,
                 environment: record(text),
                 dependencies: listing,
-                pods: object({ images: list(text), charts: list(text) }),
+                pods: object(
+                  { images: list(text), charts: list(text) },
+                  { definitions: list(text) },
+                ),
                 unidentified: record(text),
                 accepted: list(text),
               },

@@ -2,13 +2,20 @@
 
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
+import { Secrets } from '../../../src/base/secrets/secrets.ts';
 import { registryFor } from '../../../src/registry/open.ts';
+import { definitionsOf } from '../../../src/runtime/attach/kubernetes/namespace/definitions.ts';
 import { compareSoftware } from '../../../src/software/compare.ts';
 import { chooseParts } from '../../../src/spec/choose-parts.ts';
 import { SweptSoftware } from '../../../src/sweep/swept-software.ts';
 import { projectWith } from '../../support/project-files.ts';
 
-const OLD = { images: ['db=sha256:a', 'proxy=sha256:p'], charts: ['db-1.0'] };
+const OLD = {
+  images: ['db=sha256:a', 'proxy=sha256:p'],
+  charts: ['db-1.0'],
+  definitions: ['ConfigMap db=1'],
+};
+const EDITED = { ...OLD, definitions: ['ConfigMap db=2'] };
 const REBUILT = { ...OLD, images: ['db=sha256:b', 'proxy=sha256:p'] };
 const CHANGED = 'the image of the container db changed';
 const ACCEPTED = [`--accept-changes kept earlier results, although ${CHANGED}`];
@@ -37,6 +44,7 @@ describe('a resume', () => {
     [OLD, null],
     [{ ...OLD, images: ['db=example.com/db@sha256:a', 'proxy=docker://sha256:p'] }, null],
     [REBUILT, CHANGED],
+    [EDITED, 'the deployed ConfigMap db changed'],
     [{ ...OLD, charts: ['db-1.1'] }, 'the chart (from db-1.0 to db-1.1) changed'],
   ])('compares %j', async (facts, text) => {
     const { compare, record } = await project();
@@ -78,8 +86,8 @@ describe('a resume', () => {
 });
 
 describe('a later cluster', () => {
-  async function afterTwoClusters(acceptChanges: boolean) {
-    const facts = [OLD, OLD, REBUILT];
+  async function afterTwoClusters(acceptChanges: boolean, third = REBUILT) {
+    const facts = [OLD, OLD, third];
     const [stop, fail] = [vi.fn(), vi.fn()];
     const runtime = { name: 'kubernetes', start: async () => ({ facts: facts.shift(), stop }) };
     const software = { accepted: [] };
@@ -97,10 +105,58 @@ describe('a later cluster', () => {
     expect(swept.record).toMatchObject({ pods: OLD, accepted: [] });
   });
 
+  it('runs if only a definition differs, but no resume then keeps the results', async () => {
+    const { swept, fail } = await afterTwoClusters(false, EDITED);
+    await swept.runtime.start();
+    expect(fail).not.toHaveBeenCalled();
+    const { compare, record } = await project();
+    for (const facts of [OLD, EDITED]) {
+      const earlier = { ...record, pods: swept.record.pods };
+      const { difference } = await compare(earlier, { deploy: deploying(facts) });
+      expect(difference.text).toBe('the deployed ConfigMap db changed');
+    }
+  });
+
   it('leaves a gap if changes are accepted', async () => {
     const { swept, fail } = await afterTwoClusters(true);
     await swept.runtime.start();
     expect(fail).not.toHaveBeenCalled();
     expect(swept.record).toMatchObject({ pods: REBUILT, accepted: ACCEPTED });
+  });
+});
+
+describe('the definitions of a deployment', () => {
+  function deployed(name, password, sync = 'on') {
+    const configMaps = [
+      { metadata: { name: 'db' }, data: { config: `sync ${sync}; password ${password}` } },
+      { metadata: { name: 'leader', annotations: { holder: name } } },
+      { metadata: { name: 'kube-root-ca.crt' }, data: { 'ca.crt': password } },
+    ];
+    const template = {
+      metadata: { annotations: { checksum: password } },
+      spec: { containers: [{ args: [`--peers=db.${name}.svc`, `--sync=${sync}`] }] },
+    };
+    const metadata = {
+      name: `db-${password}`,
+      ownerReferences: [{ kind: 'Deployment', name: 'db' }],
+    };
+    return definitionsOf(
+      { name, kubectl: { list: async () => configMaps } },
+      [{ kind: 'ReplicaSet', metadata, spec: { replicas: 3, template } }],
+      new Secrets({ values: [password], names: [] }),
+    );
+  }
+
+  it('are the same in another namespace with another password', async () => {
+    const first = await deployed('ordeal-a', 'first-password');
+    expect(first.map((entry) => entry.split('=')[0])).toEqual(['Deployment db', 'ConfigMap db']);
+    expect(await deployed('ordeal-b', 'second-password')).toEqual(first);
+  });
+
+  it('differ after a change of a setting', async () => {
+    const both = await Promise.all(
+      ['on', 'off'].map((sync) => deployed('ordeal-a', 'a-password', sync)),
+    );
+    expect(new Set(both.flat()).size).toBe(4);
   });
 });

@@ -20,7 +20,8 @@ export function attachRights(needs: Needs): readonly string[] {
 export const DEPLOYMENT_RIGHTS: readonly string[] = [
   ...attachRights(['kill']),
   ...['watch pods', 'create pods', 'patch pods', 'create pods/attach'],
-  ...['list secrets', 'list services', 'list events', 'delete persistentvolumeclaims'],
+  ...['list secrets', 'list services', 'list events', 'list configmaps'],
+  'delete persistentvolumeclaims',
   ...['list', 'get', 'create', 'patch'].map((verb) => `${verb} statefulsets.apps`),
   ...['list replicasets.apps', 'list jobs.batch', 'list endpointslices.discovery.k8s.io'],
 ];

@@ -70,7 +70,10 @@ export interface PodClusterParts {
   readonly ordered: ReturnParts['ordered'];
   /** The run's interruption. */
   readonly signal: AbortSignal;
-  readonly own?: Ownership & { readonly workloads: readonly Workload[] };
+  readonly own?: Ownership & {
+    readonly workloads: readonly Workload[];
+    readonly definitions: readonly string[];
+  };
 }
 
 export class PodCluster implements Cluster {
@@ -104,7 +107,7 @@ export class PodCluster implements Cluster {
     probeCut: (id) => this.#network.probeCut(id),
     hasNetwork: (id) => this.#network.hasAgent(id),
     isBlocked: (id) => this.#returns.isBlocked(this.#member(id)),
-    unready: () => this.#returns.unready(),
+    unready: (excused) => this.#returns.unready(excused),
     crash: (id) => this.#faults.crash(id),
     replace: (id) => this.#faults.replace(id),
     rollOut: async (ids) => {
@@ -191,7 +194,8 @@ export class PodCluster implements Cluster {
     }
     const names = Object.fromEntries(members.map(({ id, pod }) => [id, pod.metadata.name]));
     const servers = members.flatMap(({ pod, targets }) => (targets ? [] : pod));
-    const software = softwareOf(servers, own?.workloads ?? []);
+    const definitions = own && { definitions: [...own.definitions] };
+    const software = { ...softwareOf(servers, own?.workloads ?? []), ...definitions };
     this.facts = { context, namespace, selector, agentImage, pods: names, ...software };
     for (const member of members) this.#members.set(member.id, this.#createNode(member.id, member));
   }

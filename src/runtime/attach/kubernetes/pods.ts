@@ -56,6 +56,7 @@ export interface Workload {
   readonly spec: {
     readonly replicas?: number;
     readonly podManagementPolicy?: string;
+    readonly template?: { readonly spec: object };
     readonly updateStrategy?: {
       readonly type?: string;
       readonly rollingUpdate?: { readonly partition?: number };

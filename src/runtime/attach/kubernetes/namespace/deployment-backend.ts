@@ -21,6 +21,7 @@ import { choosePods, controllerOf, isLive, type Needs, type Pod, type Workload }
 import { deploymentCapabilities, MACHINE_FAULT, NO_SIGNALS } from './capabilities.ts';
 import { retentionWarnings } from './claims.ts';
 import { startClientPod } from './client-pod.ts';
+import { definitionsOf } from './definitions.ts';
 import { filledCommand } from './deploy-command.ts';
 import { type Deployed, deployPods } from './deploy-pods.ts';
 import { OwnNamespace } from './own-namespace.ts';
@@ -54,7 +55,8 @@ export function deploymentBackend(deployment: PodDeployment): AttachBackend {
         let stopped: Promise<readonly string[]> | undefined;
         return wrapCluster(cluster, { stop: () => (stopped ??= stop()) });
       } catch (error) {
-        await namespace.remove();
+        for (const text of await namespace.remove())
+          spec.onWarning?.({ code: 'not-removed', text });
         throw error;
       }
     },
@@ -99,7 +101,8 @@ async function startIn(
   }
   const signals = isSignalled && hostPID ? new PodSignals(parts) : undefined;
   const { secrets, workloads } = deployed;
-  const own = { namespace, signals, workloads };
+  const definitions = await definitionsOf(namespace, workloads, spec.secrets);
+  const own = { namespace, signals, workloads, definitions };
   const neighbours = deployed.pods.filter((each) => !pods.some(isSame(each)));
   const untargeted = new Set(neighbours.map((pod) => controllerOf(pod)?.name ?? pod.metadata.name));
   if (untargeted.size > 0 && needs.length > 0) {
