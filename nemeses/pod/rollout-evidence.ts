@@ -13,11 +13,11 @@ export function rolloutEvidence({ cluster }: EvidenceContext): EvidenceCollector
     endTells: () => true,
     async conclude() {
       const rollout = abilityOf(cluster, 'orchestrator').lastRollout();
-      const { replaced = [], problem, isImpossible, isStuck } = rollout ?? {};
+      const { replaced = [], problem, isImpossible } = rollout ?? {};
       const done = replaced.length > 0 ? `${nodesText(replaced)} replaced and ready` : null;
       return {
-        // The recovery check reports a new pod that does not become ready.
-        effective: isStuck === true || (done !== null && problem === undefined),
+        // If a new pod never becomes ready, the recovery check reports that as well.
+        effective: done !== null && problem === undefined,
         ...(isImpossible && { missed: true }),
         summary: [done ?? 'no new pod is ready', problem].filter(Boolean).join('; '),
         mechanism: 'kubectl rollout restart',

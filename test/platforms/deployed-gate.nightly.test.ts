@@ -12,7 +12,7 @@ const SIGTERM = 'received signal; shutting down';
 isThere('micromamba', 'Kubernetes');
 
 describeWithBox('the gate of a chart', { timeout: 600_000 }, () => {
-  const { pathOf, shell, read, write, json, expectNoNamespace } = etcdLab();
+  const { pathOf, shell, read, write, ordeal, json, expectNoNamespace } = etcdLab();
 
   /** Returns the logs of its nodes. */
   async function expectPass(scenarios) {
@@ -40,6 +40,26 @@ describeWithBox('the gate of a chart', { timeout: 600_000 }, () => {
   it('passes a cut from the API server, a rollout, and the deletion of all pods', async () => {
     const logs = await expectPass(['api-unreachable', 'rollout', 'all-pods-deleted']);
     expect(logs).toContain(SIGTERM);
+  });
+
+  function rollOutWith(readyAgainAfter, recoverWithin) {
+    const deploy = `helm install db ./etcd --set readyAgainAfter=${readyAgainAfter}`;
+    write('ordeal.yaml', deployedEtcd({ deploy }, { startWithin: '25s', recoverWithin }));
+    const steps = [{ await: 'writes' }, { inject: 'rollout', on: 'all' }];
+    write('plan.json', [{ id: 's1', kind: 'scenario', at: 0, until: 240_000, params: { steps } }]);
+    return ordeal('run --plan plan.json --time-limit 240s --rate 30 --seed 1');
+  }
+
+  it('fails a rollout whose new pod serves, but never becomes ready', async () => {
+    const { exitCode, all } = await rollOutWith(3_600, '10s');
+    expect(all).toMatch(/did not recover .*pod etcd-2 is not ready/);
+    expect(exitCode, all).toBe(1);
+  });
+
+  it('does not pass a rollout whose first pod becomes ready after the limit', async () => {
+    const { exitCode, all } = await rollOutWith(65, '40s');
+    expect(all).toContain('the rollout has stalled');
+    expect(exitCode, all).not.toBe(0);
   });
 
   it('leaves no namespace and no volume', async () => {

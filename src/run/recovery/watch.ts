@@ -15,7 +15,7 @@ import { type Clock, nextPoll, OVER, sleep } from '../../base/clock.ts';
 import type { FaultRecord, FaultRecovery } from '../../faults/fault-record.ts';
 import type { Op } from '../../history/types.ts';
 import type { NodeId } from '../../node/types.ts';
-import type { Orchestrator } from '../../runtime/abilities/orchestrator.ts';
+import type { UnreadyPod } from '../../runtime/abilities/orchestrator.ts';
 import type { Remote } from '../../runtime/abilities/remote.ts';
 import type { NodeNeeds } from '../nodes/node-needs.ts';
 import type { ShardRecovery } from '../nodes/shard-recovery.ts';
@@ -60,7 +60,7 @@ export interface RecoveryWatchParts {
   /** Why a node is down that something else than Ordeal starts. A clause. */
   readonly whyDown?: () => string | undefined;
   /** Always null unless the nodes are pods. */
-  readonly unreadyPod?: Orchestrator['unready'] | undefined;
+  readonly unreadyPod?: (() => UnreadyPod | null) | undefined;
   /** See `RunObserver.repeatsRecovery`. */
   readonly isRepetition?: boolean;
   /** Whether waiting is pointless, because the run cannot be `valid` any more. */

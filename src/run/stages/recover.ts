@@ -83,10 +83,7 @@ export function watchRecovery(
     },
     whyDown: () =>
       live.roster.members.map((id) => live.cluster.servers?.whyDown?.(id)).find(Boolean),
-    unreadyPod: () => {
-      const pod = live.cluster.orchestrator?.unready() ?? null;
-      return pod && hasDamage(live, faults) ? null : pod;
-    },
+    unreadyPod: () => live.cluster.orchestrator?.unready(damagedNodes(live, faults)) ?? null,
     isRepetition: isGuaranteed(run) && observer.repeatsRecovery?.() === true,
     isFutile: () => !isGuaranteed(run) && live.exits.hasAbandonedNode,
     onFailure({ exit }) {
@@ -183,10 +180,16 @@ function unready(
   return live.readyAt > since || hasDamage(live, faults) ? null : unreadyObstacle(run, live, since);
 }
 
-function hasDamage({ cluster, exits }: LiveRun, faults: FaultController): boolean {
-  return (
-    faults.undamaged().length < cluster.nodes.length || exits.all.some((exit) => exit.isDamaged)
+function damagedNodes({ cluster, exits }: LiveRun, faults: FaultController): readonly NodeId[] {
+  const undamaged = faults.undamaged();
+  return cluster.nodes.filter(
+    (node) =>
+      !undamaged.includes(node) || exits.all.some((exit) => exit.node === node && exit.isDamaged),
   );
+}
+
+function hasDamage(live: LiveRun, faults: FaultController): boolean {
+  return damagedNodes(live, faults).length > 0;
 }
 
 export function pacingOf(

@@ -21,8 +21,6 @@ export interface Rollout {
   /** Why it did not finish, or could not begin. */
   readonly problem?: string;
   readonly isImpossible?: true;
-  /** It waits for a pod that it has deleted, which is the system's failure and not the fault's. */
-  readonly isStuck?: true;
 }
 
 export interface UnreadyPod {
@@ -47,8 +45,11 @@ export interface Orchestrator {
   hasNetwork(node: NodeId): boolean;
   /** Whether no fault keeps a node down, but its pod cannot start while another one is faulty or not ready. */
   isBlocked(node: NodeId): boolean;
-  /** Null if as many pods are ready as at the start. No Service sends requests to the others. */
-  unready(): UnreadyPod | null;
+  /**
+   * Null if as many pods are ready as at the start. No Service sends requests to the others. The
+   * `excused` nodes, and those that their StatefulSet starts only after them, need not be ready.
+   */
+  unready(excused: readonly NodeId[]): UnreadyPod | null;
   /** Kills a node's containers, which the kubelet restarts in the same pod (`crash-in-place`). */
   crash(node: NodeId): Promise<void>;
   /** Deletes a node's pod gracefully, and lets its controller replace it at once (`replace-pods`). */

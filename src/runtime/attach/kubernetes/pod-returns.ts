@@ -1,6 +1,7 @@
 // Waits for the pods that Kubernetes starts again. A pod that does not return is no error here: its
 // node stays down, and the run's recovery check reports that with `whyDown`.
 
+import type { NodeId } from '../../../node/types.ts';
 import type { UnreadyPod } from '../../abilities/orchestrator.ts';
 import type { PodContext } from './pod-agent.ts';
 import type { PodNode } from './pod-node.ts';
@@ -42,10 +43,12 @@ export class PodReturns {
     this.#readyAtStart = this.#parts.nodes().filter(({ pod }) => isReady(pod)).length;
   }
 
-  unready(): UnreadyPod | null {
+  unready(excused: readonly NodeId[]): UnreadyPod | null {
     const all = this.#parts.nodes();
     const unready = all.filter(({ pod, isGone }) => isGone || !isReady(pod));
-    const [node] = unready.toSorted((a, b) => b.startedAt - a.startedAt);
+    const [node] = unready
+      .filter((each) => ![each, ...this.#obstacles(each)].some(({ id }) => excused.includes(id)))
+      .toSorted((a, b) => b.startedAt - a.startedAt);
     if (node === undefined || all.length - unready.length >= this.#readyAtStart) return null;
     const isFailing = this.#overdue.get(node) === node.pod.metadata.uid;
     return {

@@ -217,9 +217,24 @@ describe('the return of a pod', () => {
     const returns = new PodReturns(parts);
     returns.noteStart();
     leader.pod = pod('db-0', false);
-    expect(returns.unready()).toMatchObject({ node: 'n2', startingUntil: 1_000_001 });
+    expect(returns.unready([])).toMatchObject({ node: 'n2', startingUntil: 1_000_001 });
     standby.pod = pod('db-1');
-    expect(returns.unready()).toBeNull();
+    expect(returns.unready([])).toBeNull();
+  });
+
+  it('excuses only a pod with a lost claim, and those that wait for it', () => {
+    const nodes = [0, 1, 2].map((index) => ({
+      ...{ id: `n${index + 1}`, pod: pod(`db-${index}`), startedAt: index },
+      whyDown: () => undefined,
+    }));
+    const parts = { context: { limitMs: 1 }, nodes: () => nodes, ordered: new Set(['set']) };
+    const returns = new PodReturns(parts);
+    returns.noteStart();
+    nodes[1].pod = pod('db-1', false);
+    nodes[2].isGone = true;
+    expect(returns.unready(['n2'])).toBeNull();
+    nodes[0].pod = pod('db-0', false);
+    expect(returns.unready(['n2'])).toMatchObject({ node: 'n1' });
   });
 
   it("follows the pod's policy and the kubelet's back-off", () => {

@@ -34,9 +34,8 @@ export async function rollOut(
     if (replaced().length >= done) continue;
     const stuck = nodes.find((node) => node.isGone || !node.isUp || !isReady(node.pod));
     const why = stuck ? (stuck.whyDown() ?? unreadyText(stuck.pod)) : 'no further pod was deleted';
-    const problem = `the rollout has stalled: ${why}`;
-    const isStuck = stuck !== undefined && (stuck.isGone || isNew(stuck));
-    return { replaced: replaced().map(({ id }) => id), problem, ...(isStuck && { isStuck }) };
+    const problem = hurry.aborted ? 'the run was interrupted' : `the rollout has stalled: ${why}`;
+    return { replaced: replaced().map(({ id }) => id), problem };
   }
   return { replaced: nodes.map(({ id }) => id) };
 }
