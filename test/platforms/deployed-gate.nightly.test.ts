@@ -59,7 +59,7 @@ describeWithBox('the gate of a chart', { timeout: 600_000 }, () => {
   it('does not pass a rollout whose first pod becomes ready after the limit', async () => {
     const { exitCode, all } = await rollOutWith(65, '40s');
     expect(all).toContain('the rollout has stalled');
-    expect(exitCode, all).not.toBe(0);
+    expect(exitCode, all).toBe(2);
   });
 
   it('leaves no namespace and no volume', async () => {
