@@ -1,7 +1,7 @@
 // Calls a server's driver with the settings, the port, the login and the TLS options of a client.
 
 import type { JsonObject } from '../../base/json.ts';
-import { isDefaultPassword } from '../../config/compose/secret-values.ts';
+import { isDefaultPassword } from '../../base/secrets/secret-values.ts';
 import type { Links, SecretLinks } from '../../config/definition.ts';
 import { portName } from '../../registry/servers.ts';
 import { isSecretReference, withSecretValues } from '../secret-reference.ts';

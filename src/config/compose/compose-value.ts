@@ -2,14 +2,14 @@
 // carries its own position and the folder that its paths start from.
 
 import { InputError } from '../../base/errors.ts';
-import { clip } from '../../base/text.ts';
-import type { Findings } from './findings.ts';
 import {
   credentialsIn,
   labelledVariablesIn,
   labelsCredential,
   urlPasswordsIn,
-} from './secret-values.ts';
+} from '../../base/secrets/secret-values.ts';
+import { clip } from '../../base/text.ts';
+import type { Findings } from './findings.ts';
 import type { VariableRole } from './secret-variables.ts';
 
 /** The fields with names and paths, which messages quote. Any other field may hold a secret. */

@@ -1,7 +1,6 @@
 // Collects the variables and secrets of a Compose project as they are read. Compose files also use
 // variables for ordinary settings, and hiding those would make logs and reports unreadable.
 
-import type { UsedVariable } from '../../system/variables.ts';
 import {
   credentialsIn,
   generatedWordsIn,
@@ -9,7 +8,8 @@ import {
   isDefaultPassword,
   isOrdinary,
   looksGenerated,
-} from './secret-values.ts';
+} from '../../base/secrets/secret-values.ts';
+import type { UsedVariable } from '../../system/variables.ts';
 
 /** What the position of a variable shows about its value. Ordeal prints a `name` or path itself. */
 export type VariableRole = 'secret' | 'name' | 'unknown';

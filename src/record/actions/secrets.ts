@@ -1,7 +1,7 @@
 // Replaces recorded credentials with variables.
 
+import { credentialsIn } from '../../base/secrets/secret-values.ts';
 import { Secrets } from '../../base/secrets/secrets.ts';
-import { credentialsIn } from '../../config/compose/secret-values.ts';
 import { escapeRegex, isRandom, isSecretKey, kebab } from './words.ts';
 
 /** A shorter credential inside a longer text is probably a coincidence. */

@@ -1,6 +1,6 @@
 // Classifies fields by the naming conventions of HTTP APIs. Keys are in kebab case.
 
-import { isCredential, looksGenerated } from '../../config/compose/secret-values.ts';
+import { isCredential, looksGenerated } from '../../base/secrets/secret-values.ts';
 import { pathPattern } from '../../runtime/calls/protocols/names.ts';
 import type { Slot } from './call.ts';
 

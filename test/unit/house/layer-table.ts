@@ -530,7 +530,6 @@ export const layers: readonly Layer[] = [
     // Performs the requests that a config describes. It never reads or validates a config.
     files: 'src/clients/',
     values: [
-      'src/config/compose/secret-values.ts',
       ...base,
       'checkers/footprints/',
       'checkers/group-by.ts',
@@ -1059,12 +1058,7 @@ export const layers: readonly Layer[] = [
   {
     // Turns recorded requests into actions, without any I/O.
     files: 'src/record/actions/',
-    values: [
-      ...base,
-      'src/clients/http/operations.ts',
-      'src/config/compose/secret-values.ts',
-      'src/runtime/calls/protocols/names.ts',
-    ],
+    values: [...base, 'src/clients/http/operations.ts', 'src/runtime/calls/protocols/names.ts'],
     types: ['src/config/', 'src/record/exchange.ts'],
     packages: [],
     builtins: ['node:buffer', 'node:crypto', 'node:http'],

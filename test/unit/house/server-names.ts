@@ -35,10 +35,7 @@ function conditionsIn(node: ts.Node, found: string[] = []): readonly string[] {
 describe("a server's name", () => {
   it('is in no condition of the config readers or the ready client', () => {
     const files = ['src/config', 'src/clients/ready'].flatMap(sourcesIn);
-    expect(files.filter((path) => conditionsIn(parsed(path)).length > 0)).toEqual([
-      // Its pattern lists common passwords, whichever server uses them.
-      'src/config/compose/secret-values.ts',
-    ]);
+    expect(files.filter((path) => conditionsIn(parsed(path)).length > 0)).toEqual([]);
   });
 
   it.each([

@@ -1,6 +1,7 @@
 // Reads the Secrets of a namespace. Their values are concealed before any output can contain them.
 
 import { InputError, messageOf } from '../../../base/errors.ts';
+import { credentialsIn, generatedWordsIn } from '../../../base/secrets/secret-values.ts';
 import type { Secrets } from '../../../base/secrets/secrets.ts';
 import type { SecretKey } from '../../attachment.ts';
 import type { Kubectl } from '../../host/kubectl.ts';
@@ -39,14 +40,17 @@ export async function readSecrets(
     found.map(({ metadata, data = {} }) => {
       const entries = Object.entries(data).map(([key, encoded]) => {
         const value = Buffer.from(encoded, 'base64').toString();
-        // A file that was written by `echo` ends with a newline, which a server drops.
-        for (const form of NAMING_KEYS.test(key) ? [] : [value, value.trim()])
-          secrets?.conceal(form);
+        for (const form of NAMING_KEYS.test(key) ? [] : formsOf(value)) secrets?.conceal(form);
         return [key, value] as const;
       });
       return [metadata.name, new Map(entries)];
     }),
   );
+}
+
+/** A server drops the newline that `echo` has added, and may log one password of a settings file. */
+function formsOf(value: string): readonly string[] {
+  return [value, value.trim(), ...credentialsIn(value), ...generatedWordsIn(value)];
 }
 
 /** Throws an `InputError` that lists the names or keys that exist. */

@@ -82,11 +82,13 @@ it('gives the deploy command its context and namespace, and reports its last lin
 });
 
 it('conceals the values of Secrets, but not the names in them', async () => {
-  const data = { username: btoa('postgres'), password: btoa('open-sesame\n') };
+  const file = btoa('port: 4222\npassword: "Zq8vT2mXw9"\n');
+  const data = { username: btoa('postgres'), password: btoa('open-sesame\n'), file };
   kubectl.reply('get secrets', { items: [{ metadata: { name: 'db' }, data }] });
   const secrets = new Secrets();
   const values = await readSecrets((await create()).kubectl, secrets);
   expect(secrets.redact('postgres open-sesame')).toMatch(/^postgres \[redacted[-\d.]+\]$/);
+  expect(secrets.redact('nats://app:Zq8vT2mXw9@db:4222')).not.toContain('Zq8');
   expect(secretValue(values, { secret: 'db', key: 'username' })).toBe('postgres');
   expect(() => secretValue(values, { secret: 'db', key: 'token' })).toThrow('has no key token');
   expect(() => secretValue(values, { secret: 'x', key: 'token' })).toThrow('no Secret x');

@@ -1,7 +1,7 @@
 // Distinguishes secrets from settings, by their names and values. docs/reference/secrets.md has the rules.
 
-import { isCredential } from '../../base/secrets/credential-name.ts';
-import { looksGenerated } from '../../base/secrets/looks-generated.ts';
+import { isCredential } from './credential-name.ts';
+import { looksGenerated } from './looks-generated.ts';
 
 export { isCredential, looksGenerated };
 
