@@ -1,7 +1,9 @@
 // Assesses a run of scenarios, and of faults at their events. If a run with several does not pass,
 // the likely cause is tried alone, and the others run again unless that run has checked them.
 
+import type { FaultRecord } from '../../faults/fault-record.ts';
 import type { ScenarioRecord } from '../../faults/vocabulary/scenario.ts';
+import type { Doubt, RunResults } from '../../results/run.ts';
 import { lacksFailover, withoutMissingFailover } from '../audit/failover.ts';
 import { reasonOf } from '../reasons.ts';
 import { wasInterrupted } from '../run-facts.ts';
@@ -126,10 +128,20 @@ function keepOwnGap(
     (isCutShort || isRefused) && record.reason,
     lacksLeader(run, index) && topology?.source !== 'writes' && NO_LEADER,
   ].find(Boolean);
-  if (!text) return [];
-  return [
-    { kind: 'keep-gaps', gaps: [{ ...gapOfRun(name, { code, text }), signatures, isExtra: true }] },
-  ];
+  const doubt = text ? ({ code, text } as const) : ineffectiveFaultOf(record, results);
+  if (doubt === undefined) return [];
+  return [{ kind: 'keep-gaps', gaps: [{ ...gapOfRun(name, doubt), signatures, isExtra: true }] }];
+}
+
+/** A fault that had nothing to act on does not count, because its scenario is then not reached. */
+function ineffectiveFaultOf(
+  { id }: ScenarioRecord,
+  { doubts, faults }: RunResults,
+): Doubt | undefined {
+  const doubt = doubts.find(({ code }) => code === 'fault-without-evidence');
+  const isOwn = (fault: FaultRecord): boolean =>
+    fault.id.startsWith(`${id}.`) && !fault.evidence.effective && !fault.evidence.missed;
+  return doubt && faults.some(isOwn) ? doubt : undefined;
 }
 
 /** Otherwise its own gap must still be reported, because the violation may have another cause. */

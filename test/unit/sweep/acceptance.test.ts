@@ -117,7 +117,7 @@ describe('an accepted id', () => {
 
 describe('an accepted loss in a scenario that was not fully tested', () => {
   const policy = policyWith();
-  const sweepLacking = (fields, doubts = []) =>
+  const sweepLacking = (fields, doubts = [], evidence = { effective: true }) =>
     sweepWith({
       policy,
       result: (plan) => {
@@ -129,9 +129,24 @@ describe('an accepted loss in a scenario that was not fully tested', () => {
           ...each,
           ...(at === index && fields),
         }));
-        return { ...result, doubts, scenarios: records };
+        const faults = evidence.effective
+          ? []
+          : [
+              {
+                id: `${records[index].id}.1`,
+                kind: 'pause',
+                resolved: { nodes: ['n1'] },
+                evidence,
+              },
+            ];
+        return { ...result, doubts, faults, scenarios: records };
       },
     });
+
+  it('is unknown if its fault had no effect', async () => {
+    const { doubts } = doubt('fault-without-evidence');
+    expect(statusOf(await sweepLacking({}, doubts, { effective: false }), policy)).toBe('unknown');
+  });
 
   it.each([
     [{ unmet: { premise: 'quorum', reason: 'no write', isPromised: true } }, []],
