@@ -39,6 +39,7 @@ export const podScenarios: readonly Scenario[] = [
     replaces: ['all-stop'],
     votersMin: 1,
     leaders: [...ANY, ...FIXED],
+    mayNeedOperator: true,
   },
   {
     name: 'rollout',

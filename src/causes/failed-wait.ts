@@ -56,7 +56,9 @@ function failureOf({ subject, results }: CauseFacts): Pick<FailedWait, 'node' | 
   }
   const [anomaly] = subject.anomalies;
   if (subject.id !== 'recovery/not-recovered' || anomaly === undefined) return null;
-  const { node } = objectIn(anomaly.details);
+  const { node, unreadyPod } = objectIn(anomaly.details);
+  // Its summary has the kubelet's reason. The log is that of a server that works.
+  if (unreadyPod === true) return null;
   return { node: typeof node === 'string' ? node : undefined, summary: anomaly.summary };
 }
 

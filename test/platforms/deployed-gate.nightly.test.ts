@@ -52,7 +52,8 @@ describeWithBox('the gate of a chart', { timeout: 600_000 }, () => {
 
   it('fails a rollout whose new pod serves, but never becomes ready', async () => {
     const { exitCode, all } = await rollOutWith(3_600, '10s');
-    expect(all).toMatch(/did not recover .*pod etcd-2 is not ready/);
+    expect(all).toMatch(/did not recover .*pod etcd-2 is not ready.*Readiness probe failed/);
+    expect(all).not.toContain('Cause:');
     expect(exitCode, all).toBe(1);
   });
 
@@ -60,6 +61,16 @@ describeWithBox('the gate of a chart', { timeout: 600_000 }, () => {
     const { exitCode, all } = await rollOutWith(65, '40s');
     expect(all).toContain('the rollout has stalled');
     expect(exitCode, all).toBe(2);
+  });
+
+  it('fails a pod that Kubernetes reports as not ready only after the time limit', async () => {
+    const deploy = 'helm install db ./etcd --set staysUnready=true';
+    write('ordeal.yaml', deployedEtcd({ deploy }, { recoverWithin: '10s' }));
+    const params = { shape: 'isolate', nodes: ['n1'] };
+    write('plan.json', [{ id: 'f1', kind: 'partition', at: 3_000, until: 15_000, params }]);
+    const { exitCode, all } = await ordeal('run --plan plan.json --time-limit 20s --rate 30');
+    expect(all).toMatch(/did not recover .*pod etcd-\d is not ready/);
+    expect(exitCode, all).toBe(1);
   });
 
   it('leaves no namespace and no volume', async () => {

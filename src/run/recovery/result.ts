@@ -94,6 +94,7 @@ function failureFinding(
     time: (faults.at(-1) as FaultRecord).healedAt,
     ...(explainedBy !== undefined && { explainedBy }),
     ...(node !== undefined && { node }),
+    ...(obstacle.isUnreadyPod && { unreadyPod: true }),
     ...(exit && { node: exit.node, lastLines: exit.lastLines ?? [] }),
   };
   return { kind, summary, ops: ops.toSorted((a, b) => a - b), details };

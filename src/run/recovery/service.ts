@@ -94,6 +94,8 @@ export interface Obstacle {
   readonly unobserved?: string;
   /** Whether the system refused every request, without an error. */
   readonly isRefusal?: boolean;
+  /** Whether the system serves, and only the pod of `node` is not ready. */
+  readonly isUnreadyPod?: boolean;
 }
 
 interface Subject {

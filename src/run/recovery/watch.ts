@@ -23,6 +23,7 @@ import { stallExcuse } from '../tunnel-stalls.ts';
 import type { Baseline } from './baseline.ts';
 import { Round } from './round.ts';
 import type { NodeNeed, Obstacle } from './service.ts';
+import { unreadyPodObstacle } from './silent-nodes.ts';
 import { Starvation } from './starvation.ts';
 
 /** Short compared with a recovery, so that polling barely delays the next fault. */
@@ -61,6 +62,8 @@ export interface RecoveryWatchParts {
   readonly whyDown?: () => string | undefined;
   /** Always null unless the nodes are pods. */
   readonly unreadyPod?: (() => UnreadyPod | null) | undefined;
+  /** Undefined unless the nodes are pods. See `Orchestrator.readinessLagMs`. */
+  readonly readinessLagMs?: number | undefined;
   /** See `RunObserver.repeatsRecovery`. */
   readonly isRepetition?: boolean;
   /** Whether waiting is pointless, because the run cannot be `valid` any more. */
@@ -113,6 +116,7 @@ export class RecoveryWatch {
   readonly #procedures = new Set<string>();
   /** The faults healed since the last recovery, or else those of that recovery. */
   #healed: FaultRecord[] = [];
+  #healedAt = 0;
   #hasRecovered = false;
   #wait: AbortController | null = null;
   /** The first wait, once the system serves and only single nodes are missing. */
@@ -189,6 +193,7 @@ export class RecoveryWatch {
     if (this.#hasRecovered) this.#healed = [];
     this.#hasRecovered = false;
     this.#healed.push(fault);
+    this.#healedAt = this.#parts.clock.now();
     // A system that has never served has nothing to recover.
     if (this.#parts.baseline.hasServed) this.#begin((signal) => this.#awaitRecovery(signal));
   }
@@ -225,9 +230,10 @@ export class RecoveryWatch {
 
   /** A system may fail some time after it has recovered. One that never served is not awaited. */
   verifyAtEnd(isCrashing: boolean): void {
-    const { baseline, nodeNeeds } = this.#parts;
+    const { baseline, nodeNeeds, readinessLagMs } = this.#parts;
     const isFailing = baseline.isFailing || nodeNeeds?.isFailing;
-    const isUnproven = this.#healed.length > 0 && (!this.#hasRecovered || nodeNeeds?.hasShards);
+    const hasLateParts = nodeNeeds?.hasShards || readinessLagMs !== undefined;
+    const isUnproven = this.#healed.length > 0 && (!this.#hasRecovered || hasLateParts);
     this.#isLastWait = true;
     if (this.#wait === this.#joinWait) this.cancel();
     if (!baseline.hasServed) this.cancel();
@@ -352,17 +358,23 @@ export class RecoveryWatch {
 
   /** Ordeal's clients reach a pod that is not ready, but those of an application do not. */
   async #awaitPods(from: number, signal: AbortSignal): Promise<boolean> {
-    const { clock, unreadyPod, isFutile, onWait, remoteShare } = this.#parts;
-    if (!unreadyPod?.() || this.#healed.length === 0) return true;
+    const { clock, unreadyPod, readinessLagMs = 0, isFutile, onWait, remoteShare } = this.#parts;
+    // No later wait would see a probe that has been failing since the last fault.
+    const isTooEarly = (): boolean =>
+      this.#isLastWait && clock.now() < this.#healedAt + readinessLagMs * 1e6;
+    if (unreadyPod === undefined || this.#healed.length === 0) return true;
+    if (unreadyPod() === null && !isTooEarly()) return true;
     const starvation = new Starvation(this.limitMs, remoteShare);
     const endWait = onWait({ awaited: 'each pod to be ready', unserved: () => unreadyPod()?.text });
     try {
-      for (let pod = unreadyPod(); pod !== null; pod = unreadyPod()) {
-        const { node, text, startingUntil, probeMs } = pod;
+      for (let pod = unreadyPod(); pod !== null || isTooEarly(); pod = unreadyPod()) {
         const before = clock.now();
-        if (before > Math.max(startingUntil, from + (this.limitMs + probeMs) * 1e6)) {
-          const obstacle = { kind: 'not-recovered', text, isCertain: true, ops: [], node } as const;
-          this.#fail(this.#failureOf(obstacle, from, starvation, node));
+        if (
+          pod &&
+          before > Math.max(pod.startingUntil, from + (this.limitMs + pod.probeMs) * 1e6)
+        ) {
+          const obstacle = await unreadyPodObstacle(pod);
+          if (!signal.aborted) this.#fail(this.#failureOf(obstacle, from, starvation, pod.node));
           return false;
         }
         await nextPoll(clock, TICK_MS, signal);

@@ -84,6 +84,7 @@ export function watchRecovery(
     whyDown: () =>
       live.roster.members.map((id) => live.cluster.servers?.whyDown?.(id)).find(Boolean),
     unreadyPod: () => live.cluster.orchestrator?.unready(damagedNodes(live, faults)) ?? null,
+    readinessLagMs: live.cluster.orchestrator?.readinessLagMs(),
     isRepetition: isGuaranteed(run) && observer.repeatsRecovery?.() === true,
     isFutile: () => !isGuaranteed(run) && live.exits.hasAbandonedNode,
     onFailure({ exit }) {

@@ -31,6 +31,8 @@ export interface UnreadyPod {
   readonly startingUntil: number;
   /** How long its readiness probe needs to see that it serves again. */
   readonly probeMs: number;
+  /** Asks for the latest warning about the pod, such as the output of its failed probe. */
+  readonly lastWarning: () => Promise<string | undefined>;
 }
 
 export interface Orchestrator {
@@ -50,6 +52,8 @@ export interface Orchestrator {
    * `excused` nodes, and those that their StatefulSet starts only after them, need not be ready.
    */
   unready(excused: readonly NodeId[]): UnreadyPod | null;
+  /** How long a pod whose readiness probe fails may still be reported as ready. */
+  readinessLagMs(): number;
   /** Kills a node's containers, which the kubelet restarts in the same pod (`crash-in-place`). */
   crash(node: NodeId): Promise<void>;
   /** Deletes a node's pod gracefully, and lets its controller replace it at once (`replace-pods`). */

@@ -37,7 +37,7 @@ import { PodFaults } from './pod-faults.ts';
 import { AGENT_MEMORY } from './pod-memory.ts';
 import { PodNetwork, type Surroundings } from './pod-network.ts';
 import { type PodExit, PodNode, type PodNodeParts } from './pod-node.ts';
-import { PodReturns, type ReturnParts } from './pod-returns.ts';
+import { ATTACHED_START_MS, PodReturns, type ReturnParts } from './pod-returns.ts';
 import { type SecretValues, secretValue } from './pod-secrets.ts';
 import { softwareOf } from './pod-software.ts';
 import { PodWatch } from './pod-watch.ts';
@@ -50,8 +50,6 @@ import {
   shapesPackets,
   type Workload,
 } from './pods.ts';
-
-const LIMIT_MS = 180_000;
 
 export interface PodMember {
   readonly pod: Pod;
@@ -108,6 +106,7 @@ export class PodCluster implements Cluster {
     hasNetwork: (id) => this.#network.hasAgent(id),
     isBlocked: (id) => this.#returns.isBlocked(this.#member(id)),
     unready: (excused) => this.#returns.unready(excused),
+    readinessLagMs: () => this.#returns.readinessLagMs(),
     crash: (id) => this.#faults.crash(id),
     replace: (id) => this.#faults.replace(id),
     rollOut: async (ids) => {
@@ -115,7 +114,7 @@ export class PodCluster implements Cluster {
       assert(own !== undefined, 'only the pods of a deployment are rolled out');
       const nodes = ids.map((id) => this.#member(id));
       this.#rollout = null;
-      this.#rollout = await rollOut(nodes, own.workloads, own.namespace, this.#context);
+      this.#rollout = await rollOut(nodes, this.#all, own.workloads, own.namespace, this.#context);
     },
     lastRollout: () => this.#rollout,
   };
@@ -149,7 +148,7 @@ export class PodCluster implements Cluster {
 
   constructor(parts: PodClusterParts) {
     const { api, spec, own } = parts;
-    const { nodes, needs = [], startWithinMs: limitMs = LIMIT_MS } = spec;
+    const { nodes, needs = [], startWithinMs: limitMs = ATTACHED_START_MS } = spec;
     const { context, namespace, selector, agentImage } = api.attachment;
     const members = parts.members.map((each, index) => ({ ...each, id: nodes[index] as NodeId }));
     const { clock } = this;

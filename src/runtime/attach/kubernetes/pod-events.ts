@@ -28,11 +28,24 @@ export async function eventLines(
     (event) => event.type === 'Warning' && (isOwn(event) || event.involvedObject.kind !== 'Pod'),
   );
   const lines = (warnings.length > 0 ? warnings : all.filter(isOwn))
-    .toSorted((a, b) => (a.lastTimestamp ?? '').localeCompare(b.lastTimestamp ?? ''))
-    .map(({ involvedObject: { kind, name }, reason, message = '' }) =>
-      clip(`${kind} ${name}: ${reason}: ${message.trim().replace(/\s+/g, ' ')}`, SHOWN.length),
-    );
+    .toSorted(byTime)
+    .map((event) => `${event.involvedObject.kind} ${event.involvedObject.name}: ${textOf(event)}`);
   return [...new Set(lines)].slice(-SHOWN.events);
+}
+
+/** Undefined if there is none, or without the right to list events. */
+export async function lastWarningOf(kubectl: Kubectl, pod: Pod): Promise<string | undefined> {
+  const selector = `--field-selector=type=Warning,involvedObject.uid=${pod.metadata.uid}`;
+  const warnings = await kubectl.list<PodEvent>('events', selector).catch(() => []);
+  return warnings.toSorted(byTime).map(textOf).at(-1);
+}
+
+function byTime(a: PodEvent, b: PodEvent): number {
+  return (a.lastTimestamp ?? '').localeCompare(b.lastTimestamp ?? '');
+}
+
+function textOf({ reason, message = '' }: PodEvent): string {
+  return clip(`${reason}: ${message.trim().replace(/\s+/g, ' ')}`, SHOWN.length);
 }
 
 /** The last lines of the pod's first container that is not ready. */

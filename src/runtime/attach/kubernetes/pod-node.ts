@@ -85,7 +85,7 @@ export class PodNode {
   #fault: { readonly life: string | null } | null = null;
   /** Whether a finalizer of Ordeal's keeps its deleted pod from being replaced. */
   isHeld = false;
-  /** When its server's container last began, or it was last healed without a pod. */
+  /** When one of its containers last ended or began, or it was last healed without a pod. */
   startedAt = Number.NEGATIVE_INFINITY;
   /** The exits of its containers that no fault caused. */
   exitCount = 0;
@@ -181,6 +181,12 @@ export class PodNode {
     const current = this.#current;
     const restarts = (each: Pod): number => serverStatus(each, api.attachment)?.restartCount ?? 0;
     const hasRestarted = restarts(pod) > restarts(current.pod);
+    const changes = (each: Pod): number =>
+      lastingStatuses(each).reduce(
+        (sum, status) => sum + status.restartCount + exitCount(status),
+        0,
+      );
+    if (changes(pod) > changes(current.pod)) this.startedAt = this.#parts.clock.now();
     current.pod = pod;
     if (current.isDeletedByOrdeal) return;
     for (const status of lastingStatuses(pod)) {
@@ -199,10 +205,7 @@ export class PodNode {
         });
       }
     }
-    if (hasRestarted) {
-      log.beginIncarnation();
-      this.startedAt = this.#parts.clock.now();
-    }
+    if (hasRestarted) log.beginIncarnation();
     current.log.follow(pod);
   }
 

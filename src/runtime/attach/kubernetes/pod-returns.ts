@@ -4,8 +4,10 @@
 import type { NodeId } from '../../../node/types.ts';
 import type { UnreadyPod } from '../../abilities/orchestrator.ts';
 import type { PodContext } from './pod-agent.ts';
+import { lastWarningOf } from './pod-events.ts';
 import type { PodNode } from './pod-node.ts';
-import { backOffMsOf, byName, controllerOf, isReady, probeMsOf, unreadyText } from './pods.ts';
+import { failureMsOf, firstProbeMsOf, probeMsOf } from './pod-probes.ts';
+import { backOffMsOf, byName, controllerOf, isReady, unreadyText } from './pods.ts';
 
 /**
  * A pod may wait for the end of another pod's fault, in an init container or behind a pod that has no
@@ -15,6 +17,9 @@ const BESIDE_FAULT_MS = 30_000;
 
 /** After these, which take the kubelet half a minute, the recovery check takes over. */
 const EXITS_MAX = 3;
+
+/** The `startWithin` of an attached system need not cover readiness. This is its default. */
+export const ATTACHED_START_MS = 180_000;
 
 export interface ReturnParts {
   readonly context: PodContext;
@@ -34,6 +39,7 @@ export class PodReturns {
   readonly #delayed = new Set<PodNode>();
   /** In some systems only the leader is ready, so the number counts, and not the pods. */
   #readyAtStart = 0;
+  readonly #exitsAtHealing = new Map<PodNode, number>();
 
   constructor(parts: ReturnParts) {
     this.#parts = parts;
@@ -50,13 +56,25 @@ export class PodReturns {
       .filter((each) => ![each, ...this.#obstacles(each)].some(({ id }) => excused.includes(id)))
       .toSorted((a, b) => b.startedAt - a.startedAt);
     if (node === undefined || all.length - unready.length >= this.#readyAtStart) return null;
-    const isFailing = this.#overdue.get(node) === node.pod.metadata.uid;
+    const { limitMs, own, api } = this.#parts.context;
+    const isFailing =
+      this.#overdue.get(node) === node.pod.metadata.uid ||
+      node.exitCount >= (this.#exitsAtHealing.get(node) ?? 0) + EXITS_MAX;
+    const startMs = own ? limitMs : Math.max(limitMs, ATTACHED_START_MS);
+    const allowedMs = firstProbeMsOf(node.pod) + (isFailing ? 0 : backOffMsOf(node.pod) + startMs);
     return {
       node: node.id,
       text: this.whyDown(node) ?? unreadyText(node.pod),
-      startingUntil: isFailing ? 0 : node.startedAt + this.#parts.context.limitMs * 1e6,
+      startingUntil: node.startedAt + allowedMs * 1e6,
       probeMs: probeMsOf(node.pod),
+      lastWarning: () => lastWarningOf(api.kubectl, node.pod),
     };
+  }
+
+  /** A probe that tolerates failures for longer than a start may take is hardly meant to fail. */
+  readinessLagMs(): number {
+    const lags = this.#parts.nodes().map(({ pod }) => failureMsOf(pod));
+    return Math.min(Math.max(...lags), this.#parts.context.limitMs);
   }
 
   isBlocked(node: PodNode): boolean {
@@ -73,6 +91,7 @@ export class PodReturns {
 
   /** Call it after a healing. Once the last fault is over, it waits for every node. */
   async afterHealing(healed?: PodNode): Promise<void> {
+    for (const node of this.#parts.nodes()) this.#exitsAtHealing.set(node, node.exitCount);
     if (healed !== undefined) await this.#await(healed);
     if (!this.#hasFault) await Promise.all(this.#parts.nodes().map((node) => this.#await(node)));
   }

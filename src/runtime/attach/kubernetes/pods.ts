@@ -42,11 +42,13 @@ interface Container extends Limited {
   readonly livenessProbe?: Probe;
 }
 
-interface Probe
+export interface Probe
   extends Partial<Record<'httpGet' | 'tcpSocket' | 'grpc', { readonly port: number | string }>> {
   readonly initialDelaySeconds?: number;
   readonly periodSeconds?: number;
   readonly successThreshold?: number;
+  readonly failureThreshold?: number;
+  readonly timeoutSeconds?: number;
 }
 
 /** A StatefulSet or a ReplicaSet. */
@@ -56,7 +58,13 @@ export interface Workload {
   readonly spec: {
     readonly replicas?: number;
     readonly podManagementPolicy?: string;
+    readonly minReadySeconds?: number;
+    readonly selector?: object;
     readonly template?: { readonly spec: object };
+    readonly volumeClaimTemplates?: readonly {
+      readonly metadata: { readonly name: string };
+      readonly spec: object;
+    }[];
     readonly updateStrategy?: {
       readonly type?: string;
       readonly rollingUpdate?: { readonly partition?: number };
@@ -185,14 +193,6 @@ export function lastingStatuses({ spec, status }: Pod): readonly ContainerStatus
     ...(status.containerStatuses ?? []),
     ...(status.initContainerStatuses ?? []).filter(isSidecar),
   ];
-}
-
-/** The longest time for which a readiness probe may not have passed, although its server is healthy. */
-export function probeMsOf({ spec }: Pod): number {
-  const seconds = spec.containers.map(({ readinessProbe: probe }) =>
-    probe ? (probe.periodSeconds ?? 10) * (probe.successThreshold ?? 1) : 0,
-  );
-  return Math.max(0, ...seconds) * 1_000;
 }
 
 /** Whether the kubelet starts a container again after this exit. */

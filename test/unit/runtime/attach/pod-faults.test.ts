@@ -8,6 +8,7 @@ import { OutsideEvidence } from '../../../../nemeses/parts/outside-evidence.ts';
 import { createRealClock } from '../../../../src/base/clock.ts';
 import { createRandom } from '../../../../src/base/random.ts';
 import { outsideCutsOf } from '../../../../src/faults/wanted.ts';
+import { rollOut } from '../../../../src/runtime/attach/kubernetes/namespace/rollout.ts';
 import {
   gatewaysIn,
   outsideRules,
@@ -213,13 +214,40 @@ describe('the return of a pod', () => {
       ...{ id: `n${index + 1}`, pod: pod(`db-${index}`, isReady), startedAt: index },
       whyDown: () => undefined,
     }));
-    const parts = { context: { limitMs: 1 }, nodes: () => [leader, standby], ordered: new Set() };
+    const context = { limitMs: 1, own: {} };
+    const parts = { context, nodes: () => [leader, standby], ordered: new Set() };
     const returns = new PodReturns(parts);
     returns.noteStart();
     leader.pod = pod('db-0', false);
     expect(returns.unready([])).toMatchObject({ node: 'n2', startingUntil: 1_000_001 });
     standby.pod = pod('db-1');
     expect(returns.unready([])).toBeNull();
+  });
+
+  it("allows for a sidecar's back-off and the first probe, but not for a crash loop", () => {
+    const node = {
+      id: 'n1',
+      pod: pod('db-0'),
+      startedAt: 0,
+      exitCount: 1,
+      whyDown: () => undefined,
+    };
+    const context = { limitMs: 30_000, own: {} };
+    const returns = new PodReturns({ context, nodes: () => [node], ordered: new Set() });
+    returns.noteStart();
+    node.pod = pod('db-0', false);
+    node.pod.spec.containers = [{ readinessProbe: { initialDelaySeconds: 60 } }];
+    node.pod.status.containerStatuses[0].state = {
+      waiting: { message: 'back-off 40s restarting' },
+    };
+    const seconds = () => returns.unready([]).startingUntil / 1e9;
+    expect(seconds()).toBe(40 + 30 + 70);
+    context.own = undefined;
+    expect(seconds()).toBe(40 + 180 + 70);
+    node.exitCount = 3;
+    expect(seconds()).toBe(70);
+    context.limitMs = 60_000;
+    expect(returns.readinessLagMs()).toBe(31_000);
   });
 
   it('excuses only a pod with a lost claim, and those that wait for it', () => {
@@ -247,5 +275,41 @@ describe('the return of a pod', () => {
     ]);
     const state = { waiting: { message: 'back-off 1m20s restarting failed container=db' } };
     expect(backOffMsOf({ spec: {}, status: { containerStatuses: [{ state }] } })).toBe(80_000);
+  });
+});
+
+describe('a rollout', () => {
+  const setOf = (uid, type) => ({
+    ...{ kind: 'StatefulSet', metadata: { name: uid, uid } },
+    spec: { updateStrategy: { type } },
+  });
+  const workloads = [setOf('set', 'RollingUpdate'), setOf('manual', 'OnDelete')];
+  const context = { watch: { until: async () => undefined }, limitMs: 1, hurry: {} };
+
+  /** Kubernetes replaces the pods of the `replaced` nodes, and then stalls. */
+  function roll(targets, replaced, lastOwner = 'set') {
+    const nodes = [0, 1, 2].map((index) => ({
+      ...{ id: `n${index + 1}`, pod: pod(`db-${index}`), isUp: true },
+      expectDeletion: vi.fn(),
+    }));
+    nodes[2].pod.metadata.ownerReferences[0].uid = lastOwner;
+    const among = (ids) => nodes.filter(({ id }) => ids.includes(id));
+    async function restart() {
+      for (const node of among(replaced)) node.pod.metadata.uid += '-new';
+    }
+    return rollOut(among(targets), nodes, workloads, { rollOut: restart }, context);
+  }
+
+  it("ends only when all pods of its targets' StatefulSet are new", async () => {
+    expect((await roll(['n3'], ['n3'])).problem).toContain('has stalled');
+    const all = ['n1', 'n2', 'n3'];
+    expect(await roll(['n3'], all)).toEqual({ replaced: all });
+  });
+
+  it('is impossible if Kubernetes would leave one of its targets running', async () => {
+    expect(await roll(['n1', 'n2', 'n3'], ['n1', 'n2'], 'manual')).toMatchObject({
+      isImpossible: true,
+      problem: expect.stringMatching(/controls n3$/),
+    });
   });
 });

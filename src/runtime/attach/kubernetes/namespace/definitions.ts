@@ -35,8 +35,9 @@ export async function definitionsOf(
     ...workloads.map(({ kind, metadata, spec }) => {
       // The name and the selector of a ReplicaSet contain a hash of its pods' annotations.
       const named = metadata.ownerReferences?.[0] ?? { kind, name: metadata.name };
-      const { replicas, podManagementPolicy, updateStrategy, template } = spec;
-      const content = [replicas, podManagementPolicy, updateStrategy, template?.spec];
+      const { selector: _, template, volumeClaimTemplates = [], ...settings } = spec;
+      const claims = volumeClaimTemplates.map((claim) => [claim.metadata.name, claim.spec]);
+      const content = [settings, claims, template?.spec];
       return entry(named.kind, named.name, content);
     }),
     ...configMaps
