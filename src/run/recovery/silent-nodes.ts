@@ -1,7 +1,6 @@
 // Describes the nodes that do not answer their status requests as an obstacle to recovery.
 
 import type { NodeId } from '../../node/types.ts';
-import type { UnreadyPod } from '../../runtime/abilities/orchestrator.ts';
 import type { LiveRun } from '../live-run.ts';
 import type { PreparedRun } from '../stages/prepare.ts';
 import { statusError } from '../stages/readiness.ts';
@@ -31,16 +30,4 @@ function hasNotReturned(run: PreparedRun, live: LiveRun, node: NodeId, since: nu
   // An application may work without one of its services, but a cluster's members must return.
   const { isApplication } = run.dependencies.system.recovery ?? {};
   return !isApplication || reactions.leadership.lastElected !== null;
-}
-
-export async function unreadyPodObstacle({
-  node,
-  text,
-  lastWarning,
-}: UnreadyPod): Promise<Obstacle> {
-  const warning = await lastWarning();
-  return {
-    ...{ kind: 'not-recovered', isCertain: true, isUnreadyPod: true, ops: [], node },
-    text: warning === undefined ? text : `${text}; its last warning: ${warning}`,
-  };
 }

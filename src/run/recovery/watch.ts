@@ -23,8 +23,8 @@ import { stallExcuse } from '../tunnel-stalls.ts';
 import type { Baseline } from './baseline.ts';
 import { Round } from './round.ts';
 import type { NodeNeed, Obstacle } from './service.ts';
-import { unreadyPodObstacle } from './silent-nodes.ts';
 import { Starvation } from './starvation.ts';
+import { unreadyPodObstacle } from './unready-pod.ts';
 
 /** Short compared with a recovery, so that polling barely delays the next fault. */
 const TICK_MS = 20;
@@ -365,7 +365,11 @@ export class RecoveryWatch {
     if (unreadyPod === undefined || this.#healed.length === 0) return true;
     if (unreadyPod() === null && !isTooEarly()) return true;
     const starvation = new Starvation(this.limitMs, remoteShare);
-    const endWait = onWait({ awaited: 'each pod to be ready', unserved: () => unreadyPod()?.text });
+    const endWait = onWait({
+      awaited: 'each pod to be ready',
+      unserved: () =>
+        unreadyPod()?.text ?? `a failing probe would show only after ${readinessLagMs / 1_000} s`,
+    });
     try {
       for (let pod = unreadyPod(); pod !== null || isTooEarly(); pod = unreadyPod()) {
         const before = clock.now();
