@@ -1,7 +1,7 @@
-// Takes the pictures of a failure report that README.md and docs/reference/report.md show. Needs a build and
-// Chromium.
+// Takes the manual's pictures of failure reports. Needs a build and Chromium.
 //
-//   npx tsx scripts/screenshots.ts
+//   npx tsx scripts/screenshots.ts        those of docs/reference/report.md, from a simulated run
+//   npx tsx scripts/screenshots.ts RUN    the one of README.md, from the directory of a run with advice
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -15,24 +15,46 @@ import { argumentsOf, transcripts } from './transcripts.ts';
 const SECTIONS = { anomaly: '#anomalies', timeline: '#timeline' };
 const WIDTH = 1_100;
 
-const { command = '' } = transcripts.find(({ name }) => name === 'transcript-invalid') ?? {};
 const pathOf = (name: string): string => join(packageRoot(), `docs/images/report-${name}.png`);
-const folder = mkdtempSync(join(tmpdir(), 'ordeal-screenshots-'));
 const browser = await launchSharedChromium();
-try {
-  const words = [join(packageRoot(), 'dist/cli.mjs'), ...argumentsOf(command), '--json'];
-  const { stdout } = await execa(process.execPath, words, { cwd: folder, reject: false });
-  const { directory } = JSON.parse(stdout) as { readonly directory: string };
-  const page = await browser.newPage({ viewport: { width: WIDTH, height: 900 } });
-  await page.goto(pathToFileURL(resolve(folder, directory, 'report.html')).href);
+const page = await browser.newPage({ viewport: { width: WIDTH, height: 900 } });
+
+async function openReport(directory: string): Promise<void> {
+  await page.goto(pathToFileURL(resolve(directory, 'report.html')).href);
   await page.locator('#timeline canvas').first().waitFor();
-  const story = await page.locator('#story').boundingBox();
-  const height = (story?.y ?? 0) + (story?.height ?? 0) + 16;
-  await page.screenshot({ path: pathOf('summary'), clip: { x: 0, y: 0, width: WIDTH, height } });
-  for (const [name, selector] of Object.entries(SECTIONS)) {
-    await page.locator(selector).screenshot({ path: pathOf(name) });
+}
+
+/** From the top of the page to `margin` pixels below an element. */
+async function captureDownTo(selector: string, name: string, margin: number): Promise<void> {
+  const box = await page.locator(selector).first().boundingBox();
+  const height = (box?.y ?? 0) + (box?.height ?? 0) + margin;
+  await page.screenshot({ path: pathOf(name), clip: { x: 0, y: 0, width: WIDTH, height } });
+}
+
+async function captureSimulatedRun(): Promise<void> {
+  const { command = '' } = transcripts.find(({ name }) => name === 'transcript-invalid') ?? {};
+  const folder = mkdtempSync(join(tmpdir(), 'ordeal-screenshots-'));
+  try {
+    const words = [join(packageRoot(), 'dist/cli.mjs'), ...argumentsOf(command), '--json'];
+    const { stdout } = await execa(process.execPath, words, { cwd: folder, reject: false });
+    const { directory } = JSON.parse(stdout) as { readonly directory: string };
+    await openReport(resolve(folder, directory));
+    await captureDownTo('#story', 'summary', 16);
+    for (const [name, selector] of Object.entries(SECTIONS)) {
+      await page.locator(selector).screenshot({ path: pathOf(name) });
+    }
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
+
+try {
+  const [run] = process.argv.slice(2);
+  if (run === undefined) await captureSimulatedRun();
+  else {
+    await openReport(run);
+    await captureDownTo('#story dt:text-is("Advice") + dd', 'finding', 6);
   }
 } finally {
   await browser.close();
-  rmSync(folder, { recursive: true });
 }
