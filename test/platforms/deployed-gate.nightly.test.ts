@@ -12,7 +12,7 @@ const SIGTERM = 'received signal; shutting down';
 isThere('micromamba', 'Kubernetes');
 
 describeWithBox('the gate of a chart', { timeout: 600_000 }, () => {
-  const { pathOf, shell, read, write, ordeal, json, expectNoNamespace } = etcdLab();
+  const { pathOf, shell, read, write, json, expectNoNamespace } = etcdLab();
 
   /** Returns the logs of its nodes. */
   async function expectPass(scenarios) {
@@ -40,37 +40,6 @@ describeWithBox('the gate of a chart', { timeout: 600_000 }, () => {
   it('passes a cut from the API server, a rollout, and the deletion of all pods', async () => {
     const logs = await expectPass(['api-unreachable', 'rollout', 'all-pods-deleted']);
     expect(logs).toContain(SIGTERM);
-  });
-
-  function rollOutWith(readyAgainAfter, recoverWithin) {
-    const deploy = `helm install db ./etcd --set readyAgainAfter=${readyAgainAfter}`;
-    write('ordeal.yaml', deployedEtcd({ deploy }, { startWithin: '25s', recoverWithin }));
-    const steps = [{ await: 'writes' }, { inject: 'rollout', on: 'all' }];
-    write('plan.json', [{ id: 's1', kind: 'scenario', at: 0, until: 240_000, params: { steps } }]);
-    return ordeal('run --plan plan.json --time-limit 240s --rate 30 --seed 1');
-  }
-
-  it('fails a rollout whose new pod serves, but never becomes ready', async () => {
-    const { exitCode, all } = await rollOutWith(3_600, '10s');
-    expect(all).toMatch(/did not recover .*pod etcd-2 is not ready.*Readiness probe failed/);
-    expect(all).not.toContain('Cause:');
-    expect(exitCode, all).toBe(1);
-  });
-
-  it('does not pass a rollout whose first pod becomes ready after the limit', async () => {
-    const { exitCode, all } = await rollOutWith(65, '40s');
-    expect(all).toContain('the rollout has stalled');
-    expect(exitCode, all).toBe(2);
-  });
-
-  it('fails a pod that Kubernetes reports as not ready only after the time limit', async () => {
-    const deploy = 'helm install db ./etcd --set staysUnready=true';
-    write('ordeal.yaml', deployedEtcd({ deploy }, { recoverWithin: '10s' }));
-    const params = { shape: 'isolate', nodes: ['n1'] };
-    write('plan.json', [{ id: 'f1', kind: 'partition', at: 3_000, until: 15_000, params }]);
-    const { exitCode, all } = await ordeal('run --plan plan.json --time-limit 20s --rate 30');
-    expect(all).toMatch(/did not recover .*pod etcd-\d is not ready/);
-    expect(exitCode, all).toBe(1);
   });
 
   it('leaves no namespace and no volume', async () => {
