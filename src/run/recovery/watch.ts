@@ -116,7 +116,6 @@ export class RecoveryWatch {
   readonly #procedures = new Set<string>();
   /** The faults healed since the last recovery, or else those of that recovery. */
   #healed: FaultRecord[] = [];
-  #healedAt = 0;
   #hasRecovered = false;
   #wait: AbortController | null = null;
   /** The first wait, once the system serves and only single nodes are missing. */
@@ -193,7 +192,6 @@ export class RecoveryWatch {
     if (this.#hasRecovered) this.#healed = [];
     this.#hasRecovered = false;
     this.#healed.push(fault);
-    this.#healedAt = this.#parts.clock.now();
     // A system that has never served has nothing to recover.
     if (this.#parts.baseline.hasServed) this.#begin((signal) => this.#awaitRecovery(signal));
   }
@@ -359,10 +357,11 @@ export class RecoveryWatch {
   /** Ordeal's clients reach a pod that is not ready, but those of an application do not. */
   async #awaitPods(from: number, signal: AbortSignal): Promise<boolean> {
     const { clock, unreadyPod, readinessLagMs = 0, isFutile, onWait, remoteShare } = this.#parts;
+    const last = this.#healed.at(-1);
+    if (unreadyPod === undefined || last === undefined) return true;
     // No later wait would see a probe that has been failing since the last fault.
     const isTooEarly = (): boolean =>
-      this.#isLastWait && clock.now() < this.#healedAt + readinessLagMs * 1e6;
-    if (unreadyPod === undefined || this.#healed.length === 0) return true;
+      this.#isLastWait && clock.now() < last.healedAt + readinessLagMs * 1e6;
     if (unreadyPod() === null && !isTooEarly()) return true;
     const starvation = new Starvation(this.limitMs, remoteShare);
     const endWait = onWait({

@@ -1,7 +1,7 @@
 // Digests of what a deploy command has created. A remote chart or manifest has no local file to compare.
 
-import { hash } from 'node:crypto';
 import type { Secrets } from '../../../../base/secrets/secrets.ts';
+import { shortHash } from '../../../../base/short-hash.ts';
 import type { Workload } from '../pods.ts';
 import type { OwnNamespace } from './own-namespace.ts';
 
@@ -28,7 +28,7 @@ export async function definitionsOf(
     const general = (secrets?.redact(text) ?? text)
       .replaceAll(/\[redacted-[\d.]+\]/g, '')
       .replaceAll(namespace, 'NAMESPACE');
-    return `${kind} ${name.replaceAll(namespace, 'NAMESPACE')}=${hash('sha256', general)}`;
+    return `${kind} ${name.replaceAll(namespace, 'NAMESPACE')}=${shortHash(general)}`;
   };
   const configMaps = await kubectl.list<ConfigMap>('configmaps');
   return [
