@@ -88,6 +88,10 @@ data-outside-volumes: |-
 dependency-skipped: |-
   An [optional service](compose.md#health-checks) failed to start, and the test continued without it. Read its log.
 
+deployment-varies: |-
+  An object that the deploy command creates [differed between the clusters](resuming.md#deployed-pods) of a sweep. Either
+  the chart generates a value, or it changed as the sweep began. Set that value, and pin the chart's version.
+
 detectors-kept: |-
   A server did not accept [shorter failure detectors](failure-detectors.md), so the test used its configured ones, and
   took longer. The line has the server's error. Use a login that may change the settings, or remove `failureDetectors`.

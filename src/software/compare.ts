@@ -7,7 +7,7 @@ import { keptResults, type SoftwareLimit } from '../verdict/untested/software.ts
 import { isWithin, wholeListing } from './files.ts';
 import { identifySoftware, type SoftwareSource } from './identify.ts';
 import { hasSoftware } from './parts.ts';
-import { changedPods, podSoftwareOf, withDefinitionsOf } from './pods.ts';
+import { changedPods, podSoftwareOf, withVarying } from './pods.ts';
 import {
   type Digests,
   type PodSoftware,
@@ -74,9 +74,8 @@ export function comparePods(
   pods: PodSoftware,
   options: SoftwareOptions,
 ): Comparison {
-  const next = withDefinitionsOf(before.pods ?? pods, pods);
-  const known = { ...(before.pods ?? pods), definitions: next.definitions ?? [] };
-  const [text] = clause(changedPods(known, next), 'changed');
+  const next = before.pods === undefined ? pods : withVarying(before.pods, pods);
+  const [text] = clause(changedPods(before.pods ?? pods, next), 'changed');
   const difference = text === undefined ? null : { text, isInProject: true };
   return decide(before, { ...before, pods: next }, difference, options);
 }
@@ -92,7 +91,9 @@ async function findPods(
   // A deployment is slow, and would not change the decision.
   if (source.isWatched && (obstacle !== undefined || isRejected)) return { obstacle };
   try {
-    return { pods: podSoftwareOf(await source.deploy()), obstacle };
+    const pods = podSoftwareOf(await source.deploy());
+    const varying = before?.pods?.varying;
+    return { pods: { ...pods, ...(varying && { varying }) }, obstacle };
   } catch (cause) {
     if (signal?.aborted) throw new InterruptedError({ message: 'interrupted', cause });
     return { obstacle: messageOf(cause).split('\n')[0] };
@@ -116,14 +117,14 @@ function decide(
 /** A stored record may have any shape. */
 function isComparable(stored: StoredSoftware | null | undefined): stored is Software {
   if (stored?.format !== SOFTWARE_FORMAT) return false;
-  const { parts, environment, unidentified, files, dependencies, outputs, accepted } = stored;
+  const { parts, environment, unidentified, files, dependencies, outputs, accepted, pods } = stored;
   const tables = [parts, environment, unidentified, files?.digests, dependencies?.digests];
   return (
     tables.every((table) => table && isTexts(Object.values(table))) &&
     [files?.depth, dependencies?.depth].every(Number.isInteger) &&
     [outputs, accepted].every(isTexts) &&
-    (stored.pods === undefined ||
-      [stored.pods?.images, stored.pods?.charts, stored.pods?.definitions ?? []].every(isTexts))
+    (pods === undefined ||
+      [pods?.images, pods?.charts, pods?.definitions ?? [], pods?.varying ?? []].every(isTexts))
   );
 }
 
@@ -144,6 +145,9 @@ function differenceOf(
     ...before.unidentified,
     ...now.unidentified,
     ...(podObstacle !== undefined && { 'the images and charts of the pods': podObstacle }),
+    ...Object.fromEntries(
+      (now.pods?.varying ?? []).map((name) => [`the deployed ${name}`, 'differs between clusters']),
+    ),
   };
   // A file may have become an output since, for example as the argument of --known.
   const newOutputs = now.outputs.filter((name) => !before.outputs.includes(name));

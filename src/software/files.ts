@@ -6,13 +6,13 @@ import { cacheDirectory } from '../base/cache-directory.ts';
 import { LIMITS } from '../base/input/limits.ts';
 import { readBytes } from '../base/input/read-file.ts';
 import { ancestorsOf, isFile } from '../base/node-package.ts';
+import { mayHoldSecret } from '../base/secrets/slow-hash.ts';
 import { shortHash } from '../base/short-hash.ts';
 import { formatNumber } from '../base/text.ts';
 import { DigestCache, type FoundFile } from './digest-cache.ts';
 import type { Entry } from './listing.ts';
 import { KNOWN_FILE, REGRESSIONS_DIRECTORY } from './own-output.ts';
 import { redirectionTest } from './redirection.ts';
-import { mayHoldSecret } from './secrets.ts';
 import { type FileWalk, isInaccessible, TooManyFilesError, visitRoot } from './walk.ts';
 
 /** Each limit stands for a few seconds. Packages are cached, so only their metadata is read. */

@@ -1,7 +1,7 @@
 // Reduces the digests of any number of files to a listing that is small enough to store.
 
+import type { SlowHash } from '../base/secrets/slow-hash.ts';
 import { shortHash } from '../base/short-hash.ts';
-import type { SlowHash } from './secrets.ts';
 import type { Listing } from './types.ts';
 
 /** About 60 kB. A sweep writes its listings again after every run. */

@@ -3,9 +3,11 @@
 import type { JsonObject } from '../base/json.ts';
 import type { PodSoftware } from './types.ts';
 
+type Field = 'images' | 'charts' | 'definitions';
+
 /** The union for the `facts` of these clusters. */
 export function podSoftwareOf(facts: readonly JsonObject[]): PodSoftware {
-  const textsOf = (field: keyof PodSoftware): readonly string[] =>
+  const textsOf = (field: Field): readonly string[] =>
     facts.flatMap((each) => each[field] ?? []).map(String);
   // The same image has other prefixes in other registries and container runtimes.
   const images = textsOf('images').map((text) => text.replace(/=.*(?=sha256:)/, '='));
@@ -21,29 +23,36 @@ function union(...lists: readonly (readonly string[])[]): readonly string[] {
 }
 
 /**
- * A chart may generate values, so a definition that differs between two clusters does not end a sweep.
- * Two digests suffice to make every later comparison fail.
+ * The record after one more cluster. A chart may generate values and names, so the second cluster shows
+ * which definitions vary. Any other one that differs later has changed.
  */
-export function withDefinitionsOf(before: PodSoftware, now: PodSoftware): PodSoftware {
-  const all = union(before.definitions ?? [], now.definitions ?? []);
-  const byName = Map.groupBy(all, nameOf).values();
-  return { ...now, definitions: [...byName.flatMap((digests) => digests.slice(0, 2))] };
+export function withVarying(before: PodSoftware, now: PodSoftware): PodSoftware {
+  const isInBoth = (name: string): boolean =>
+    [before, now].every(({ definitions = [] }) => definitions.map(nameOf).includes(name));
+  const found = differing(before, now, 'definitions')
+    .map(nameOf)
+    .filter((name) => before.varying === undefined || !isInBoth(name));
+  return { ...now, varying: union(before.varying ?? [], found) };
+}
+
+function differing(before: PodSoftware, now: PodSoftware, field: Field): readonly string[] {
+  return [...new Set(before[field]).symmetricDifference(new Set(now[field]))];
 }
 
 function nameOf(entry: string): string {
   return entry.split('=')[0] as string;
 }
 
-/** The names of the changed parts, such as `the image of the container db`. */
+/** The names of the changed parts, such as `the image of the container db`, except those that vary. */
 export function changedPods(before: PodSoftware, now: PodSoftware): readonly string[] {
-  const changed = (field: keyof PodSoftware): readonly string[] => [
-    ...new Set(before[field]).symmetricDifference(new Set(now[field])),
-  ];
+  const changed = (field: Field): readonly string[] => differing(before, now, field);
   const containers = new Set(changed('images').map(nameOf));
   const [old, current] = [before, now].map(({ charts }) => charts.join(', ') || 'none');
   return [
     ...[...containers].map((name) => `the image of the container ${name}`),
     ...(changed('charts').length > 0 ? [`the chart (from ${old} to ${current})`] : []),
-    ...new Set(changed('definitions').map((entry) => `the deployed ${nameOf(entry)}`)),
+    ...[...new Set(changed('definitions').map(nameOf))]
+      .filter((name) => !now.varying?.includes(name))
+      .map((name) => `the deployed ${name}`),
   ];
 }

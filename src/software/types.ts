@@ -17,8 +17,10 @@ export interface PodSoftware {
   readonly images: readonly string[];
   /** Names with versions, such as `etcd-1.2.0`. */
   readonly charts: readonly string[];
-  /** Each is `KIND NAME=DIGEST`, for a workload or a ConfigMap. One that varies has several digests. */
+  /** Each is `KIND NAME=DIGEST`, for an object of the latest cluster. */
   readonly definitions?: readonly string[];
+  /** The `KIND NAME` of those that differ between clusters. Absent until two were compared. */
+  readonly varying?: readonly string[] | undefined;
 }
 
 export interface Software {

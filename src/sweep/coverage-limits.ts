@@ -5,7 +5,7 @@ import type { CoverageLimit } from '../verdict/limits.ts';
 import { footprintLimits } from '../verdict/untested/footprints.ts';
 import { uncoveredLevels } from '../verdict/untested/levels.ts';
 import { opaqueLinks, unreachedPoints } from '../verdict/untested/points.ts';
-import { acceptedChanges } from '../verdict/untested/software.ts';
+import { acceptedChanges, varyingDeployment } from '../verdict/untested/software.ts';
 import { sortWarnings } from '../verdict/weight.ts';
 import { isWholeScenario } from './events/scenario-points.ts';
 import type { SweepResults, SweptPoint } from './types.ts';
@@ -16,6 +16,7 @@ export function coverageLimits(results: SweepResults): readonly CoverageLimit[] 
   );
   return sortWarnings([
     ...acceptedChanges(results.resume?.software?.accepted ?? []),
+    ...varyingDeployment(results.resume?.software?.pods?.varying ?? []),
     ...uncoveredLevels(results),
     ...opaqueLinks(results.opaqueLinks ?? []),
     ...footprintLimits(results.footprints),

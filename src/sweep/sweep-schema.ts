@@ -326,7 +326,7 @@ export const sweepSchema: JsonObject = {
                 dependencies: listing,
                 pods: object(
                   { images: list(text), charts: list(text) },
-                  { definitions: list(text) },
+                  { definitions: list(text), varying: list(text) },
                 ),
                 unidentified: record(text),
                 accepted: list(text),

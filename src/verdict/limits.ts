@@ -39,6 +39,7 @@ export interface CoverageLimit {
     | 'point-not-reached'
     | SweepWarning['code']
     | 'software-changed'
+    | 'deployment-varies'
     | FootprintLimit['code'];
   readonly text: string;
   readonly subject?: string;
@@ -74,6 +75,7 @@ interface Label {
 /** Null if the warning does not mean that something was left untested. In order of importance. */
 export const limitLabels: Readonly<Record<LimitCode, Label | null>> = {
   'software-changed': { general: 'the current software in kept results' },
+  'deployment-varies': { general: 'one deployment in all clusters' },
   'regression-skipped': { general: 'regression tests' },
   'regression-ambiguous': { general: 'regression tests', of: (name) => `regression test ${name}` },
   'service-unlisted': { general: 'some services', of: (name) => `service ${name}` },

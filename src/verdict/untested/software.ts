@@ -1,6 +1,11 @@
 // Results that come from other software than the user's current one.
 
+import { sentenceList } from '../../base/text.ts';
 import type { RunWarning } from '../../results/run.ts';
+import type { CoverageLimit } from '../limits.ts';
+
+/** A chart that generates names has new ones in each cluster. */
+const VARYING_SHOWN = 4;
 
 export interface SoftwareLimit {
   readonly code: 'software-changed';
@@ -19,6 +24,15 @@ export function skippedSeeds(difference = 'the software has changed'): SoftwareL
 /** The gaps whose texts a record of the software has stored. */
 export function acceptedChanges(texts: readonly string[]): readonly SoftwareLimit[] {
   return texts.map(changed);
+}
+
+/** `names` are those of deployed objects, such as `ConfigMap db`. */
+export function varyingDeployment(names: readonly string[]): readonly CoverageLimit[] {
+  if (names.length === 0) return [];
+  const hidden = names.length - VARYING_SHOWN;
+  const shown = hidden > 1 ? [...names.slice(0, VARYING_SHOWN), `${hidden} more`] : names;
+  const text = `the deployed ${sentenceList(shown)} differed between clusters, so the runs may have tested different settings; set the values that the chart generates, and pin its version`;
+  return [{ code: 'deployment-varies', text }];
 }
 
 function changed(text: string): SoftwareLimit {

@@ -1,12 +1,14 @@
 // The comparison of the pods' images and charts, at a resume and between the clusters of a sweep.
 
 import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { describe, expect, it, vi } from 'vitest';
 import { Secrets } from '../../../src/base/secrets/secrets.ts';
 import { registryFor } from '../../../src/registry/open.ts';
 import { definitionsOf } from '../../../src/runtime/attach/kubernetes/namespace/definitions.ts';
 import { compareSoftware } from '../../../src/software/compare.ts';
 import { chooseParts } from '../../../src/spec/choose-parts.ts';
+import { coverageLimits } from '../../../src/sweep/coverage-limits.ts';
 import { SweptSoftware } from '../../../src/sweep/swept-software.ts';
 import { projectWith } from '../../support/project-files.ts';
 
@@ -86,8 +88,8 @@ describe('a resume', () => {
 });
 
 describe('a later cluster', () => {
-  async function afterTwoClusters(acceptChanges: boolean, third = REBUILT) {
-    const facts = [OLD, OLD, third];
+  async function afterTwoClusters(acceptChanges: boolean, third = REBUILT, first = OLD) {
+    const facts = [first, OLD, third];
     const [stop, fail] = [vi.fn(), vi.fn()];
     const runtime = { name: 'kubernetes', start: async () => ({ facts: facts.shift(), stop }) };
     const software = { accepted: [] };
@@ -105,17 +107,36 @@ describe('a later cluster', () => {
     expect(swept.record).toMatchObject({ pods: OLD, accepted: [] });
   });
 
-  it('runs if only a definition differs, but no resume then keeps the results', async () => {
-    const { swept, fail } = await afterTwoClusters(false, EDITED);
-    await swept.runtime.start();
-    expect(fail).not.toHaveBeenCalled();
-    const { compare, record } = await project();
-    for (const facts of [OLD, EDITED]) {
-      const earlier = { ...record, pods: swept.record.pods };
-      const { difference } = await compare(earlier, { deploy: deploying(facts) });
-      expect(difference.text).toBe('the deployed ConfigMap db changed');
-    }
+  it('ends the sweep if a definition differs that two clusters had in common', async () => {
+    const { swept } = await afterTwoClusters(false, EDITED);
+    await expect(swept.runtime.start()).rejects.toThrow('the deployed ConfigMap db changed');
   });
+
+  it.each([
+    ['a value', { ...OLD, definitions: ['ConfigMap db=3'] }, EDITED, 'ConfigMap db'],
+    ['a name', { ...OLD, definitions: [...OLD.definitions, 'Job a1=1'] }, OLD, 'Job a1'],
+  ])(
+    'leaves a gap if the chart generates %s, which no resume keeps',
+    async (_, third, first, name) => {
+      const { swept, fail } = await afterTwoClusters(false, third, first);
+      await swept.runtime.start();
+      expect(fail).not.toHaveBeenCalled();
+      const results = { points: [], counts: {}, levels: [], resume: { software: swept.record } };
+      expect(coverageLimits(results)).toContainEqual({
+        code: 'deployment-varies',
+        text: expect.stringContaining(`the deployed ${name} differed`),
+      });
+      const { compare, record } = await project();
+      for (const facts of [OLD, third]) {
+        const earlier = { ...record, pods: swept.record.pods };
+        const { difference } = await compare(earlier, { deploy: deploying(facts) });
+        expect(difference).toEqual({
+          text: `the deployed ${name} (differs between clusters) cannot be compared`,
+          isInProject: false,
+        });
+      }
+    },
+  );
 
   it('leaves a gap if changes are accepted', async () => {
     const { swept, fail } = await afterTwoClusters(true);
@@ -126,6 +147,12 @@ describe('a later cluster', () => {
 });
 
 describe('the definitions of a deployment', () => {
+  const base64 = (text) => Buffer.from(text).toString('base64');
+  const secret = (name, values, type = 'Opaque') => ({
+    ...{ kind: 'Secret', type, metadata: { name, labels: { name: 'db' } } },
+    data: Object.fromEntries(Object.entries(values).map(([key, text]) => [key, base64(text)])),
+  });
+
   function deployed(name, password, sync = 'on') {
     const configMaps = [
       { metadata: { name: 'db' }, data: { config: `sync ${sync}; password ${password}` } },
@@ -140,8 +167,28 @@ describe('the definitions of a deployment', () => {
       name: `db-${password}`,
       ownerReferences: [{ kind: 'Deployment', name: 'db' }],
     };
+    const hook = { name: 'templates/hook.yaml', modtime: name, data: base64(`sync ${sync}`) };
+    const release = { manifest: password, chart: { templates: [hook], files: null, values: {} } };
+    const certificate = `-----BEGIN CERTIFICATE-----\n${base64(name)}\n-----END CERTIFICATE-----`;
+    const objects = [
+      ...configMaps.map((each) => ({ kind: 'ConfigMap', ...each })),
+      { kind: 'Job', metadata: { name: 'init' }, spec: { selector: { uid: name }, template } },
+      {
+        ...{ kind: 'Service', metadata: { name: 'db' } },
+        spec: { clusterIP: name, selector: { sync }, ports: [{ port: 1, nodePort: password }] },
+      },
+      secret('config', { 'secret.conf': `requirepass ${password}\nsync ${sync}\npeer ${name}` }),
+      secret('env', { SYNC: sync, URL: `db://app:${password}-2@db`, 'ca.pem': certificate }),
+      secret('login', { 'db-password': password, sync }),
+      secret('tls', { 'tls.key': name }, 'kubernetes.io/tls'),
+      secret(
+        'sh.helm.release.v1.db.v1',
+        { release: gzipSync(JSON.stringify(release)).toString('base64') },
+        'helm.sh/release.v1',
+      ),
+    ];
     return definitionsOf(
-      { name, kubectl: { list: async () => configMaps } },
+      { name, kubectl: { list: async () => objects } },
       [{ kind: 'ReplicaSet', metadata, spec: { replicas: 3, template } }],
       new Secrets({ values: [password], names: [] }),
     );
@@ -149,14 +196,17 @@ describe('the definitions of a deployment', () => {
 
   it('are the same in another namespace with another password', async () => {
     const first = await deployed('ordeal-a', 'first-password');
-    expect(first.map((entry) => entry.split('=')[0])).toEqual(['Deployment db', 'ConfigMap db']);
+    expect(first.map((entry) => entry.split('=')[0])).toEqual([
+      ...['Deployment db', 'Job init', 'Service db', 'ConfigMap db'],
+      ...['Secret config', 'Secret env', 'Secret login', 'Helm release db'],
+    ]);
     expect(await deployed('ordeal-b', 'second-password')).toEqual(first);
   });
 
-  it('differ after a change of a setting', async () => {
+  it('all differ after a change of a setting', async () => {
     const both = await Promise.all(
       ['on', 'off'].map((sync) => deployed('ordeal-a', 'a-password', sync)),
     );
-    expect(new Set(both.flat()).size).toBe(4);
+    expect(new Set(both.flat()).size).toBe(16);
   });
 });

@@ -37,7 +37,7 @@ import { PodFaults } from './pod-faults.ts';
 import { AGENT_MEMORY } from './pod-memory.ts';
 import { PodNetwork, type Surroundings } from './pod-network.ts';
 import { type PodExit, PodNode, type PodNodeParts } from './pod-node.ts';
-import { ATTACHED_START_MS, PodReturns, type ReturnParts } from './pod-returns.ts';
+import { PodReturns, type ReturnParts } from './pod-returns.ts';
 import { type SecretValues, secretValue } from './pod-secrets.ts';
 import { softwareOf } from './pod-software.ts';
 import { PodWatch } from './pod-watch.ts';
@@ -50,6 +50,9 @@ import {
   shapesPackets,
   type Workload,
 } from './pods.ts';
+
+/** The default `startWithin` of an attached system. */
+const ATTACHED_START_MS = 180_000;
 
 export interface PodMember {
   readonly pod: Pod;

@@ -13,6 +13,11 @@ export function firstProbeMsOf(pod: Pod): number {
   return longestMs(pod, 'startupProbe', first) + longestMs(pod, 'readinessProbe', first);
 }
 
+/** The longest start that the pod's startup probes permit. */
+export function startupMsOf(pod: Pod): number {
+  return longestMs(pod, 'startupProbe', (each) => periodOf(each) * (each.failureThreshold ?? 3));
+}
+
 /** The longest time for which a pod stays ready, although its readiness probe fails. */
 export function failureMsOf(pod: Pod): number {
   return longestMs(pod, 'readinessProbe', (each) => {

@@ -6,7 +6,7 @@ import type { UnreadyPod } from '../../abilities/orchestrator.ts';
 import type { PodContext } from './pod-agent.ts';
 import { lastWarningOf } from './pod-events.ts';
 import type { PodNode } from './pod-node.ts';
-import { failureMsOf, firstProbeMsOf, probeMsOf } from './pod-probes.ts';
+import { failureMsOf, firstProbeMsOf, probeMsOf, startupMsOf } from './pod-probes.ts';
 import { backOffMsOf, byName, controllerOf, isReady, unreadyText } from './pods.ts';
 
 /**
@@ -18,8 +18,11 @@ const BESIDE_FAULT_MS = 30_000;
 /** After these, which take the kubelet half a minute, the recovery check takes over. */
 const EXITS_MAX = 3;
 
-/** The `startWithin` of an attached system need not cover readiness. This is its default. */
-export const ATTACHED_START_MS = 180_000;
+/**
+ * An attached config declares no limit for readiness, and its pod may serve long before it is ready.
+ * Kubernetes itself gives up on a rollout after this time (`progressDeadlineSeconds`).
+ */
+const ATTACHED_READY_MS = 600_000;
 
 export interface ReturnParts {
   readonly context: PodContext;
@@ -40,6 +43,7 @@ export class PodReturns {
   /** In some systems only the leader is ready, so the number counts, and not the pods. */
   #readyAtStart = 0;
   readonly #exitsAtHealing = new Map<PodNode, number>();
+  #healedAt = 0;
 
   constructor(parts: ReturnParts) {
     this.#parts = parts;
@@ -60,12 +64,16 @@ export class PodReturns {
     const isFailing =
       this.#overdue.get(node) === node.pod.metadata.uid ||
       node.exitCount >= (this.#exitsAtHealing.get(node) ?? 0) + EXITS_MAX;
-    const startMs = own ? limitMs : Math.max(limitMs, ATTACHED_START_MS);
+    const isPatient = !own && !isFailing && node.isUp;
+    const startMs = isPatient
+      ? Math.max(limitMs, ATTACHED_READY_MS) + startupMsOf(node.pod)
+      : limitMs;
+    const from = isPatient ? Math.max(node.startedAt, this.#healedAt) : node.startedAt;
     const allowedMs = firstProbeMsOf(node.pod) + (isFailing ? 0 : backOffMsOf(node.pod) + startMs);
     return {
       node: node.id,
       text: this.whyDown(node) ?? unreadyText(node.pod),
-      startingUntil: node.startedAt + allowedMs * 1e6,
+      startingUntil: from + allowedMs * 1e6,
       probeMs: probeMsOf(node.pod),
       lastWarning: () => lastWarningOf(api.kubectl, node.pod),
     };
@@ -91,6 +99,7 @@ export class PodReturns {
 
   /** Call it after a healing. Once the last fault is over, it waits for every node. */
   async afterHealing(healed?: PodNode): Promise<void> {
+    this.#healedAt = this.#parts.context.clock.now();
     for (const node of this.#parts.nodes()) this.#exitsAtHealing.set(node, node.exitCount);
     if (healed !== undefined) await this.#await(healed);
     if (!this.#hasFault) await Promise.all(this.#parts.nodes().map((node) => this.#await(node)));

@@ -243,7 +243,9 @@ describe('the return of a pod', () => {
     const seconds = () => returns.unready([]).startingUntil / 1e9;
     expect(seconds()).toBe(40 + 30 + 70);
     context.own = undefined;
-    expect(seconds()).toBe(40 + 180 + 70);
+    expect(seconds()).toBe(40 + 30 + 70);
+    node.isUp = true;
+    expect(seconds()).toBe(40 + 600 + 70);
     node.exitCount = 3;
     expect(seconds()).toBe(70);
     context.limitMs = 60_000;

@@ -1,12 +1,16 @@
 // Digests of what a deploy command has created. A remote chart or manifest has no local file to compare.
 
 import type { Secrets } from '../../../../base/secrets/secrets.ts';
+import { slowHash } from '../../../../base/secrets/slow-hash.ts';
 import { shortHash } from '../../../../base/short-hash.ts';
 import type { Workload } from '../pods.ts';
 import type { OwnNamespace } from './own-namespace.ts';
+import { chartsIn, type StoredSecret, settingsIn } from './secret-contents.ts';
 
 /** Kubernetes and service meshes put these into every namespace. */
 const ROOT_CERTIFICATES = /-(root-ca\.crt|ca-root-cert|service-ca\.crt)$/;
+/** The fields of a Service that Kubernetes allocates. */
+const ALLOCATED = ['clusterIP', 'clusterIPs', 'nodePort', 'healthCheckNodePort'];
 
 interface ConfigMap {
   readonly metadata: { readonly name: string };
@@ -14,38 +18,67 @@ interface ConfigMap {
   readonly binaryData?: object;
 }
 
+interface Service {
+  readonly metadata: { readonly name: string };
+  readonly spec: { readonly clusterIP?: string };
+}
+
+type Definition = readonly [kind: string, name: string, content: unknown];
+
 /**
  * Each is `KIND NAME=DIGEST`. They leave out what differs between two deployments of one chart: the
- * namespace, the values of Secrets, and annotations, in which charts keep checksums of those values.
+ * namespace, addresses, credentials, and annotations, in which charts keep checksums of credentials.
  */
 export async function definitionsOf(
   { kubectl, name: namespace }: Pick<OwnNamespace, 'kubectl' | 'name'>,
   workloads: readonly Workload[],
   secrets: Secrets | undefined,
 ): Promise<readonly string[]> {
-  const entry = (kind: string, name: string, content: unknown): string => {
-    const text = JSON.stringify(content);
-    const general = (secrets?.redact(text) ?? text)
-      .replaceAll(/\[redacted-[\d.]+\]/g, '')
-      .replaceAll(namespace, 'NAMESPACE');
-    return `${kind} ${name.replaceAll(namespace, 'NAMESPACE')}=${shortHash(general)}`;
-  };
-  const configMaps = await kubectl.list<ConfigMap>('configmaps');
-  return [
-    ...workloads.map(({ kind, metadata, spec }) => {
-      // The name and the selector of a ReplicaSet contain a hash of its pods' annotations.
-      const named = metadata.ownerReferences?.[0] ?? { kind, name: metadata.name };
-      const { selector: _, template, volumeClaimTemplates = [], ...settings } = spec;
-      const claims = volumeClaimTemplates.map((claim) => [claim.metadata.name, claim.spec]);
-      const content = [settings, claims, template?.spec];
-      return entry(named.kind, named.name, content);
-    }),
-    ...configMaps
+  const all = await kubectl.list<{ kind: string }>('configmaps,services,jobs.batch,secrets');
+  const of = <T>(name: string): readonly T[] => all.filter(({ kind }) => kind === name) as T[];
+  const general = (text: string): string => text.replaceAll(namespace, 'NAMESPACE');
+  const jobs = of<Workload>('Job').filter(
+    ({ metadata }) => metadata.ownerReferences?.[0]?.kind !== 'CronJob',
+  );
+  const open: readonly Definition[] = [
+    ...[...workloads, ...jobs].map(workloadDefinition),
+    ...of<Service>('Service').map(serviceDefinition),
+    ...of<ConfigMap>('ConfigMap')
       // Servers keep their leases in ConfigMaps that have only annotations.
       .filter(({ data, binaryData }) => data !== undefined || binaryData !== undefined)
       .filter(({ metadata }) => !ROOT_CERTIFICATES.test(metadata.name))
-      .map(({ metadata, data, binaryData }) =>
-        entry('ConfigMap', metadata.name, [data, binaryData]),
+      .map(
+        ({ metadata, data, binaryData }): Definition => [
+          'ConfigMap',
+          metadata.name,
+          [data, binaryData],
+        ],
       ),
   ];
+  const stored = of<StoredSecret>('Secret');
+  return [
+    ...open.map(([kind, name, content]) => {
+      const text = JSON.stringify(content);
+      const redacted = (secrets?.redact(text) ?? text).replaceAll(/\[redacted-[\d.]+\]/g, '');
+      return `${kind} ${general(name)}=${shortHash(general(redacted))}`;
+    }),
+    // These may still contain a password that has no telling name.
+    ...[...settingsIn(stored), ...chartsIn(stored)].map(([label, text]) => {
+      const name = general(label);
+      return `${name}=${slowHash(name)(general(text))}`;
+    }),
+  ];
+}
+
+function workloadDefinition({ kind, metadata, spec }: Workload): Definition {
+  // The name and the selector of a ReplicaSet contain a hash of its pods' annotations.
+  const named = metadata.ownerReferences?.[0] ?? { kind, name: metadata.name };
+  const { selector: _, template, volumeClaimTemplates = [], ...settings } = spec;
+  const claims = volumeClaimTemplates.map((claim) => [claim.metadata.name, claim.spec]);
+  return [named.kind, named.name, [settings, claims, template?.spec]];
+}
+
+function serviceDefinition({ metadata, spec }: Service): Definition {
+  const text = JSON.stringify(spec, (key, value) => (ALLOCATED.includes(key) ? undefined : value));
+  return ['Service', metadata.name, [spec.clusterIP === 'None', JSON.parse(text)]];
 }
