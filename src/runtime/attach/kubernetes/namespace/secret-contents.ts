@@ -1,6 +1,7 @@
 // Finds the parts of a namespace's Secrets that define the software: settings, and Helm's charts.
 
-import { gunzipSync } from 'node:zlib';
+import { gunzip } from '../../../../base/input/gzip.ts';
+import { LIMITS } from '../../../../base/input/limits.ts';
 import {
   credentialsIn,
   isCredential,
@@ -64,7 +65,8 @@ export function chartsIn(all: readonly StoredSecret[]): readonly Content[] {
 /** An unknown format is compared whole. It then differs in each cluster, which the sweep reports. */
 function chartIn(encoded: string): string {
   try {
-    const { chart } = JSON.parse(gunzipSync(Buffer.from(encoded, 'base64')).toString()) as Release;
+    const release = gunzip(Buffer.from(encoded, 'base64'), 'a Helm release', LIMITS.blob);
+    const { chart } = JSON.parse(release.toString()) as Release;
     // Helm 4 also stores the time of each file.
     const files = [...(chart.templates ?? []), ...(chart.files ?? [])].map(({ name, data }) => [
       name,
