@@ -7,7 +7,7 @@ import { keptResults, type SoftwareLimit } from '../verdict/untested/software.ts
 import { isWithin, wholeListing } from './files.ts';
 import { identifySoftware, type SoftwareSource } from './identify.ts';
 import { hasSoftware } from './parts.ts';
-import { changedPods, podSoftwareOf, withVarying } from './pods.ts';
+import { changedPods, podSoftwareOf, withCredentialsOf, withVarying } from './pods.ts';
 import {
   type Digests,
   type PodSoftware,
@@ -91,7 +91,7 @@ async function findPods(
   // A deployment is slow, and would not change the decision.
   if (source.isWatched && (obstacle !== undefined || isRejected)) return { obstacle };
   try {
-    const pods = podSoftwareOf(await source.deploy());
+    const pods = withCredentialsOf(before?.pods, podSoftwareOf(await source.deploy()));
     const varying = before?.pods?.varying;
     return { pods: { ...pods, ...(varying && { varying }) }, obstacle };
   } catch (cause) {

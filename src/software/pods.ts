@@ -1,5 +1,6 @@
 // The images, charts and definitions of deployed pods, which only a started cluster can report.
 
+import { CHART_DEFINITION, CREDENTIAL_DIGEST } from '../base/definition-marks.ts';
 import type { JsonObject } from '../base/json.ts';
 import type { PodSoftware } from './types.ts';
 
@@ -29,14 +30,26 @@ function union(...lists: readonly (readonly string[])[]): readonly string[] {
 export function withVarying(before: PodSoftware, now: PodSoftware): PodSoftware {
   const isInBoth = (name: string): boolean =>
     [before, now].every(({ definitions = [] }) => definitions.map(nameOf).includes(name));
-  const found = differing(before, now, 'definitions')
+  const next = withCredentialsOf(before, now);
+  const found = differing(before, next, 'definitions')
     .map(nameOf)
+    .filter((name) => !name.startsWith(CHART_DEFINITION))
     .filter((name) => before.varying === undefined || !isInBoth(name));
-  return { ...now, varying: union(before.varying ?? [], found) };
+  return { ...next, varying: union(before.varying ?? [], found) };
+}
+
+/** One in 25 short generated values does not look generated, so a key that once held one stays a credential. */
+export function withCredentialsOf(before: PodSoftware | undefined, now: PodSoftware): PodSoftware {
+  const definitions = (now.definitions ?? []).map((entry) => {
+    const credential = `${nameOf(entry)}=${CREDENTIAL_DIGEST}`;
+    return before?.definitions?.includes(credential) ? credential : entry;
+  });
+  return { ...now, definitions };
 }
 
 function differing(before: PodSoftware, now: PodSoftware, field: Field): readonly string[] {
-  return [...new Set(before[field]).symmetricDifference(new Set(now[field]))];
+  const [old, current] = [withCredentialsOf(now, before), withCredentialsOf(before, now)];
+  return [...new Set(old[field]).symmetricDifference(new Set(current[field]))];
 }
 
 function nameOf(entry: string): string {

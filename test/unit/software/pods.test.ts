@@ -6,7 +6,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { Secrets } from '../../../src/base/secrets/secrets.ts';
 import { registryFor } from '../../../src/registry/open.ts';
 import { definitionsOf } from '../../../src/runtime/attach/kubernetes/namespace/definitions.ts';
-import { compareSoftware } from '../../../src/software/compare.ts';
+import { comparePods, compareSoftware } from '../../../src/software/compare.ts';
 import { chooseParts } from '../../../src/spec/choose-parts.ts';
 import { coverageLimits } from '../../../src/sweep/coverage-limits.ts';
 import { SweptSoftware } from '../../../src/sweep/swept-software.ts';
@@ -138,6 +138,24 @@ describe('a later cluster', () => {
     },
   );
 
+  it('ends the sweep if the chart of the second cluster differs', async () => {
+    const edited = { ...OLD, definitions: [...OLD.definitions, 'chart of the Helm release db=1'] };
+    await expect(afterTwoClusters(false, OLD, edited)).rejects.toThrow('Helm release db changed');
+  });
+
+  it('does not compare a key that once held a credential', () => {
+    const [first, ...others] = ['1', 'credential', '2', '3'].map((digest) => ({
+      ...OLD,
+      definitions: [`Secret db/user=${digest}`],
+    }));
+    let record = { accepted: [], pods: first };
+    for (const pods of others) {
+      const { software, difference } = comparePods(record, pods, {});
+      expect([difference, software.pods.varying]).toEqual([null, []]);
+      record = software;
+    }
+  });
+
   it('leaves a gap if changes are accepted', async () => {
     const { swept, fail } = await afterTwoClusters(true);
     await swept.runtime.start();
@@ -168,7 +186,8 @@ describe('the definitions of a deployment', () => {
       ownerReferences: [{ kind: 'Deployment', name: 'db' }],
     };
     const hook = { name: 'templates/hook.yaml', modtime: name, data: base64(`sync ${sync}`) };
-    const release = { manifest: password, chart: { templates: [hook], files: null, values: {} } };
+    const config = { sync, auth: { password: `${password}-3` }, url: `db://${password}` };
+    const release = { manifest: name, config, chart: { templates: [hook], files: null } };
     const certificate = `-----BEGIN CERTIFICATE-----\n${base64(name)}\n-----END CERTIFICATE-----`;
     const objects = [
       ...configMaps.map((each) => ({ kind: 'ConfigMap', ...each })),
@@ -177,9 +196,15 @@ describe('the definitions of a deployment', () => {
         ...{ kind: 'Service', metadata: { name: 'db' } },
         spec: { clusterIP: name, selector: { sync }, ports: [{ port: 1, nodePort: password }] },
       },
-      secret('config', { 'secret.conf': `requirepass ${password}\nsync ${sync}\npeer ${name}` }),
-      secret('env', { SYNC: sync, URL: `db://app:${password}-2@db`, 'ca.pem': certificate }),
-      secret('login', { 'db-password': password, sync }),
+      secret('db', {
+        'secret.conf': `requirepass ${password}-4\nsync ${sync}\npeer ${name}`,
+        'secret.env': `SYNC=${sync}`,
+        credentials: `db://app:${password}-2@db?sync=${sync}`,
+        'token-refresh': sync,
+        'ca.pem': certificate,
+        'db-password': password,
+        'app-password': `{ ${name}`,
+      }),
       secret('tls', { 'tls.key': name }, 'kubernetes.io/tls'),
       secret(
         'sh.helm.release.v1.db.v1',
@@ -196,17 +221,20 @@ describe('the definitions of a deployment', () => {
 
   it('are the same in another namespace with another password', async () => {
     const first = await deployed('ordeal-a', 'first-password');
-    expect(first.map((entry) => entry.split('=')[0])).toEqual([
-      ...['Deployment db', 'Job init', 'Service db', 'ConfigMap db'],
-      ...['Secret config', 'Secret env', 'Secret login', 'Helm release db'],
-    ]);
+    expect(first).toContain('Secret db/db-password=credential');
     expect(await deployed('ordeal-b', 'second-password')).toEqual(first);
   });
 
-  it('all differ after a change of a setting', async () => {
-    const both = await Promise.all(
+  it('differ wherever a setting has changed', async () => {
+    const [on, off] = await Promise.all(
       ['on', 'off'].map((sync) => deployed('ordeal-a', 'a-password', sync)),
     );
-    expect(new Set(both.flat()).size).toBe(16);
+    expect(on.filter((entry) => !off.includes(entry)).map((entry) => entry.split('=')[0])).toEqual([
+      ...['Deployment db', 'Job init', 'Service db', 'ConfigMap db'],
+      ...['secret.conf', 'secret.env', 'credentials', 'token-refresh'].map(
+        (key) => `Secret db/${key}`,
+      ),
+      ...['chart of the Helm release db', 'values of the Helm release db'],
+    ]);
   });
 });

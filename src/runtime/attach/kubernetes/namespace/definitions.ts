@@ -1,16 +1,20 @@
 // Digests of what a deploy command has created. A remote chart or manifest has no local file to compare.
 
+import { CREDENTIAL_DIGEST } from '../../../../base/definition-marks.ts';
 import type { Secrets } from '../../../../base/secrets/secrets.ts';
-import { slowHash } from '../../../../base/secrets/slow-hash.ts';
+import { type SlowHash, slowHash } from '../../../../base/secrets/slow-hash.ts';
 import { shortHash } from '../../../../base/short-hash.ts';
 import type { Workload } from '../pods.ts';
 import type { OwnNamespace } from './own-namespace.ts';
-import { chartsIn, type StoredSecret, settingsIn } from './secret-contents.ts';
+import { contentsOf, type StoredSecret } from './secret-contents.ts';
 
 /** Kubernetes and service meshes put these into every namespace. */
 const ROOT_CERTIFICATES = /-(root-ca\.crt|ca-root-cert|service-ca\.crt)$/;
 /** The fields of a Service that Kubernetes allocates. */
 const ALLOCATED = ['clusterIP', 'clusterIPs', 'nodePort', 'healthCheckNodePort'];
+
+/** It remembers its results, so only a sweep's first cluster waits for it. */
+const secretDigest: SlowHash = slowHash('deployed objects');
 
 interface ConfigMap {
   readonly metadata: { readonly name: string };
@@ -55,7 +59,6 @@ export async function definitionsOf(
         ],
       ),
   ];
-  const stored = of<StoredSecret>('Secret');
   return [
     ...open.map(([kind, name, content]) => {
       const text = JSON.stringify(content);
@@ -63,9 +66,9 @@ export async function definitionsOf(
       return `${kind} ${general(name)}=${shortHash(general(redacted))}`;
     }),
     // These may still contain a password that has no telling name.
-    ...[...settingsIn(stored), ...chartsIn(stored)].map(([label, text]) => {
-      const name = general(label);
-      return `${name}=${slowHash(name)(general(text))}`;
+    ...contentsOf(of<StoredSecret>('Secret')).map(([name, text]) => {
+      const digest = text === null ? CREDENTIAL_DIGEST : secretDigest(general(`${name}=${text}`));
+      return `${general(name)}=${digest}`;
     }),
   ];
 }

@@ -1,0 +1,7 @@
+// The words in the digests of deployed objects that the pod runtime writes and the comparison reads.
+
+/** Begins the name of a chart's digest. No deployment generates a chart. */
+export const CHART_DEFINITION = 'chart of the Helm release';
+
+/** Stands for the digest of a credential, which is not compared. */
+export const CREDENTIAL_DIGEST = 'credential';
