@@ -6,7 +6,7 @@ import {
   NESTED_LEFT_OUT,
   REFUSED,
   UNSUPPORTED,
-} from '../src/config/compose/fields.ts';
+} from '../src/config/compose/service/fields.ts';
 import { SETTINGS } from '../src/runtime/deployment/settings.ts';
 import type { Texts } from './page-tables.ts';
 import { groupedRows, table } from './page-tables.ts';

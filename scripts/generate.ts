@@ -8,7 +8,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { packageRoot } from '../src/base/package-root.ts';
-import { sweepSchema } from '../src/sweep/sweep-schema.ts';
+import { sweepSchema } from '../src/sweep/stored/sweep-schema.ts';
 import { campaignSchemaText } from './campaign-schema-text.ts';
 import { configSchemaText } from './config-schema-text.ts';
 import { faultTypesText } from './fault-types-text.ts';

@@ -14,7 +14,7 @@ import {
 } from '../src/config/definition-schema.ts';
 import { httpClientSchema } from '../src/config/mapping/http-schema.ts';
 import { configSchema } from '../src/config/yaml/config-schema.ts';
-import { referencedSchemas, storedSchema } from '../src/run/stored-json.ts';
+import { referencedSchemas, storedSchema } from '../src/run/stored/stored-json.ts';
 import { schemaSet } from '../src/schema/compile.ts';
 import { precompiledName } from '../src/schema/precompiled.ts';
 

@@ -10,8 +10,8 @@ import { createProgram } from '../src/cli/program.ts';
 import { liveLines } from '../src/cli/run/live-view.ts';
 import { RunProgress } from '../src/cli/run/progress.ts';
 import { type Line, plainText } from '../src/report/line.ts';
-import { wrapLine } from '../src/report/wrap.ts';
-import { readStoredRun } from '../src/run/stored-run.ts';
+import { wrapLine } from '../src/report/terminal/wrap.ts';
+import { readStoredRun } from '../src/run/stored/stored-run.ts';
 import type { RunSpec } from '../src/run/types.ts';
 import { simulate } from '../test/support/bundled.ts';
 

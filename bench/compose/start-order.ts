@@ -14,8 +14,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { execa } from 'execa';
 import { start } from '../../src/library/ordeal.ts';
-import { ensureDebianImage } from '../../src/runtime/docker/debian-image.ts';
-import { findEngine } from '../../src/runtime/docker/engine.ts';
+import { findEngine } from '../../src/runtime/docker/engine/engine.ts';
+import { ensureDebianImage } from '../../src/runtime/docker/images/debian-image.ts';
 import { type StandIns, standInsFor } from './stand-ins.ts';
 
 /** Starting a container on a busy host can take this long, so closer events are concurrent. */

@@ -9,7 +9,7 @@ import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { parseDuration } from '../../src/base/duration.ts';
 import { packageRoot } from '../../src/base/package-root.ts';
-import { RunFile, type StoredTest } from '../../src/run/stored-run.ts';
+import { RunFile, type StoredTest } from '../../src/run/stored/stored-run.ts';
 import { Checkout } from './checkout.ts';
 import type { Mistake } from './mistakes/mistake.ts';
 import { timingMistakes } from './mistakes/timing/index.ts';

@@ -7,10 +7,10 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { ruleDetails } from '../../src/report/anomaly-details.ts';
-import { codeAccountOf } from '../../src/report/call-sites.ts';
-import { signatureOf } from '../../src/run/signature.ts';
-import { findRun, readStoredRun } from '../../src/run/stored-run.ts';
+import { ruleDetails } from '../../src/report/failure/anomaly-details.ts';
+import { codeAccountOf } from '../../src/report/failure/call-sites.ts';
+import { signatureOf } from '../../src/run/findings/signature.ts';
+import { findRun, readStoredRun } from '../../src/run/stored/stored-run.ts';
 import { anomaliesOf, underlyingSignature } from '../../src/search/call-sites/requests.ts';
 import { childCpuSeconds } from '../support/processor-time.ts';
 

@@ -9,7 +9,7 @@
 import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { execa } from 'execa';
-import { findEngine } from '../../src/runtime/docker/engine.ts';
+import { findEngine } from '../../src/runtime/docker/engine/engine.ts';
 import type { SweepResults } from '../../src/sweep/types.ts';
 import {
   copyDeployment,

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import pLimit from 'p-limit';
-import { findEngine } from '../../src/runtime/docker/engine.ts';
+import { findEngine } from '../../src/runtime/docker/engine/engine.ts';
 import { startOrdeal } from '../../test/cli/support/ordeal.ts';
 import { copyShop } from '../../test/docker/support/shop.ts';
 

@@ -5,9 +5,9 @@ import { cpSync, mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { buildImage } from '../../src/runtime/docker/build-image.ts';
-import { ensureDebianImage } from '../../src/runtime/docker/debian-image.ts';
-import { findEngine } from '../../src/runtime/docker/engine.ts';
+import { findEngine } from '../../src/runtime/docker/engine/engine.ts';
+import { buildImage } from '../../src/runtime/docker/images/build-image.ts';
+import { ensureDebianImage } from '../../src/runtime/docker/images/debian-image.ts';
 
 interface Recipe {
   /** The Debian packages of the Dockerfile's BASE. */

@@ -18,7 +18,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { medianOf } from '../../src/base/median.ts';
-import { readSweep } from '../../src/sweep/stored-sweep.ts';
+import { readSweep } from '../../src/sweep/stored/stored-sweep.ts';
 import { withAvailableMemory } from '../support/ballast.ts';
 import { busySeconds, watchProgram } from '../support/program-time.ts';
 

@@ -9,8 +9,8 @@ import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { sweep } from '../../src/library/ordeal.ts';
-import { findEngine } from '../../src/runtime/docker/engine.ts';
-import { readSweep } from '../../src/sweep/stored-sweep.ts';
+import { findEngine } from '../../src/runtime/docker/engine/engine.ts';
+import { readSweep } from '../../src/sweep/stored/stored-sweep.ts';
 import { copyShop } from '../../test/docker/support/shop.ts';
 
 const search = await findEngine();

@@ -7,7 +7,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { execa } from 'execa';
-import { findEngine } from '../../src/runtime/docker/engine.ts';
+import { findEngine } from '../../src/runtime/docker/engine/engine.ts';
 import { copyShop } from '../../test/docker/support/shop.ts';
 import { root } from '../../test/support/imports.ts';
 import { wordsOf } from '../support/words.ts';

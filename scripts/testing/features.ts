@@ -154,7 +154,7 @@ export const FEATURES: readonly Feature[] = [
   },
   {
     name: 'sweeps of calls and files',
-    sources: ['src/sweep/*.ts', 'src/run/{capacity,points}', 'src/runtime/calls'],
+    sources: ['src/sweep/{*.ts,stored}', 'src/run/{capacity,points}', 'src/runtime/calls'],
     always: {
       'installed/shop': ['fails a sweep'],
       'cli/simulated-sweep': ALL,

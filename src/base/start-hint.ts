@@ -1,7 +1,7 @@
 // Remedies for servers that exit at their start because of the way in which Ordeal runs them.
 
+import { SUBNET_REMEDY } from './host/subnet-range.ts';
 import { plugAndPlayHint } from './node-package.ts';
-import { SUBNET_REMEDY } from './subnet-range.ts';
 
 const NO_PRIVATE_ADDRESS = /\bno private IP(?:v4)? address/i;
 

@@ -2,7 +2,7 @@
 
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { writeWholeFile } from '../run/stored-run.ts';
+import { writeWholeFile } from '../run/stored/stored-run.ts';
 import { outcomeOfSweep } from '../sweep/outcome.ts';
 import type { SweepResults } from '../sweep/types.ts';
 import { gate, type Policy, strictIfGone } from '../verdict/gate.ts';

@@ -1,8 +1,8 @@
 // A campaign as a Slurm array job: each task one shard, its blob in a file that all nodes share.
 // https://slurm.schedmd.com/job_array.html
 
+import { subnetEnvironment } from '../base/host/subnet-range.ts';
 import { ownCommand } from '../base/own-command.ts';
-import { subnetEnvironment } from '../base/subnet-range.ts';
 import type { CampaignPlan } from './types.ts';
 
 export interface SlurmJob {

@@ -5,7 +5,7 @@ import { basename, dirname } from 'node:path';
 import { InterruptedError } from '../base/errors.ts';
 import { createNewFolder } from '../base/new-folder.ts';
 import type { Registry } from '../registry/registry.ts';
-import { pointLatest } from '../run/stored-run.ts';
+import { pointLatest } from '../run/stored/stored-run.ts';
 import type { Runtime } from '../runtime/types.ts';
 import { type FoundRegressions, findRegressions } from '../verify/find-regressions.ts';
 import { runRegression } from '../verify/run-regression.ts';

@@ -1,16 +1,16 @@
 // Converts results and errors to the format of a campaign's journal, and back to an outcome.
 
 import { CapabilityError, HookError, messageOf } from '../base/errors.ts';
+import { expectedError } from '../base/host/system-error.ts';
 import type { Json } from '../base/json.ts';
 import { stackOf } from '../base/stack.ts';
-import { expectedError } from '../base/system-error.ts';
 import { clip } from '../base/text.ts';
 import { sightingsOf } from '../coverage/sightings.ts';
 import type { RunResults } from '../results/run.ts';
-import { findingOf, outcomeOfRun } from '../run/outcome.ts';
-import { violationsOf } from '../run/signature.ts';
+import { violationsOf } from '../run/findings/signature.ts';
+import { findingOf, outcomeOfRun } from '../run/judging/outcome.ts';
 import { outcomeOfSweep } from '../sweep/outcome.ts';
-import { isResumable } from '../sweep/resumable.ts';
+import { isResumable } from '../sweep/stored/resumable.ts';
 import type { SweepResults } from '../sweep/types.ts';
 import { codedText, firstOfEachCode } from '../verdict/coded-text.ts';
 import { endingOfCodes, isGapCode, sweepCodes } from '../verdict/journal-codes.ts';

@@ -5,7 +5,7 @@ import { join, relative, resolve } from 'node:path';
 import { type Clock, hostTimestamp } from '../base/clock.ts';
 import { InputError } from '../base/errors.ts';
 import { count } from '../base/text.ts';
-import { createRunDirectory, writeWholeFile } from '../run/stored-run.ts';
+import { createRunDirectory, writeWholeFile } from '../run/stored/stored-run.ts';
 import { gateOf } from '../verdict/status.ts';
 import { type Blob, makeBlob, parseBlob } from './blob.ts';
 import { unframeBlob } from './blob-frames.ts';

@@ -4,7 +4,7 @@
 
 import { hostMonotonicMs, sleep } from '../base/clock.ts';
 import { messageOf } from '../base/errors.ts';
-import type { Engine } from '../runtime/docker/engine.ts';
+import type { Engine } from '../runtime/docker/engine/engine.ts';
 import {
   createJob,
   type JobTask,

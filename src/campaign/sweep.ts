@@ -6,7 +6,7 @@ import type { Runtime } from '../runtime/types.ts';
 import type { SoftwareOptions } from '../software/types.ts';
 import { chooseParts } from '../spec/choose-parts.ts';
 import { wantsEvents } from '../sweep/choose-kinds.ts';
-import { isSweep } from '../sweep/find-sweep.ts';
+import { isSweep } from '../sweep/stored/find-sweep.ts';
 import { runSweep } from '../sweep/sweep.ts';
 import type { Policy } from '../verdict/gate.ts';
 import { endOfError, endOfSweep } from './run-end.ts';

@@ -5,7 +5,7 @@ import type { Verdict } from '../../checkers/checker.ts';
 import type { StoredCoverage } from '../coverage/coverage.ts';
 import type { Sightings } from '../coverage/sightings.ts';
 import type { PointKind } from '../faults/vocabulary/point.ts';
-import type { Violation } from '../run/signature.ts';
+import type { Violation } from '../run/findings/signature.ts';
 import type { RunSpec } from '../run/types.ts';
 import type { FolderCounts } from '../search/corpus-folder.ts';
 import type { DrawnSetting } from '../search/load.ts';

@@ -3,8 +3,8 @@
 import type { CheckResult } from '../../checkers/checker.ts';
 import type { Op } from '../history/types.ts';
 import type { Doubt, RunResults, RunWarning } from '../results/run.ts';
-import type { Measurements } from '../run/judge.ts';
-import { countOperations, judgeRun } from '../run/verdict.ts';
+import type { Measurements } from '../run/judging/judge.ts';
+import { countOperations, judgeRun } from '../run/judging/verdict.ts';
 import { sortRunResults } from '../verdict/weight.ts';
 
 export const NO_MEASUREMENTS: Omit<Measurements, 'doubts'> = {

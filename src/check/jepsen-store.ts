@@ -4,7 +4,7 @@ import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { InputError, messageOf } from '../base/errors.ts';
 import { readHead, reading } from '../base/input/read-file.ts';
-import { RunFile, readStoredRun, type StoredRun } from '../run/stored-run.ts';
+import { RunFile, readStoredRun, type StoredRun } from '../run/stored/stored-run.ts';
 
 /** The folder of one test. */
 export interface StoredTest {

@@ -10,7 +10,7 @@ import { count } from '../base/text.ts';
 import { readEtcdHistory } from '../history/import/etcd/read-report.ts';
 import { readEtcdWatches } from '../history/import/etcd/read-watches.ts';
 import type { Place } from '../history/place.ts';
-import { runCheckers } from '../run/run-checkers.ts';
+import { runCheckers } from '../run/judging/run-checkers.ts';
 import type { EtcdReport } from './etcd-reports.ts';
 import { resultsOfHistory } from './history-results.ts';
 import type { HistoryFileJudgement } from './judge-history-file.ts';

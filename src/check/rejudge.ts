@@ -16,21 +16,21 @@ import { ReplyCheck } from '../history/replies.ts';
 import type { Op } from '../history/types.ts';
 import type { Registry } from '../registry/registry.ts';
 import type { Doubt, RunResults } from '../results/run.ts';
-import { createWork } from '../run/create-work.ts';
-import { concludeHistory, type JudgedRun, recordedIn } from '../run/judge.ts';
+import { createWork } from '../run/clients/create-work.ts';
+import { concludeHistory, type JudgedRun, recordedIn } from '../run/judging/judge.ts';
+import type { CheckResults } from '../run/judging/run-checkers.ts';
 import { workloadOf } from '../run/parts.ts';
-import type { CheckResults } from '../run/run-checkers.ts';
-import { recordsOf } from '../run/run-records.ts';
 import { checkRecorded } from '../run/soak/check-recorded.ts';
 import { availableBytes, BYTES_PER_EVENT } from '../run/soak/memory-need.ts';
-import { readHealedFaults } from '../run/stored-faults.ts';
+import { recordsOf } from '../run/stored/run-records.ts';
+import { readHealedFaults } from '../run/stored/stored-faults.ts';
 import {
   mayGoOn,
   RunFile,
   readStoredPlan,
   readStoredRun,
   writeRunFile,
-} from '../run/stored-run.ts';
+} from '../run/stored/stored-run.ts';
 import type { RunSpec } from '../run/types.ts';
 import { wasInterrupted } from '../verdict/run-facts.ts';
 import { doubtReplies } from '../verdict/untested/load.ts';

@@ -3,7 +3,6 @@
 import { dirname } from 'node:path';
 import { UsageError } from '../base/errors.ts';
 import { count } from '../base/text.ts';
-import type { Environment } from '../config/compose/compose-value.ts';
 import {
   type Candidate,
   type ComposeFiles,
@@ -11,8 +10,9 @@ import {
   findCandidates,
   projectPaths,
   selectedFiles,
-} from '../config/compose/find-files.ts';
-import { initCommand } from '../config/compose/init-command.ts';
+} from '../config/compose/draft/find-files.ts';
+import { initCommand } from '../config/compose/draft/init-command.ts';
+import type { Environment } from '../config/compose/files/compose-value.ts';
 import { programSeenIn } from '../config/draft-config.ts';
 import { COMPOSE_NAMES } from '../config/find-config.ts';
 

@@ -1,8 +1,8 @@
 // What went wrong, in words: for people and for programs.
 
 import { InputErrorList, messageOf } from '../base/errors.ts';
+import { BUG_HINT, causesOf, expectedError } from '../base/host/system-error.ts';
 import { stackOf } from '../base/stack.ts';
-import { BUG_HINT, causesOf, expectedError } from '../base/system-error.ts';
 import { type Line, span } from '../report/line.ts';
 
 /**

@@ -2,7 +2,7 @@
 
 import { versionMismatch, versionOf } from '../launch/finding-version.ts';
 import type { RunResults } from '../results/run.ts';
-import { violationsOf } from '../run/signature.ts';
+import { violationsOf } from '../run/findings/signature.ts';
 import type { Finding } from '../system/system.ts';
 
 export interface Confirmation {

@@ -2,7 +2,7 @@
 
 import { Help, type HelpConfiguration, type Command as Program } from 'commander';
 import { plainText } from '../report/line.ts';
-import { wrapLine } from '../report/wrap.ts';
+import { wrapLine } from '../report/terminal/wrap.ts';
 import { type Command, type Example, flagName } from './command.ts';
 import { exitCodeMeanings, exitCodes } from './exit-codes.ts';
 

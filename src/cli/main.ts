@@ -3,9 +3,9 @@
 // code.
 
 import { CommanderError, type Command as Program } from 'commander';
+import { expectedError } from '../base/host/system-error.ts';
 import { packageVersion } from '../base/package-root.ts';
 import { redactUncaught } from '../base/secrets/active.ts';
-import { expectedError } from '../base/system-error.ts';
 import type { CommandContext } from './command.ts';
 import { listCommand } from './commands/list.ts';
 import { type ExitCode, exitCodeOfError, exitCodes } from './exit-codes.ts';

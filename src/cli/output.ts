@@ -8,7 +8,7 @@ import { HarnessError, messageOf } from '../base/errors.ts';
 import { writeJsonChunks } from '../base/json-chunks.ts';
 import { safeJsonText, sanitize } from '../base/text.ts';
 import { type Line, plainText } from '../report/line.ts';
-import { wrapLine } from '../report/wrap.ts';
+import { wrapLine } from '../report/terminal/wrap.ts';
 import { createPainter, type Painter, wantsColor } from './color.ts';
 import { withPagePaths } from './shown-path.ts';
 

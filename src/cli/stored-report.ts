@@ -3,8 +3,8 @@
 import { storedGate } from '../campaign/applied-known.ts';
 import { writeSweepReport } from '../report/stored/sweep-report.ts';
 import { writeReport } from '../report/stored/write-report.ts';
-import { isSweep } from '../sweep/find-sweep.ts';
-import { readSweep } from '../sweep/stored-sweep.ts';
+import { isSweep } from '../sweep/stored/find-sweep.ts';
+import { readSweep } from '../sweep/stored/stored-sweep.ts';
 import { shownPath } from './shown-path.ts';
 
 /** Returns the path of the report. */

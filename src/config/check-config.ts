@@ -21,8 +21,8 @@ import {
   systemSchema,
   workloadSchema,
 } from './definition-schema.ts';
-import { Guard } from './guard.ts';
-import { guardWorkload } from './guard-workload.ts';
+import { Guard } from './guards/guard.ts';
+import { guardWorkload } from './guards/guard-workload.ts';
 import { nodeCount } from './own.ts';
 import { type FoundFile, firstPlaceIn, placeOfPath } from './place-in.ts';
 import { DATA_FIELDS } from './typescript/declared-fields.ts';

@@ -9,28 +9,28 @@ import { readHead, readText } from '../base/input/read-file.ts';
 import { packageFolder } from '../base/own-command.ts';
 import { sentenceList } from '../base/text.ts';
 import { serverNamed } from '../registry/servers.ts';
-import { draftServices } from './compose/choose-services.ts';
 import { draftDirectories } from './compose/data-directories.ts';
+import { draftServices } from './compose/draft/choose-services.ts';
 import {
   composeContext,
   draftClient,
   draftLeadership,
   withGroupSettings,
-} from './compose/draft-client.ts';
-import { draftGroups, type GroupDraft } from './compose/draft-groups.ts';
-import { explainChoice } from './compose/explain-choice.ts';
-import { exposedBy } from './compose/exposed-ports.ts';
-import { findCluster } from './compose/find-cluster.ts';
+} from './compose/draft/draft-client.ts';
+import { draftGroups, type GroupDraft } from './compose/draft/draft-groups.ts';
+import { explainChoice } from './compose/draft/explain-choice.ts';
 import {
   type ComposeFiles,
   defaultCandidate,
   findCandidates,
   projectPaths,
-} from './compose/find-files.ts';
-import { mergedPaths } from './compose/init-command.ts';
+} from './compose/draft/find-files.ts';
+import { mergedPaths } from './compose/draft/init-command.ts';
+import { predictFindings } from './compose/draft/predict-findings.ts';
 import { openProject } from './compose/open-project.ts';
-import { predictFindings } from './compose/predict-findings.ts';
-import { isReplicated } from './compose/servers.ts';
+import { findCluster } from './compose/recognize/find-cluster.ts';
+import { isReplicated } from './compose/recognize/servers.ts';
+import { exposedBy } from './compose/service/exposed-ports.ts';
 import { type DraftFields, fieldLines } from './draft-fields.ts';
 import { systemNameOf } from './find-config.ts';
 

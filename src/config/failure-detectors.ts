@@ -7,7 +7,7 @@ import type { NodeId } from '../node/types.ts';
 import type { Implementation, ServerNode, ServerProcess } from '../runtime/implementation.ts';
 import type { FailureDetectors } from '../system/failure-detectors.ts';
 import { usualNodes } from '../system/node-names.ts';
-import { callHook } from './call-hook.ts';
+import { callHook } from './guards/call-hook.ts';
 import type { OwnSystem } from './own.ts';
 
 /** `appliesTo` selects the nodes of the client's server. Throws an `InputError` with the position. */

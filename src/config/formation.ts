@@ -7,8 +7,8 @@ import type { ReadyClientMaker } from '../clients/ready/ready-client.ts';
 import type { NodeId } from '../node/types.ts';
 import type { ClusterFormation } from '../system/formation.ts';
 import { usualNodes } from '../system/node-names.ts';
-import { callHook } from './call-hook.ts';
 import { CLUSTER, isMember } from './groups/declared.ts';
+import { callHook } from './guards/call-hook.ts';
 import type { OwnSystem } from './own.ts';
 
 /** Throws an `InputError` with the position, unless Ordeal starts the nodes from a Compose file. */

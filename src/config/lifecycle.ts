@@ -7,7 +7,6 @@ import type { Lifecycle, OutageStep, StartHook } from '../system/lifecycle.ts';
 import type { NodeAccess, NodeOperation } from '../system/node-access.ts';
 import type { LocatedValue } from '../yaml/located-value.ts';
 import { podsBehindService } from './attach/deployed-nodes.ts';
-import { callHook } from './call-hook.ts';
 import { problemsOf } from './changes/check-changes.ts';
 import type {
   AfterOutageDefinition,
@@ -16,6 +15,7 @@ import type {
   OutageHook,
   OutageLinks,
 } from './definition.ts';
+import { callHook } from './guards/call-hook.ts';
 import { checkCommand, nodesOf, type Problem } from './maintenance.ts';
 import type { OwnSystem } from './own.ts';
 

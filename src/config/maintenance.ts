@@ -8,9 +8,9 @@ import type { NodeId } from '../node/types.ts';
 import type { Maintenance } from '../system/maintenance.ts';
 import { usualNodes } from '../system/node-names.ts';
 import { podsBehindService } from './attach/deployed-nodes.ts';
-import { callHook } from './call-hook.ts';
 import { NAME, NAME_HINT, problemsOf } from './changes/check-changes.ts';
 import type { MaintenanceDefinition } from './definition.ts';
+import { callHook } from './guards/call-hook.ts';
 import type { OwnSystem } from './own.ts';
 import type { FoundFile } from './place-in.ts';
 

@@ -6,9 +6,9 @@ import type { NodeId } from '../node/types.ts';
 import type { NodeAccess } from '../system/node-access.ts';
 import { claimsToLead } from '../system/roles.ts';
 import type { NodeStatus, System } from '../system/system.ts';
-import { callHook } from './call-hook.ts';
 import type { StatusAnswer } from './definition.ts';
 import { CLUSTER, type GroupStatus, isMember, MEMBER_STATUS } from './groups/declared.ts';
+import { callHook } from './guards/call-hook.ts';
 import type { OwnSystem } from './own.ts';
 
 /** The status of a node that is up, and reports no role. */

@@ -9,7 +9,7 @@ import { readText } from '../base/input/read-file.ts';
 import type { Json } from '../base/json.ts';
 import { type Scope, variableScope, variablesIn } from '../clients/template.ts';
 import type { UsedVariable } from '../system/variables.ts';
-import { parseEnvFile } from './compose/env-file.ts';
+import { parseEnvFile } from './compose/files/env-file.ts';
 import { shownFile } from './place-in.ts';
 
 export type { UsedVariable };

@@ -3,7 +3,7 @@
 
 import type { FaultRecord } from '../faults/fault-record.ts';
 import type { RunResults } from '../results/run.ts';
-import { violationsOf } from '../run/signature.ts';
+import { violationsOf } from '../run/findings/signature.ts';
 import type { Phase, Size } from '../runtime/faults.ts';
 
 /** Where a fault may strike. */

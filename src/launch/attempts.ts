@@ -3,7 +3,7 @@
 
 import { hostTimestamp } from '../base/clock.ts';
 import { runDefaults } from '../run/defaults.ts';
-import { createRunDirectory } from '../run/stored-run.ts';
+import { createRunDirectory } from '../run/stored/stored-run.ts';
 import type { RunOutcome } from '../run/types.ts';
 import type { Chosen } from '../spec/choose-parts.ts';
 import type { PlannedRun } from '../spec/make-spec.ts';

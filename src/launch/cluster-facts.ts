@@ -1,7 +1,7 @@
 // Starts a cluster only to read its facts, and removes it again.
 
+import { ownerName } from '../base/host/owner.ts';
 import type { JsonObject } from '../base/json.ts';
-import { ownerName } from '../base/owner.ts';
 import { packageVersion } from '../base/package-root.ts';
 import { withRedaction } from '../run/run.ts';
 import { performRun } from '../run/stages/perform.ts';

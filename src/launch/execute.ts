@@ -9,7 +9,7 @@ import { serveMetrics } from '../run/metrics/endpoint.ts';
 import type { MetricLine } from '../run/metrics/metric-log.ts';
 import { partsOf } from '../run/parts.ts';
 import { runTest } from '../run/run.ts';
-import { cleanUpFailedStart } from '../run/stored-run.ts';
+import { cleanUpFailedStart } from '../run/stored/stored-run.ts';
 import type { RunObserver, RunOutcome, RunSpec } from '../run/types.ts';
 import type { RecordMessage } from '../runtime/observation/message-trace.ts';
 import type { Runtime } from '../runtime/types.ts';

@@ -4,7 +4,7 @@
 import { existsSync, readdirSync, rmdirSync, rmSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { hostTimestamp } from '../base/clock.ts';
-import { ownerName } from '../base/owner.ts';
+import { ownerName } from '../base/host/owner.ts';
 import { buildCommit, packageVersion } from '../base/package-root.ts';
 import { randomSeed } from '../base/random.ts';
 import { runDefaults } from '../run/defaults.ts';
@@ -14,7 +14,7 @@ import {
   RunFile,
   type StoredTest,
   writeRunFile,
-} from '../run/stored-run.ts';
+} from '../run/stored/stored-run.ts';
 import type { Capabilities, Capability, Runtime } from '../runtime/types.ts';
 import type { Chosen } from '../spec/choose-parts.ts';
 import { requireDataDirectories } from '../spec/keep-data.ts';

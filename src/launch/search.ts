@@ -3,8 +3,8 @@
 import { hostTimestamp } from '../base/clock.ts';
 import { InterruptedError } from '../base/errors.ts';
 import { runDefaults } from '../run/defaults.ts';
-import { outcomeOfRun } from '../run/outcome.ts';
-import { createRunDirectory } from '../run/stored-run.ts';
+import { outcomeOfRun } from '../run/judging/outcome.ts';
+import { createRunDirectory } from '../run/stored/stored-run.ts';
 import type { RunOutcome, RunSpec } from '../run/types.ts';
 import { simulateAndConfirm } from '../search/confirm.ts';
 import { Corpus } from '../search/corpus.ts';

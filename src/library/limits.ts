@@ -8,7 +8,7 @@ import {
   DEFAULT_CHECK_MEMORY_BYTES,
   DEFAULT_CHECK_TIME_MS,
   runCheckers,
-} from '../run/run-checkers.ts';
+} from '../run/judging/run-checkers.ts';
 
 /** Resource limits for each check. If one is exceeded, the result is `unknown`. */
 export interface CheckLimits {

@@ -10,7 +10,7 @@ import { problemIn, withDottedPath } from '../schema/problem.ts';
 import { checkedSettings } from '../spec/settings.ts';
 import { coverageLimits } from '../sweep/coverage-limits.ts';
 import { findingsOfSweep } from '../sweep/outcome.ts';
-import { openResumed } from '../sweep/resumed-sweep.ts';
+import { openResumed } from '../sweep/stored/resumed-sweep.ts';
 import { runSweep } from '../sweep/sweep.ts';
 import { resolveRequest, warn } from './run.ts';
 import type { SweepReport, SweepRequest } from './sweep-request.ts';

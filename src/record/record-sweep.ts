@@ -14,7 +14,7 @@ import {
   NO_TLS_ATTEMPTS,
   type TlsAttempts,
 } from '../run/points/calls/tls-gate.ts';
-import { createRunDirectory, writeWholeFile } from '../run/stored-run.ts';
+import { createRunDirectory, writeWholeFile } from '../run/stored/stored-run.ts';
 import { type Chosen, chooseParts } from '../spec/choose-parts.ts';
 import type { TestRequest } from '../spec/request.ts';
 import { FAILED_REPLAYS, RECORDED_CONFIG } from '../sweep/recorded-files.ts';

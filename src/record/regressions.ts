@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { isMap } from 'yaml';
 import { repeatCommand } from '../report/repeat-command.ts';
-import { RunFile, readStoredTest, writeWholeFile } from '../run/stored-run.ts';
+import { RunFile, readStoredTest, writeWholeFile } from '../run/stored/stored-run.ts';
 import { RECORDED_CONFIG, REGRESSION_CONFIG } from '../sweep/recorded-files.ts';
 import type { SweepOutcome } from '../sweep/types.ts';
 import { LocatedFile } from '../yaml/located-file.ts';

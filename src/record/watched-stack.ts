@@ -3,7 +3,7 @@
 import { SERVER_READERS } from '../clients/changes/change-source.ts';
 import type { ChangeReader } from '../clients/changes/types.ts';
 import { FactMaker } from '../clients/footprints/fact-maker.ts';
-import { instancesOf } from '../config/compose/service-names.ts';
+import { instancesOf } from '../config/compose/recognize/service-names.ts';
 import type { ComposeService } from '../config/compose/types.ts';
 import { findAllDatabases } from '../config/databases/find-database.ts';
 import type { ActionDefinition } from '../config/rules/definition.ts';

@@ -4,7 +4,7 @@ import { count, formatNumber } from '../base/text.ts';
 import type { Chance } from '../coverage/chance.ts';
 import { type KindOverview, type Overview, RUNS_AHEAD, sides } from '../coverage/overview.ts';
 import { type Line, span } from './line.ts';
-import { wrapLine } from './wrap.ts';
+import { wrapLine } from './terminal/wrap.ts';
 
 /** More situations, moments or invariants than this are counted only. */
 const NAMES_SHOWN = 12;

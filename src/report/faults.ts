@@ -10,7 +10,7 @@ import type { Doubt } from '../results/run.ts';
 import type { ResolvedFault } from '../runtime/faults.ts';
 import { metNothing } from '../verdict/untested/faults.ts';
 import { type Line, span } from './line.ts';
-import { recoveryText } from './recovery.ts';
+import { recoveryText } from './overview/recovery.ts';
 
 /** A longer list of faults is abridged to its first and last few. */
 const LISTED_MAX = 20;

@@ -7,7 +7,7 @@ import { formatMoment } from '../base/duration.ts';
 import type { Json } from '../base/json.ts';
 import { clip } from '../base/text.ts';
 import type { History, Op, OpType } from '../history/types.ts';
-import { abbreviated } from './abbreviate.ts';
+import { abbreviated } from './failure/abbreviate.ts';
 import { indent, type Line, span } from './line.ts';
 
 /** Characters of a value on one line. */

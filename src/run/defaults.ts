@@ -13,7 +13,7 @@ import { hasCustomNemeses } from '../system/application-nemeses.ts';
 import { nodeNames } from '../system/node-names.ts';
 import type { System } from '../system/system.ts';
 import { unavailableDefault } from '../verdict/untested/nemeses.ts';
-import { DEFAULT_RUNS_DIRECTORY } from './runs-directory.ts';
+import { DEFAULT_RUNS_DIRECTORY } from './stored/runs-directory.ts';
 import type { RunSpec } from './types.ts';
 
 /** What is used where nothing else is said: neither on the command line nor by a planted bug. */

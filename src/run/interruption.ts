@@ -3,7 +3,7 @@
 import type { CheckResult, UndecidedCause } from '../../checkers/checker.ts';
 import { InterruptedError } from '../base/errors.ts';
 import { count } from '../base/text.ts';
-import { violationsOf } from './signature.ts';
+import { violationsOf } from './findings/signature.ts';
 import type { RunOutcome } from './types.ts';
 
 export class InterruptedRunError extends InterruptedError {

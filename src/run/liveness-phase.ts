@@ -12,9 +12,9 @@ import type { Capabilities } from '../runtime/types.ts';
 import { withMembers } from '../system/cluster-map.ts';
 import { hasMajorities } from '../system/quorum.ts';
 import type { ProgressCore } from '../system/system.ts';
-import type { LiveRun } from './live-run.ts';
+import type { LiveRun } from './live/live-run.ts';
+import { statusesOf } from './live/monitor.ts';
 import { breakagesOf, drawCore, type Suffices, untilServed } from './liveness.ts';
-import { statusesOf } from './monitor.ts';
 
 export interface LivenessParts {
   readonly core: ProgressCore;

@@ -7,7 +7,7 @@ import { redactError, redactRecord } from '../base/secrets/redact-json.ts';
 import type { RunWarning } from '../results/run.ts';
 import { requireVariables } from '../system/variables.ts';
 import type { RunDependencies } from './dependencies.ts';
-import { KeptData } from './kept-data.ts';
+import { updateResults, withWarnings } from './judging/warnings.ts';
 import { lossOf } from './live/failures.ts';
 import { placed } from './parts.ts';
 import { secretsOf } from './secrets/known-secrets.ts';
@@ -18,8 +18,8 @@ import { recordFailedStart } from './stages/failed-start.ts';
 import { performRun } from './stages/perform.ts';
 import { type PreparedRun, prepareRun } from './stages/prepare.ts';
 import { abandonAfterExit } from './stages/stuck-start.ts';
+import { KeptData } from './stored/kept-data.ts';
 import type { RunOutcome, RunSpec } from './types.ts';
-import { updateResults, withWarnings } from './warnings.ts';
 
 /** Runs one test. Throws an `OrdealError` where no verdict can be given at all. */
 export function runTest(spec: RunSpec, dependencies: RunDependencies): Promise<RunOutcome> {

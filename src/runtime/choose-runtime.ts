@@ -1,14 +1,18 @@
 // Which runtime a run gets, and why.
 
 import { CapabilityError, HarnessError, InputError } from '../base/errors.ts';
-import { subnetRange } from '../base/subnet-range.ts';
+import { subnetRange } from '../base/host/subnet-range.ts';
 import { createAttachRuntime } from './attach/runtime.ts';
 import { checkAttachment, Deployment } from './deployment/deployment.ts';
-import { describeBaseImage, ensureBaseImage, isBaseDownloaded } from './docker/base-image.ts';
-import { type Engine, findEngine } from './docker/engine.ts';
+import { type Engine, findEngine } from './docker/engine/engine.ts';
 import { openImage } from './docker/extract/open-image.ts';
+import {
+  describeBaseImage,
+  ensureBaseImage,
+  isBaseDownloaded,
+} from './docker/images/base-image.ts';
+import { ServerImages } from './docker/images/server-image.ts';
 import { createDockerRuntime } from './docker/runtime.ts';
-import { ServerImages } from './docker/server-image.ts';
 import { findCommand } from './host/host-tools.ts';
 import type { NodeKind, ServerProcess } from './implementation.ts';
 import { findPrivilege, prefixFor } from './process/privilege.ts';

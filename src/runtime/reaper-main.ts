@@ -4,7 +4,7 @@
 import { once } from 'node:events';
 import { rmSync } from 'node:fs';
 import { createRealClock, sleep } from '../base/clock.ts';
-import { stateOfOwner } from '../base/owner.ts';
+import { stateOfOwner } from '../base/host/owner.ts';
 import type { ReaperJob } from './lifecycle/reaper.ts';
 
 /** The pipe closes before the parent of a killed process has collected its exit status. */
@@ -17,7 +17,7 @@ try {
     await sleep(createRealClock(), DEATH.intervalMs);
   // In the process runtime, the agents remove the nodes.
   if (runtime === 'docker') {
-    const { findEngine } = await import('./docker/engine.ts');
+    const { findEngine } = await import('./docker/engine/engine.ts');
     const { clean } = await import('./docker/clean.ts');
     const search = await findEngine();
     if (search.found) await clean(search.engine, { all: false, images: false, run, owner });

@@ -3,8 +3,8 @@
 // (src/faults), once for all runtimes.
 
 import type { Clock } from '../base/clock.ts';
+import type { Usage } from '../base/host/process-usage.ts';
 import type { JsonObject } from '../base/json.ts';
-import type { Usage } from '../base/process-usage.ts';
 import type { Secrets } from '../base/secrets/secrets.ts';
 import type { NodeId } from '../node/types.ts';
 import type { InspectedNode } from '../system/invariant.ts';

@@ -8,7 +8,7 @@ import type { Json, JsonObject } from '../base/json.ts';
 import { createRandom, type Random } from '../base/random.ts';
 import { borne } from '../faults/assumptions.ts';
 import { keptWorkloads } from '../run/defaults.ts';
-import { withStatedSettings } from '../run/guarantee.ts';
+import { withStatedSettings } from '../run/judging/guarantee.ts';
 import type { RunSpec } from '../run/types.ts';
 import type { System, SystemOption } from '../system/system.ts';
 

@@ -6,7 +6,7 @@ import { canonicalJson, type Json } from '../base/json.ts';
 import { randomSeed } from '../base/random.ts';
 import { shortHash } from '../base/short-hash.ts';
 import { findSystem, type Registry } from '../registry/registry.ts';
-import { parseStoredJson } from '../run/stored-json.ts';
+import { parseStoredJson } from '../run/stored/stored-json.ts';
 import { compareSoftware } from '../software/compare.ts';
 import type { Software, SoftwareOptions } from '../software/types.ts';
 import { skippedSeeds } from '../verdict/untested/software.ts';

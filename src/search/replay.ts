@@ -6,7 +6,7 @@ import { createRealClock } from '../base/clock.ts';
 import { InputError, InterruptedError, messageOf } from '../base/errors.ts';
 import { formatOp } from '../history/jsonl.ts';
 import { linesBefore, linesFrom } from '../history/text-lines.ts';
-import { requireHistory, type StoredRun } from '../run/stored-run.ts';
+import { requireHistory, type StoredRun } from '../run/stored/stored-run.ts';
 import type { RunOutcome } from '../run/types.ts';
 import { type Comparison, HistoryComparer } from './compare-histories.ts';
 import { type SimulateOptions, simulate } from './simulate.ts';

@@ -1,7 +1,7 @@
 // Simulates seeds in worker threads.
 
 import { HarnessError } from '../base/errors.ts';
-import { hintOfCrash } from '../base/system-error.ts';
+import { hintOfCrash } from '../base/host/system-error.ts';
 import { WorkerPool } from '../base/worker-pool.ts';
 import { type Registry, sourceOf } from '../registry/registry.ts';
 import type { RunSpec } from '../run/types.ts';

@@ -5,8 +5,8 @@ import { mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { HarnessError, messageOf } from '../base/errors.ts';
 import { Coverage, type StoredCoverage } from '../coverage/coverage.ts';
-import { readStoredJson } from '../run/stored-json.ts';
-import { writeRunFile } from '../run/stored-run.ts';
+import { readStoredJson } from '../run/stored/stored-json.ts';
+import { writeRunFile } from '../run/stored/stored-run.ts';
 
 const SEARCHES = 'searches';
 /** In the folder of a search. */

@@ -4,10 +4,10 @@
 import { join } from 'node:path';
 import type { JsonObject } from '../base/json.ts';
 import { clip, sanitize } from '../base/text.ts';
-import { figuresOf } from '../report/metrics.ts';
+import { figuresOf } from '../report/overview/metrics.ts';
 import type { MetricLine } from '../run/metrics/metric-log.ts';
-import { logLineOf } from '../run/stored-logs.ts';
-import { RunFile } from '../run/stored-run.ts';
+import { logLineOf } from '../run/stored/stored-logs.ts';
+import { RunFile } from '../run/stored/stored-run.ts';
 import { type ChosenFigures, shownName } from './chosen-figures.ts';
 import { Tail } from './tail.ts';
 

@@ -4,8 +4,8 @@
 import { join } from 'node:path';
 import type { JsonObject } from '../base/json.ts';
 import { faultText } from '../report/faults.ts';
-import { storedProblem } from '../run/stored-json.ts';
-import { RunFile, readStoredRun } from '../run/stored-run.ts';
+import { storedProblem } from '../run/stored/stored-json.ts';
+import { RunFile, readStoredRun } from '../run/stored/stored-run.ts';
 import type { RunSpec } from '../run/types.ts';
 import type { ResolvedFault } from '../runtime/faults.ts';
 import { nodeNames } from '../system/node-names.ts';

@@ -4,10 +4,10 @@ import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { messageOf, OrdealError } from '../base/errors.ts';
 import type { Json, JsonObject } from '../base/json.ts';
-import { findingsOf } from '../report/account.ts';
-import { diagnosisSummary } from '../report/diagnoses.ts';
+import { findingsOf } from '../report/failure/account.ts';
+import { diagnosisSummary } from '../report/failure/diagnoses.ts';
 import type { RunResults } from '../results/run.ts';
-import { listRuns, RunFile, readStoredRun } from '../run/stored-run.ts';
+import { listRuns, RunFile, readStoredRun } from '../run/stored/stored-run.ts';
 import type { RunSpec } from '../run/types.ts';
 import { codedText } from '../verdict/coded-text.ts';
 

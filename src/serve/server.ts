@@ -9,7 +9,7 @@ import { messageOf, OrdealError } from '../base/errors.ts';
 import { type Content, nothing } from '../report/html/markup.ts';
 import { documentText } from '../report/html/page.ts';
 import { writeReport } from '../report/stored/write-report.ts';
-import { RunFile, readStoredRun } from '../run/stored-run.ts';
+import { RunFile, readStoredRun } from '../run/stored/stored-run.ts';
 import { compareBody } from './compare-page.ts';
 import { Follower } from './follow.ts';
 import { followBody } from './follow-page.ts';

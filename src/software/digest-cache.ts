@@ -3,12 +3,12 @@
 import { createHash } from 'node:crypto';
 import { mkdirSync, type Stats } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { cacheDirectory } from '../base/cache-directory.ts';
 import { hostWallMs } from '../base/clock.ts';
+import { cacheDirectory } from '../base/host/cache-directory.ts';
 import { LIMITS } from '../base/input/limits.ts';
 import { readBytes, readText } from '../base/input/read-file.ts';
 import { shortHash } from '../base/short-hash.ts';
-import { writeWholeFile } from '../run/stored-run.ts';
+import { writeWholeFile } from '../run/stored/stored-run.ts';
 import type { Digests } from './types.ts';
 
 /** Less is read again in about 0.1 s, which is not worth a file in the cache. */

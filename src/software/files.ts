@@ -2,7 +2,7 @@
 
 import { realpathSync, type Stats } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
-import { cacheDirectory } from '../base/cache-directory.ts';
+import { cacheDirectory } from '../base/host/cache-directory.ts';
 import { LIMITS } from '../base/input/limits.ts';
 import { readBytes } from '../base/input/read-file.ts';
 import { ancestorsOf, isFile } from '../base/node-package.ts';

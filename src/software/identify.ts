@@ -5,7 +5,7 @@ import { InterruptedError } from '../base/errors.ts';
 import { type SlowHash, slowHash } from '../base/secrets/slow-hash.ts';
 import { untilAborted } from '../base/until-aborted.ts';
 import { projectFolder, type Registry } from '../registry/registry.ts';
-import { DEFAULT_RUNS_DIRECTORY } from '../run/runs-directory.ts';
+import { DEFAULT_RUNS_DIRECTORY } from '../run/stored/runs-directory.ts';
 import { NOT_READABLE, SoftwareFiles } from './files.ts';
 import { listingOf } from './listing.ts';
 import { type Part, partsOf, type Setup } from './parts.ts';

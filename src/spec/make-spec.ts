@@ -6,7 +6,7 @@ import { UsageError } from '../base/errors.ts';
 import type { Nemesis } from '../faults/vocabulary/nemesis.ts';
 import { deploymentFor, hasServers } from '../registry/node-kind.ts';
 import { defaultNemeses, runDefaults } from '../run/defaults.ts';
-import { statedGuarantee } from '../run/guarantee.ts';
+import { statedGuarantee } from '../run/judging/guarantee.ts';
 import { secretNotes } from '../run/secrets/known-secrets.ts';
 import type { RunSpec } from '../run/types.ts';
 import { ignoredSettings } from '../runtime/deployment/check-settings.ts';

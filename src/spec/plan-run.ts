@@ -11,7 +11,7 @@ import { arrangeChanges } from '../faults/plan/changes.ts';
 import { regularPlan } from '../faults/plan/regular-plan.ts';
 import { forcesFailover } from '../faults/plan/rehearsal.ts';
 import { nodeKindOf } from '../registry/node-kind.ts';
-import { onlineCheckers } from '../run/violation-watch.ts';
+import { onlineCheckers } from '../run/judging/violation-watch.ts';
 import type { FaultPlan } from '../runtime/faults.ts';
 import type { Runtime } from '../runtime/types.ts';
 import { nodeNames } from '../system/node-names.ts';

@@ -2,7 +2,7 @@
 
 import { findWorkload } from '../../workloads/index.ts';
 import { runDefaults } from '../run/defaults.ts';
-import { statedGuarantee } from '../run/guarantee.ts';
+import { statedGuarantee } from '../run/judging/guarantee.ts';
 import type { RunSpec } from '../run/types.ts';
 import type { RuntimeName } from '../runtime/types.ts';
 import type { Chosen } from './choose-parts.ts';

@@ -3,7 +3,7 @@
 import { UsageError } from '../base/errors.ts';
 import { redactError } from '../base/secrets/redact-json.ts';
 import type { Secrets } from '../base/secrets/secrets.ts';
-import type { LiveRun } from '../run/live-run.ts';
+import type { LiveRun } from '../run/live/live-run.ts';
 import type { PlannedFault } from '../runtime/faults.ts';
 import { withHint } from './errors.ts';
 import type { Services } from './services.ts';

@@ -4,7 +4,7 @@
 import { sleep } from '../base/clock.ts';
 import type { FaultController } from '../faults/controller.ts';
 import type { NodeId } from '../node/types.ts';
-import type { LiveRun } from '../run/live-run.ts';
+import type { LiveRun } from '../run/live/live-run.ts';
 import type { PreparedRun } from '../run/stages/prepare.ts';
 import { statusError } from '../run/stages/readiness.ts';
 import { needsSupervision, superviseRestarts } from '../run/stages/restarts.ts';

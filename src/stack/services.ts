@@ -7,7 +7,7 @@ import { readText } from '../base/input/read-file.ts';
 import { hintFor } from '../base/suggest.ts';
 import { abilityOf } from '../faults/vocabulary/ability-of.ts';
 import { deploymentFor } from '../registry/node-kind.ts';
-import type { LiveRun } from '../run/live-run.ts';
+import type { LiveRun } from '../run/live/live-run.ts';
 import type { PreparedRun } from '../run/stages/prepare.ts';
 import type { Servers } from '../runtime/abilities/servers.ts';
 import type { Link } from '../runtime/faults.ts';

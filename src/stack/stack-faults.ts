@@ -7,7 +7,7 @@ import { InterruptedError } from '../base/errors.ts';
 import type { FaultController } from '../faults/controller.ts';
 import { healingOrderOf } from '../faults/vocabulary/nemesis.ts';
 import type { Doubt } from '../results/run.ts';
-import type { LiveRun } from '../run/live-run.ts';
+import type { LiveRun } from '../run/live/live-run.ts';
 import { stoppedBy } from '../run/recovery/crashes.ts';
 import type { PreparedRun } from '../run/stages/prepare.ts';
 import { defaultLimitMs } from '../run/stages/recover.ts';

@@ -1,7 +1,7 @@
 // Ordeal's probes show a network fault even on links that nothing uses. Such a fault tests nothing.
 
 import type { FaultRecord } from '../faults/fault-record.ts';
-import { reachOf } from '../run/service-results.ts';
+import { reachOf } from '../run/summaries/service-results.ts';
 import type { LinkActivity } from '../runtime/abilities/links.ts';
 import type { Evidence, Link } from '../runtime/faults.ts';
 import { ClientLinks } from '../runtime/links/client-links.ts';

@@ -2,7 +2,7 @@
 // which runs it needs: the gate applies the entries again to its results.
 
 import type { PointFault } from '../faults/vocabulary/point.ts';
-import { findingsOfRun } from '../run/findings.ts';
+import { findingsOfRun } from '../run/findings/findings.ts';
 import { NOTHING_KNOWN, type Policy } from '../verdict/gate.ts';
 import { gateFindings, type KnownFailure } from '../verdict/known.ts';
 import type { Finding, Gap } from '../verdict/outcome.ts';

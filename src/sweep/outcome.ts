@@ -5,7 +5,7 @@ import { type Finding, idOf, noBetterThan, type Outcome } from '../verdict/outco
 import { reasonsOfStoredSweep } from '../verdict/untested/endings.ts';
 import { unfinishedLevels } from '../verdict/untested/levels.ts';
 import { coverageLimits } from './coverage-limits.ts';
-import { isResumable } from './resumable.ts';
+import { isResumable } from './stored/resumable.ts';
 import type { Damage, OtherViolation, SweepResults, SweepViolation } from './types.ts';
 
 type SweepFinding = Finding & { readonly kind: 'violation' | 'review' | 'untested' };

@@ -30,8 +30,8 @@ import {
 import { checkOnly, splitOnly } from './events/only-scenarios.ts';
 import type { SweepRequest } from './request.ts';
 import { isScenarioLevel, resumedLevels } from './required-levels.ts';
-import { openSweep, requireSameSettings, requireSameWorkloads } from './resume.ts';
-import { readSweep } from './stored-sweep.ts';
+import { openSweep, requireSameSettings, requireSameWorkloads } from './stored/resume.ts';
+import { readSweep } from './stored/stored-sweep.ts';
 import type { SweepObserver, SweepResults } from './types.ts';
 import type { PlannedWorkload, WithWorkloads } from './workloads.ts';
 

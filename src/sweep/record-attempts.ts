@@ -1,7 +1,7 @@
 // Stores with a failing run how often the sweep reproduced its findings, for `ordeal verify`.
 
 import { join } from 'node:path';
-import { findingsOfRun } from '../run/findings.ts';
+import { findingsOfRun } from '../run/findings/findings.ts';
 import { countTrial, rateOfTrials } from '../search/trials/count-trial.ts';
 import { recordRecurrence } from '../search/trials/recurrence.ts';
 import { idOf, mergeFindings } from '../verdict/outcome.ts';

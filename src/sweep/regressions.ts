@@ -6,7 +6,7 @@ import { createNewFolder } from '../base/new-folder.ts';
 import { shortHash } from '../base/short-hash.ts';
 import { count } from '../base/text.ts';
 import type { RunResults } from '../results/run.ts';
-import { pointLatest, readStoredRun } from '../run/stored-run.ts';
+import { pointLatest, readStoredRun } from '../run/stored/stored-run.ts';
 import { sweepGap } from '../verdict/assess/gaps.ts';
 import type { SweepGap } from '../verdict/assess/types.ts';
 import { excludedRegressions } from '../verdict/untested/regressions.ts';

@@ -9,7 +9,7 @@ import { FAULT_NOUNS } from '../../nemeses/scenario/words.ts';
 import { type PointEffect, type PointFault, triggerOf } from '../faults/vocabulary/point.ts';
 import type { StepFault } from '../faults/vocabulary/scenario.ts';
 import type { RunResults } from '../results/run.ts';
-import { findingsOfRun } from '../run/findings.ts';
+import { findingsOfRun } from '../run/findings/findings.ts';
 import { keyOf } from '../run/points/selection.ts';
 import { idOf } from '../verdict/outcome.ts';
 import { repeatsFinding } from '../verdict/untested/points.ts';

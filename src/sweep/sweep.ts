@@ -4,7 +4,7 @@
 import { readdirSync, rmdirSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { messageOf } from '../base/errors.ts';
-import { ownerName } from '../base/owner.ts';
+import { ownerName } from '../base/host/owner.ts';
 import { faultGroups } from '../run/points/types.ts';
 import { startReaper } from '../runtime/lifecycle/reaper.ts';
 import { sweepGap } from '../verdict/assess/gaps.ts';

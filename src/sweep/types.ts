@@ -13,7 +13,7 @@ import type { TriggerFault } from '../faults/vocabulary/scenario.ts';
 import type { Confirmation } from '../results/confirmation.ts';
 import type { Fact } from '../results/facts.ts';
 import type { Cause } from '../results/run.ts';
-import type { CallSite } from '../run/origin.ts';
+import type { CallSite } from '../run/findings/origin.ts';
 import type { SweepLevel } from '../run/points/types.ts';
 import type { WaitReport } from '../run/types.ts';
 import type { RuntimeName } from '../runtime/types.ts';

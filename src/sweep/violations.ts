@@ -15,13 +15,13 @@ import {
   serviceOf,
   type TracedCall,
 } from '../faults/vocabulary/point.ts';
-import { findingsOfRun } from '../run/findings.ts';
-import type { CallSite } from '../run/origin.ts';
+import { findingsOfRun } from '../run/findings/findings.ts';
+import type { CallSite } from '../run/findings/origin.ts';
+import { likenessOf, type Named } from '../run/findings/same-bug.ts';
+import { violationsOf } from '../run/findings/signature.ts';
 import { callKey } from '../run/points/calls/call-names.ts';
 import { keyOf } from '../run/points/selection.ts';
-import { likenessOf, type Named } from '../run/same-bug.ts';
-import { violationsOf } from '../run/signature.ts';
-import { callsAround, callsOfRequest } from '../run/traced-calls.ts';
+import { callsAround, callsOfRequest } from '../run/summaries/traced-calls.ts';
 import { checkerName } from '../system/invariant.ts';
 import { scenarioOfViolation } from '../verdict/assess/attribution.ts';
 import { type Finding, idOf, signaturesOf } from '../verdict/outcome.ts';

@@ -1,7 +1,7 @@
 // The workloads that share the scenarios of a gate, and their results.
 
 import type { Fact } from '../results/facts.ts';
-import { checkedGuarantee, guaranteeFacts } from '../run/guarantee.ts';
+import { checkedGuarantee, guaranteeFacts } from '../run/judging/guarantee.ts';
 import type { PointSelection } from '../run/points/types.ts';
 import type { Chosen } from '../spec/choose-parts.ts';
 import type { PlannedRun } from '../spec/make-spec.ts';

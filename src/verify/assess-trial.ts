@@ -2,9 +2,9 @@
 
 import { scenarioOf } from '../../nemeses/index.ts';
 import type { RunResults } from '../results/run.ts';
-import { asksForLiveness } from '../run/judge.ts';
-import { outcomeOfRun } from '../run/outcome.ts';
-import { checkerOf } from '../run/same-bug.ts';
+import { checkerOf } from '../run/findings/same-bug.ts';
+import { asksForLiveness } from '../run/judging/judge.ts';
+import { outcomeOfRun } from '../run/judging/outcome.ts';
 import type { FaultPlan } from '../runtime/faults.ts';
 import { countTrial, OUTAGES } from '../search/trials/count-trial.ts';
 import type { Trial } from '../search/trials/run-trials.ts';

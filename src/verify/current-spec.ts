@@ -2,7 +2,7 @@
 
 import { nodeKindOf } from '../registry/node-kind.ts';
 import type { Registry } from '../registry/registry.ts';
-import { withStatedSettings } from '../run/guarantee.ts';
+import { withStatedSettings } from '../run/judging/guarantee.ts';
 import { partsOf } from '../run/parts.ts';
 import type { RunSpec } from '../run/types.ts';
 import { type Chosen, chooseParts } from '../spec/choose-parts.ts';

@@ -5,7 +5,7 @@ import { InputError, OrdealError, PackageError } from '../base/errors.ts';
 import { LIMITS } from '../base/input/limits.ts';
 import { readJson } from '../base/input/read-json.ts';
 import type { JsonObject } from '../base/json.ts';
-import { referencedSchemas, storedSchema } from '../run/stored-json.ts';
+import { referencedSchemas, storedSchema } from '../run/stored/stored-json.ts';
 import { problemIn, withPointer } from '../schema/problem.ts';
 import type { Regression } from './types.ts';
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { readHistoryFile } from '../history/jsonl.ts';
 import type { RunResults } from '../results/run.ts';
 import { partsOf } from '../run/parts.ts';
-import { RunFile } from '../run/stored-run.ts';
+import { RunFile } from '../run/stored/stored-run.ts';
 import type { RunSpec } from '../run/types.ts';
 import { profileOf } from '../search/simulate.ts';
 import { readRecurrences } from '../search/trials/recurrence.ts';

@@ -2,7 +2,7 @@
 // to regression tests alike.
 
 import { count } from '../base/text.ts';
-import { closestTo } from '../run/same-bug.ts';
+import { closestTo } from '../run/findings/same-bug.ts';
 import { mayMask } from '../search/trials/count-trial.ts';
 import { NOTHING_KNOWN, type Policy } from '../verdict/gate.ts';
 import { gateFindings, matches } from '../verdict/known.ts';

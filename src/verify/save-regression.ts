@@ -7,7 +7,7 @@ import { namesCredential } from '../base/secrets/credential-name.ts';
 import { shortHash } from '../base/short-hash.ts';
 import type { Registry } from '../registry/registry.ts';
 import { partsOf } from '../run/parts.ts';
-import { writeWholeFile } from '../run/stored-run.ts';
+import { writeWholeFile } from '../run/stored/stored-run.ts';
 import type { RunSpec } from '../run/types.ts';
 import { secretVariables } from '../system/variables.ts';
 import { idOf } from '../verdict/outcome.ts';

@@ -3,7 +3,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { ownerName } from '../../src/base/owner.ts';
+import { ownerName } from '../../src/base/host/owner.ts';
 import { createRandom } from '../../src/base/random.ts';
 import { readOutcome, surviveKills } from '../support/campaign-kills.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';

@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { ReplyCheck } from '../../src/history/replies.ts';
-import { createWork } from '../../src/run/create-work.ts';
+import { createWork } from '../../src/run/clients/create-work.ts';
 import { doubtLoad, doubtReplies } from '../../src/verdict/untested/load.ts';
 import { historyJudges } from '../../workloads/histories.ts';
 import { findWorkload, workloads } from '../../workloads/index.ts';

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { violationsOf } from '../../src/run/signature.ts';
+import { violationsOf } from '../../src/run/findings/signature.ts';
 import { COUNTED, queueApp, STORED } from '../support/queue-app.ts';
 import { nightlyRows, nightlyTest } from '../support/tiers.ts';
 import { startOrdeal } from './support/ordeal.ts';

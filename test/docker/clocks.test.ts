@@ -3,7 +3,7 @@
 
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
 import { hostMonotonicMs, hostWallMs } from '../../src/base/clock.ts';
-import { findHostFiles } from '../../src/runtime/docker/host-files.ts';
+import { findHostFiles } from '../../src/runtime/docker/images/host-files.ts';
 import { type Parrots, startParrots } from './support/cluster.ts';
 import { describeWithEngine } from './support/engine.ts';
 import { containersOf, runIn } from './support/tamper.ts';

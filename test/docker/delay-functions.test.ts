@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { findLeftovers } from '../../src/runtime/docker/clean.ts';
-import { removeAll } from '../../src/runtime/docker/removal.ts';
+import { removeAll } from '../../src/runtime/docker/engine/removal.ts';
 import { processesNaming, stateOf } from '../cli/support/processes.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { nightlyTest } from '../support/tiers.ts';

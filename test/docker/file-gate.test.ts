@@ -6,7 +6,7 @@ import type {
   FileOperation,
   PointControl,
 } from '../../src/runtime/abilities/points.ts';
-import { describeBaseImage } from '../../src/runtime/docker/base-image.ts';
+import { describeBaseImage } from '../../src/runtime/docker/images/base-image.ts';
 import { createDockerRuntime } from '../../src/runtime/docker/runtime.ts';
 import { createProcessRuntime } from '../../src/runtime/process/runtime.ts';
 import { launchSpec } from '../support/launches.ts';

@@ -3,7 +3,7 @@
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { buildImage } from '../../src/runtime/docker/build-image.ts';
+import { buildImage } from '../../src/runtime/docker/images/build-image.ts';
 import { startOrdeal } from '../cli/support/ordeal.ts';
 import { root } from '../support/imports.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';

@@ -3,10 +3,10 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { describeBaseImage } from '../../src/runtime/docker/base-image.ts';
-import { RUN_LABEL } from '../../src/runtime/docker/labels.ts';
-import { ensureNodeImage } from '../../src/runtime/docker/node-image.ts';
-import { findPayload } from '../../src/runtime/docker/package-files.ts';
+import { RUN_LABEL } from '../../src/runtime/docker/engine/labels.ts';
+import { describeBaseImage } from '../../src/runtime/docker/images/base-image.ts';
+import { ensureNodeImage } from '../../src/runtime/docker/images/node-image.ts';
+import { findPayload } from '../../src/runtime/docker/images/package-files.ts';
 import { createDockerRuntime } from '../../src/runtime/docker/runtime.ts';
 import { createProcessRuntime } from '../../src/runtime/process/runtime.ts';
 import { checkProgramLaunches, launchSpec } from '../support/launches.ts';

@@ -1,8 +1,8 @@
 // Observations of a Compose service that is not a node.
 
 import { expect, it } from 'vitest';
-import { ensureNodeImage } from '../../src/runtime/docker/node-image.ts';
-import { findPayload } from '../../src/runtime/docker/package-files.ts';
+import { ensureNodeImage } from '../../src/runtime/docker/images/node-image.ts';
+import { findPayload } from '../../src/runtime/docker/images/package-files.ts';
 import { startOrdeal } from '../cli/support/ordeal.ts';
 import { outsideStore } from '../support/outside-store.ts';
 import { tier } from '../support/tiers.ts';

@@ -3,7 +3,7 @@
 
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
 import type { LinkState, Transit } from '../../src/runtime/abilities/links.ts';
-import { ensureNodeImage } from '../../src/runtime/docker/node-image.ts';
+import { ensureNodeImage } from '../../src/runtime/docker/images/node-image.ts';
 import type { Facilities } from '../../src/runtime/sandbox/facilities.ts';
 import { meansFor, packetAbilities } from '../../src/runtime/sandbox/mechanisms.ts';
 import { type Parrots, startParrots } from './support/cluster.ts';

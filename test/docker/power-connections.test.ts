@@ -4,8 +4,8 @@ import { delimiter } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { command, defineSystem, image, start } from '../../dist/ordeal.mjs';
-import { ensureNodeImage } from '../../src/runtime/docker/node-image.ts';
-import { findPayload } from '../../src/runtime/docker/package-files.ts';
+import { ensureNodeImage } from '../../src/runtime/docker/images/node-image.ts';
+import { findPayload } from '../../src/runtime/docker/images/package-files.ts';
 import { describeWithEngine, engine } from './support/engine.ts';
 
 // Both nodes listen on IPv6 and IPv4. `/connect` opens a connection to the peer, and `/send/TEXT`

@@ -8,12 +8,12 @@ import { delimiter, join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { buildImage } from '../../src/runtime/docker/build-image.ts';
-import { findImage } from '../../src/runtime/docker/find-image.ts';
-import { pullImage } from '../../src/runtime/docker/pull-image.ts';
-import { RegistryCredentials } from '../../src/runtime/docker/registry-credentials.ts';
-import { removeAll } from '../../src/runtime/docker/removal.ts';
-import { packTar } from '../../src/runtime/docker/tar.ts';
+import { removeAll } from '../../src/runtime/docker/engine/removal.ts';
+import { packTar } from '../../src/runtime/docker/engine/tar.ts';
+import { buildImage } from '../../src/runtime/docker/images/build-image.ts';
+import { findImage } from '../../src/runtime/docker/images/find-image.ts';
+import { pullImage } from '../../src/runtime/docker/images/pull-image.ts';
+import { RegistryCredentials } from '../../src/runtime/docker/images/registry-credentials.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { describeWithEngine, engine } from './support/engine.ts';
 

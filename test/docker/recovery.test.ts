@@ -1,8 +1,8 @@
 // Crashes and recovery in containers. test/cli/simulated-recovery*.test.ts have the other cases.
 
 import { expect, it } from 'vitest';
-import { ensureNodeImage } from '../../src/runtime/docker/node-image.ts';
-import { findPayload } from '../../src/runtime/docker/package-files.ts';
+import { ensureNodeImage } from '../../src/runtime/docker/images/node-image.ts';
+import { findPayload } from '../../src/runtime/docker/images/package-files.ts';
 import { startOrdeal } from '../cli/support/ordeal.ts';
 import { KILL_STORE, project } from '../support/recovering-app.ts';
 import { nightlyTest } from '../support/tiers.ts';

@@ -1,8 +1,8 @@
 // Jobs, restart policies and changes of address in containers.
 
 import { afterEach, expect, it } from 'vitest';
-import { ensureNodeImage } from '../../src/runtime/docker/node-image.ts';
-import { findPayload } from '../../src/runtime/docker/package-files.ts';
+import { ensureNodeImage } from '../../src/runtime/docker/images/node-image.ts';
+import { findPayload } from '../../src/runtime/docker/images/package-files.ts';
 import { createDockerRuntime } from '../../src/runtime/docker/runtime.ts';
 import type { Cluster } from '../../src/runtime/types.ts';
 import { FAILS_TWICE, IDLE, implementationOf } from '../support/compose-services.ts';

@@ -2,8 +2,8 @@
 
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { describeBaseImage, ensureBaseImage } from '../../src/runtime/docker/base-image.ts';
 import { openImage } from '../../src/runtime/docker/extract/open-image.ts';
+import { describeBaseImage, ensureBaseImage } from '../../src/runtime/docker/images/base-image.ts';
 import { projectWith } from '../support/project-files.ts';
 import { BUILT_APP, simulateProject } from '../support/simulated-project.ts';
 import { describeWithEngine, engine } from './support/engine.ts';

@@ -2,10 +2,13 @@
 // Debian image is assembled from packages.
 
 import { expect, it, onTestFinished } from 'vitest';
-import { afterBuildScript } from '../../src/runtime/docker/build-script.ts';
-import { commitImage } from '../../src/runtime/docker/commit-image.ts';
-import { debianImageName, ensureDebianImage } from '../../src/runtime/docker/debian-image.ts';
-import { imageChanges } from '../../src/runtime/docker/labels.ts';
+import { imageChanges } from '../../src/runtime/docker/engine/labels.ts';
+import { afterBuildScript } from '../../src/runtime/docker/images/build-script.ts';
+import { commitImage } from '../../src/runtime/docker/images/commit-image.ts';
+import {
+  debianImageName,
+  ensureDebianImage,
+} from '../../src/runtime/docker/images/debian-image.ts';
 import { ordeal } from '../cli/support/ordeal.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { nightlyTest } from '../support/tiers.ts';

@@ -2,8 +2,8 @@
 
 import { chmodSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { ensureNodeImage } from '../../src/runtime/docker/node-image.ts';
-import { findPayload } from '../../src/runtime/docker/package-files.ts';
+import { ensureNodeImage } from '../../src/runtime/docker/images/node-image.ts';
+import { findPayload } from '../../src/runtime/docker/images/package-files.ts';
 import { startOrdeal } from '../cli/support/ordeal.ts';
 import { projectWith } from '../support/project-files.ts';
 import { describeWithEngine, engine } from './support/engine.ts';

@@ -4,7 +4,7 @@
 import { copyFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
-import { ensureNodeImage } from '../../src/runtime/docker/node-image.ts';
+import { ensureNodeImage } from '../../src/runtime/docker/images/node-image.ts';
 import { startOrdeal } from '../cli/support/ordeal.ts';
 import { root } from '../support/imports.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';

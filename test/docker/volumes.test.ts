@@ -2,12 +2,12 @@
 
 import { expect, it, onTestFinished } from 'vitest';
 import { DockerCluster } from '../../src/runtime/docker/cluster.ts';
-import { commitImage } from '../../src/runtime/docker/commit-image.ts';
-import { imageChanges } from '../../src/runtime/docker/labels.ts';
-import { ensureNodeImage } from '../../src/runtime/docker/node-image.ts';
-import { ServerImages } from '../../src/runtime/docker/server-image.ts';
-import { packTar } from '../../src/runtime/docker/tar.ts';
-import { withThrowaway } from '../../src/runtime/docker/throwaway.ts';
+import { withThrowaway } from '../../src/runtime/docker/containers/throwaway.ts';
+import { imageChanges } from '../../src/runtime/docker/engine/labels.ts';
+import { packTar } from '../../src/runtime/docker/engine/tar.ts';
+import { commitImage } from '../../src/runtime/docker/images/commit-image.ts';
+import { ensureNodeImage } from '../../src/runtime/docker/images/node-image.ts';
+import { ServerImages } from '../../src/runtime/docker/images/server-image.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { newRunId } from './support/cluster.ts';
 import { buildPayload, describeWithEngine, engine } from './support/engine.ts';

@@ -3,7 +3,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { abilitiesOf } from '../../src/runtime/deployment/abilities.ts';
-import { describeBaseImage, ensureBaseImage } from '../../src/runtime/docker/base-image.ts';
+import { describeBaseImage, ensureBaseImage } from '../../src/runtime/docker/images/base-image.ts';
 import { createDockerRuntime } from '../../src/runtime/docker/runtime.ts';
 import { createProcessRuntime } from '../../src/runtime/process/runtime.ts';
 import { describeWithEngine, engine } from '../docker/support/engine.ts';

@@ -3,7 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { idsOfRun } from '../../src/run/findings.ts';
+import { idsOfRun } from '../../src/run/findings/findings.ts';
 import { nightlyTest } from '../support/tiers.ts';
 import { copyProject, ordealIn, runIn } from './run-project.ts';
 

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { pageModel } from '../../src/report/html/page-model.ts';
 import { readMetrics } from '../../src/report/stored/node-lines.ts';
 import { readReportData } from '../../src/report/stored/read-run.ts';
-import { serviceResults } from '../../src/run/service-results.ts';
+import { serviceResults } from '../../src/run/summaries/service-results.ts';
 import { Follower } from '../../src/serve/follow.ts';
 import { simulate } from '../support/bundled.ts';
 import { runSpec } from '../support/run-spec.ts';

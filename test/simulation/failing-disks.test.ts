@@ -3,7 +3,7 @@
 // Applications Recover from fsync Failures?", 2020).
 
 import { expect, test } from 'vitest';
-import { doubtFaults } from '../../src/run/fault-facts.ts';
+import { doubtFaults } from '../../src/run/judging/fault-facts.ts';
 import type { FaultPlan } from '../../src/runtime/faults.ts';
 import { simulate } from '../support/bundled.ts';
 import { HUNTED, runSpec } from '../support/run-spec.ts';

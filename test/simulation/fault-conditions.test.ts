@@ -2,8 +2,8 @@
 
 import { expect, it } from 'vitest';
 import type { Op } from '../../src/history/types.ts';
-import { failoverNotes } from '../../src/report/failovers.ts';
-import { readStoredPlan, readStoredRun } from '../../src/run/stored-run.ts';
+import { failoverNotes } from '../../src/report/overview/failovers.ts';
+import { readStoredPlan, readStoredRun } from '../../src/run/stored/stored-run.ts';
 import type { FaultPlan, PlannedFault } from '../../src/runtime/faults.ts';
 import { readPlan } from '../../src/spec/plan-file.ts';
 import { raftKv } from '../../systems/raft-kv/index.ts';

@@ -7,7 +7,7 @@ import { checkCapabilities } from '../../src/faults/capabilities.ts';
 import { MaelstromError } from '../../src/node/errors.ts';
 import type { CreateProgram } from '../../src/node/types.ts';
 import { bundled } from '../../src/registry/registry.ts';
-import { signatureOf } from '../../src/run/signature.ts';
+import { signatureOf } from '../../src/run/findings/signature.ts';
 import type { HoldRule } from '../../src/runtime/abilities/holds.ts';
 import type { MessageEvent } from '../../src/runtime/observation/message-trace.ts';
 import { SimHolds } from '../../src/runtime/sim/hold/holds.ts';

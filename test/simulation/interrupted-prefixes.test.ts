@@ -3,10 +3,10 @@
 import { expect, it } from 'vitest';
 import { NO_MEASUREMENTS } from '../../src/check/history-results.ts';
 import type { Op } from '../../src/history/types.ts';
-import { createWork } from '../../src/run/create-work.ts';
+import { createWork } from '../../src/run/clients/create-work.ts';
 import { usualSpec } from '../../src/run/defaults.ts';
-import { concludeHistory } from '../../src/run/judge.ts';
-import { violationsOf } from '../../src/run/signature.ts';
+import { violationsOf } from '../../src/run/findings/signature.ts';
+import { concludeHistory } from '../../src/run/judging/judge.ts';
 import { systems } from '../../systems/index.ts';
 import { partsOf, simulate } from '../support/bundled.ts';
 import { firstOrAll } from '../support/tiers.ts';

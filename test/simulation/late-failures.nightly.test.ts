@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { makePlan } from '../../src/faults/plan/make-plan.ts';
 import { bundled } from '../../src/registry/registry.ts';
 import { usualSpec } from '../../src/run/defaults.ts';
-import { signatureOf } from '../../src/run/signature.ts';
+import { signatureOf } from '../../src/run/findings/signature.ts';
 import type { RunSpec } from '../../src/run/types.ts';
 import { DEFAULT_SIM_PROFILE } from '../../src/runtime/sim/profile.ts';
 import { searchOrigin } from '../../src/search/origin/search-origin.ts';

@@ -20,7 +20,7 @@ import { IntervalCounts } from '../../src/report/stored/interval-counts.ts';
 import { isLongRun, REPORT_LIMITS } from '../../src/report/stored/long-run.ts';
 import { readReportData } from '../../src/report/stored/read-run.ts';
 import { readShownEvents } from '../../src/report/stored/shown-events.ts';
-import { terminalReport } from '../../src/report/terminal.ts';
+import { terminalReport } from '../../src/report/terminal/terminal.ts';
 import type { RunResults } from '../../src/results/run.ts';
 import { Follower } from '../../src/serve/follow.ts';
 import { simulate } from '../support/bundled.ts';

@@ -3,7 +3,7 @@
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { RunFile } from '../../src/run/stored-run.ts';
+import { RunFile } from '../../src/run/stored/stored-run.ts';
 import type { RunSpec } from '../../src/run/types.ts';
 import { simulate } from '../support/bundled.ts';
 import { raftKvSpec, twoPhaseCommitSpec } from '../support/run-spec.ts';

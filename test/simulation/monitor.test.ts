@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import type { CreateProgram } from '../../src/node/types.ts';
-import { Monitor } from '../../src/run/monitor.ts';
+import { Monitor } from '../../src/run/live/monitor.ts';
 import type { System } from '../../src/system/system.ts';
 import { raftKv } from '../../systems/raft-kv/index.ts';
 import { createVirtualClock } from '../support/virtual-clock.ts';

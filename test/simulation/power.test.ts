@@ -5,7 +5,7 @@ import { createRandom } from '../../src/base/random.ts';
 import type { Op } from '../../src/history/types.ts';
 import type { CreateProgram } from '../../src/node/types.ts';
 import { bundled } from '../../src/registry/registry.ts';
-import { signatureOf } from '../../src/run/signature.ts';
+import { signatureOf } from '../../src/run/findings/signature.ts';
 import { DiskFile } from '../../src/runtime/sim/disk-file.ts';
 import { simulate } from '../../src/search/simulate.ts';
 import { raftKv } from '../../systems/raft-kv/index.ts';

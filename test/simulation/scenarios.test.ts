@@ -5,7 +5,7 @@ import { scenarioNamed } from '../../nemeses/scenario/catalog.ts';
 import { scenario } from '../../nemeses/scenario/scenario.ts';
 import { limit } from '../../src/generator/limit.ts';
 import { bundled } from '../../src/registry/registry.ts';
-import { scenarioNotes } from '../../src/report/scenarios.ts';
+import { scenarioNotes } from '../../src/report/overview/scenarios.ts';
 import { simulate } from '../../src/search/simulate.ts';
 import { runSpec } from '../support/run-spec.ts';
 

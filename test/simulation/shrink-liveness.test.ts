@@ -4,8 +4,8 @@
 import { expect, test } from 'vitest';
 import type { Op } from '../../src/history/types.ts';
 import type { CreateProgram, NodeProgram } from '../../src/node/types.ts';
+import { signatureOf } from '../../src/run/findings/signature.ts';
 import { runTest } from '../../src/run/run.ts';
-import { signatureOf } from '../../src/run/signature.ts';
 import type { RunSpec } from '../../src/run/types.ts';
 import type { PlannedFault } from '../../src/runtime/faults.ts';
 import { createSimRuntime } from '../../src/runtime/sim/sim-runtime.ts';

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { endOfResults } from '../../src/campaign/run-end.ts';
 import { usualSpec } from '../../src/run/defaults.ts';
 import { runTest } from '../../src/run/run.ts';
-import { createRunDirectory } from '../../src/run/stored-run.ts';
+import { createRunDirectory } from '../../src/run/stored/stored-run.ts';
 import { createSimRuntime } from '../../src/runtime/sim/sim-runtime.ts';
 import { raftKv } from '../../systems/raft-kv/index.ts';
 import { partsOf } from '../support/bundled.ts';

@@ -7,7 +7,7 @@ import { createRandom } from '../../src/base/random.ts';
 import type { RunPhase } from '../../src/results/run.ts';
 import { usualSpec } from '../../src/run/defaults.ts';
 import { InterruptedRunError } from '../../src/run/interruption.ts';
-import { createRunDirectory } from '../../src/run/stored-run.ts';
+import { createRunDirectory } from '../../src/run/stored/stored-run.ts';
 import type { RunObserver, RunOutcome, RunSpec } from '../../src/run/types.ts';
 import { wasInterrupted } from '../../src/verdict/run-facts.ts';
 import { systems } from '../../systems/index.ts';

@@ -175,7 +175,11 @@ describe('a change', () => {
   });
 
   it('of the Docker runtime runs the test of containerd first', () => {
-    const [first] = variantsFor(['src/run/run.ts', 'src/runtime/docker/engine.ts', files[0]]);
+    const [first] = variantsFor([
+      'src/run/run.ts',
+      'src/runtime/docker/engine/engine.ts',
+      files[0],
+    ]);
     expect(first.path).toBe('test/platforms/current-docker.test.ts');
   });
 

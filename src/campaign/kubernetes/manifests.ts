@@ -1,7 +1,7 @@
 // A campaign as a Kubernetes Indexed Job, for both `export` and `submit`. Each index runs one shard.
 // https://kubernetes.io/docs/concepts/workloads/controllers/job/#completion-mode
 
-import { subnetEnvironment } from '../../base/subnet-range.ts';
+import { subnetEnvironment } from '../../base/host/subnet-range.ts';
 import { shardArguments } from '../shard.ts';
 import type { CampaignPlan } from '../types.ts';
 import { ENGINE_ADDRESS, ENGINE_MOUNT, ENGINE_VOLUMES, engineSidecar } from './engine-sidecar.ts';

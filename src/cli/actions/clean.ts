@@ -8,7 +8,7 @@ import {
   type Namespace,
 } from '../../runtime/attach/kubernetes/namespace/clean-namespaces.ts';
 import { type CleanResult, clean } from '../../runtime/docker/clean.ts';
-import { findEngine } from '../../runtime/docker/engine.ts';
+import { findEngine } from '../../runtime/docker/engine/engine.ts';
 import { type Orphan, removeOrphans } from '../../runtime/process/orphans.ts';
 import type { CommandContext } from '../command.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';

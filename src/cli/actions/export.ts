@@ -11,7 +11,7 @@ import type { PodSettings } from '../../campaign/kubernetes/pod-settings.ts';
 import { shellQuote } from '../../report/repeat-command.ts';
 import { readTraced } from '../../report/stored/read-traces.ts';
 import { tracesOf } from '../../report/traces.ts';
-import { findRun, RunFile, requireHistory } from '../../run/stored-run.ts';
+import { findRun, RunFile, requireHistory } from '../../run/stored/stored-run.ts';
 import { type CommandContext, flagName } from '../command.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
 import { podOptions } from '../options/kubernetes.ts';

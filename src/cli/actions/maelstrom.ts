@@ -3,10 +3,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
+import { expectedError } from '../../base/host/system-error.ts';
 import { objectIn } from '../../base/json.ts';
 import { packageRoot } from '../../base/package-root.ts';
 import { hintFor } from '../../base/suggest.ts';
-import { expectedError } from '../../base/system-error.ts';
 import { workloadsByName } from '../../clients/maelstrom.ts';
 import { readJsonLines } from '../../history/json-lines.ts';
 import { openRegistry, registryFor } from '../../registry/open.ts';

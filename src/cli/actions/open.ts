@@ -3,8 +3,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { span } from '../../report/line.ts';
-import { findRun, RunFile } from '../../run/stored-run.ts';
-import { findSweep } from '../../sweep/find-sweep.ts';
+import { findRun, RunFile } from '../../run/stored/stored-run.ts';
+import { findSweep } from '../../sweep/stored/find-sweep.ts';
 import type { CommandContext } from '../command.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
 import { writeStoredReport } from '../stored-report.ts';

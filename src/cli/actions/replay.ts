@@ -7,7 +7,11 @@ import type { JsonObject } from '../../base/json.ts';
 import { count } from '../../base/text.ts';
 import { type Line, span } from '../../report/line.ts';
 import { readShownEvents } from '../../report/stored/shown-events.ts';
-import { cleanUpFailedStart, createRunDirectory, type StoredRun } from '../../run/stored-run.ts';
+import {
+  cleanUpFailedStart,
+  createRunDirectory,
+  type StoredRun,
+} from '../../run/stored/stored-run.ts';
 import type { RunOutcome } from '../../run/types.ts';
 import type { Comparison } from '../../search/compare-histories.ts';
 import { runsOrdinaryPrograms } from '../../search/confirm.ts';

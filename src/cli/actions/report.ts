@@ -3,8 +3,8 @@
 import { UsageError } from '../../base/errors.ts';
 import { span } from '../../report/line.ts';
 import { writeReport } from '../../report/stored/write-report.ts';
-import { findRun, RunFile } from '../../run/stored-run.ts';
-import { findSweep } from '../../sweep/find-sweep.ts';
+import { findRun, RunFile } from '../../run/stored/stored-run.ts';
+import { findSweep } from '../../sweep/stored/find-sweep.ts';
 import type { CommandContext } from '../command.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
 import { requireMemory } from '../run/require-memory.ts';

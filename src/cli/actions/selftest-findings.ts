@@ -13,7 +13,7 @@ import { nodeKindOf } from '../../registry/node-kind.ts';
 import type { Registry } from '../../registry/registry.ts';
 import { type Line, span } from '../../report/line.ts';
 import { runDefaults } from '../../run/defaults.ts';
-import { createRunDirectory } from '../../run/stored-run.ts';
+import { createRunDirectory } from '../../run/stored/stored-run.ts';
 import { type ChosenRuntime, chooseRuntime } from '../../runtime/choose-runtime.ts';
 import { chooseParts } from '../../spec/choose-parts.ts';
 import { planRun } from '../../spec/plan-run.ts';

@@ -14,7 +14,7 @@ import { chooseRuntime } from '../../runtime/choose-runtime.ts';
 import { chooseParts } from '../../spec/choose-parts.ts';
 import { RECORDED_CONFIG } from '../../sweep/recorded-files.ts';
 import type { SweepRequest } from '../../sweep/request.ts';
-import { openResumed } from '../../sweep/resumed-sweep.ts';
+import { openResumed } from '../../sweep/stored/resumed-sweep.ts';
 import { runSweep } from '../../sweep/sweep.ts';
 import type { SweepSettings } from '../../sweep/types.ts';
 import type { CommandContext } from '../command.ts';

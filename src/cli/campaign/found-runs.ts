@@ -8,7 +8,7 @@ import type { Merged } from '../../campaign/merge.ts';
 import { outcomeOfEnd } from '../../campaign/run-end.ts';
 import type { Attempt, CellResult, PlannedCell } from '../../campaign/types.ts';
 import { bundled, findSystem } from '../../registry/registry.ts';
-import { createRunDirectory } from '../../run/stored-run.ts';
+import { createRunDirectory } from '../../run/stored/stored-run.ts';
 import { simulate } from '../../search/simulate.ts';
 import { keysOf } from '../../verdict/outcome.ts';
 

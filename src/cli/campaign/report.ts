@@ -19,8 +19,8 @@ import {
   replayCommand,
   sweepCommand,
 } from '../../report/repeat-command.ts';
-import { RunFile } from '../../run/stored-run.ts';
-import { isSweep } from '../../sweep/find-sweep.ts';
+import { RunFile } from '../../run/stored/stored-run.ts';
+import { isSweep } from '../../sweep/stored/find-sweep.ts';
 import type { Status } from '../../verdict/status.ts';
 import {
   type ExitCode,

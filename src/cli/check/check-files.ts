@@ -10,7 +10,7 @@ import {
 } from '../../check/judge-file.ts';
 import { checkModelChoice } from '../../check/model-names.ts';
 import type { ImportedColumns } from '../../history/import/read-history.ts';
-import { occurrencesText } from '../../report/diagnoses.ts';
+import { occurrencesText } from '../../report/failure/diagnoses.ts';
 import { type Line, span } from '../../report/line.ts';
 import { type ExitCode, exitCodeOfStatus, exitCodes, worstExitCode } from '../exit-codes.ts';
 import { printNotes, warningLines } from './notes.ts';

@@ -23,7 +23,7 @@ import { modelNames } from '../../check/model-names.ts';
 import { forRecordedValues, withoutReceipts } from '../../check/recorded-values.ts';
 import { USUAL_EFFORT } from '../../check/watched-source.ts';
 import type { PackedHistory } from '../../history/packed/packed-history.ts';
-import { createWork } from '../../run/create-work.ts';
+import { createWork } from '../../run/clients/create-work.ts';
 import type { CheckOptions } from '../options/check.ts';
 import { consistencyModels } from '../run/consistency-models.ts';
 import { flagHints } from './flag-hints.ts';

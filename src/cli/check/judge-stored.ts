@@ -11,7 +11,7 @@ import { findHistoryJudge } from '../../../workloads/histories.ts';
 import { findWorkload } from '../../../workloads/index.ts';
 import { ordealRunOf, recordedOptions, type StoredTest } from '../../check/jepsen-store.ts';
 import type { HistoryFileSettings } from '../../check/judge-history-file.ts';
-import { createWork } from '../../run/create-work.ts';
+import { createWork } from '../../run/clients/create-work.ts';
 import type { RunSpec } from '../../run/types.ts';
 import { reasonOf } from '../../verdict/reasons.ts';
 import type { CheckOptions } from '../options/check.ts';

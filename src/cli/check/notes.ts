@@ -1,7 +1,7 @@
 // Notes on how a history was read and checked, for stderr, and the warnings below its verdict.
 
 import { type Line, span } from '../../report/line.ts';
-import { warningLine } from '../../report/run-warnings.ts';
+import { warningLine } from '../../report/overview/run-warnings.ts';
 import type { RunWarning } from '../../results/run.ts';
 import type { Output } from '../output.ts';
 

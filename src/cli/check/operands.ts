@@ -4,7 +4,7 @@ import { existsSync, statSync } from 'node:fs';
 import { InputError, UsageError } from '../../base/errors.ts';
 import { findStoredTests, type StoredTest } from '../../check/jepsen-store.ts';
 import { isLogFolder } from '../../history/import/cobra.ts';
-import { findRun, isRun, requireHistory } from '../../run/stored-run.ts';
+import { findRun, isRun, requireHistory } from '../../run/stored/stored-run.ts';
 
 /** The tests of Jepsen or Maelstrom in a folder; none where it is a run of Ordeal. */
 export function storedTests(name: string): readonly StoredTest[] {

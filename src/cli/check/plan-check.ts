@@ -3,7 +3,7 @@
 
 import { findEtcdReports } from '../../check/etcd-reports.ts';
 import { modelNames } from '../../check/model-names.ts';
-import { findRun, isRun } from '../../run/stored-run.ts';
+import { findRun, isRun } from '../../run/stored/stored-run.ts';
 import { planFiles } from './check-files.ts';
 import { judgeSettings } from './check-options.ts';
 import { refuseMeaningless } from './meaningful.ts';

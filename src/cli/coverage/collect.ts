@@ -9,7 +9,7 @@ import type { Attempt } from '../../campaign/types.ts';
 import { readCode, type StoredCode } from '../../coverage/code/stored-code.ts';
 import { Coverage } from '../../coverage/coverage.ts';
 import { type Sightings, sightingsOf } from '../../coverage/sightings.ts';
-import { findRun, isRun, readStoredRun } from '../../run/stored-run.ts';
+import { findRun, isRun, readStoredRun } from '../../run/stored/stored-run.ts';
 import { COVERAGE_FILE, readSearch } from '../../search/stored-search.ts';
 
 export interface Collected {

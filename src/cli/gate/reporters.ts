@@ -12,7 +12,7 @@ import { junitCampaign } from '../../report/campaign/junit.ts';
 import { markdownCampaign } from '../../report/campaign/markdown.ts';
 import { type Line, span } from '../../report/line.ts';
 import { readPageStyle } from '../../report/stored/write-report.ts';
-import { RunFile } from '../../run/stored-run.ts';
+import { RunFile } from '../../run/stored/stored-run.ts';
 import { type ExitCode, exitCodes, worstExitCode } from '../exit-codes.ts';
 import type { Output } from '../output.ts';
 import { shownPath } from '../shown-path.ts';

@@ -6,7 +6,7 @@ import { statsChecker } from '../../../checkers/stats.ts';
 import { objectIn } from '../../base/json.ts';
 import type { Op } from '../../history/types.ts';
 import type { RunResults, Traffic } from '../../results/run.ts';
-import { judgeRun } from '../../run/verdict.ts';
+import { judgeRun } from '../../run/judging/verdict.ts';
 import { type Edn, EdnFloat, type EdnMap, prettyEdn } from './pretty-edn.ts';
 
 const VALIDITY: Readonly<Record<Verdict, Edn>> = {

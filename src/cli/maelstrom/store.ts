@@ -19,7 +19,7 @@ import { jepsenEdnLines } from '../../history/export/jepsen-edn.ts';
 import { readJsonLines } from '../../history/json-lines.ts';
 import { openHistory } from '../../history/long-history.ts';
 import { runDefaults } from '../../run/defaults.ts';
-import { RunFile, readStoredRun } from '../../run/stored-run.ts';
+import { RunFile, readStoredRun } from '../../run/stored/stored-run.ts';
 import type { RunOutcome } from '../../run/types.ts';
 import { nodeNames } from '../../system/node-names.ts';
 import { resultsEdn } from './results-edn.ts';

@@ -2,7 +2,7 @@
 
 import { formatDuration } from '../../base/duration.ts';
 import type { Json } from '../../base/json.ts';
-import { DEFAULT_CHECK_TIME_MS } from '../../run/run-checkers.ts';
+import { DEFAULT_CHECK_TIME_MS } from '../../run/judging/run-checkers.ts';
 import { modelOptions } from '../check/check-options.ts';
 import { elleCliOptions } from '../check/elle-cli.ts';
 import { historyOptions } from '../check/history-options.ts';

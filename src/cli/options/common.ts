@@ -1,6 +1,6 @@
 // Options that many commands share, and that can be parsed without loading any system.
 
-import { DEFAULT_RUNS_DIRECTORY } from '../../run/runs-directory.ts';
+import { DEFAULT_RUNS_DIRECTORY } from '../../run/stored/runs-directory.ts';
 import { flagRow, valueRow } from '../command.ts';
 import { anyText } from '../option-values.ts';
 

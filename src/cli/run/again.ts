@@ -10,7 +10,7 @@ import { nodeKindOf } from '../../registry/node-kind.ts';
 import type { Registry } from '../../registry/registry.ts';
 import { span } from '../../report/line.ts';
 import { partsOf } from '../../run/parts.ts';
-import { createRunDirectory, RunFile, type StoredRun } from '../../run/stored-run.ts';
+import { createRunDirectory, RunFile, type StoredRun } from '../../run/stored/stored-run.ts';
 import type { RunObserver, RunOutcome, RunSpec } from '../../run/types.ts';
 import { chooseRuntime } from '../../runtime/choose-runtime.ts';
 import { readPlanFile } from '../../spec/plan-file.ts';

@@ -2,9 +2,9 @@
 
 import { storedGate } from '../../campaign/applied-known.ts';
 import type { StoredFinding } from '../../search/trials/stored-finding.ts';
-import { findSweep } from '../../sweep/find-sweep.ts';
-import { type FindingQuery, readStoredFinding } from '../../sweep/read-finding.ts';
-import { readSweep } from '../../sweep/stored-sweep.ts';
+import { findSweep } from '../../sweep/stored/find-sweep.ts';
+import { type FindingQuery, readStoredFinding } from '../../sweep/stored/read-finding.ts';
+import { readSweep } from '../../sweep/stored/stored-sweep.ts';
 import { idOf } from '../../verdict/outcome.ts';
 
 /** Without an id, prefers the violation that failed a sweep to those that the sweep accepted. */

@@ -4,14 +4,14 @@
 import { availableParallelism } from 'node:os';
 import { scenarioOf } from '../../../nemeses/index.ts';
 import { InputError } from '../../base/errors.ts';
-import { expectedError } from '../../base/system-error.ts';
+import { expectedError } from '../../base/host/system-error.ts';
 import { count } from '../../base/text.ts';
 import { systemNamed } from '../../registry/named.ts';
 import { hasServers } from '../../registry/node-kind.ts';
 import type { Registry } from '../../registry/registry.ts';
-import { findingsOf } from '../../report/account.ts';
+import { findingsOf } from '../../report/failure/account.ts';
 import { span } from '../../report/line.ts';
-import type { Origin } from '../../run/origin.ts';
+import type { Origin } from '../../run/findings/origin.ts';
 import {
   RunFile,
   readStoredOrigin,
@@ -19,7 +19,7 @@ import {
   readStoredTest,
   type StoredRun,
   writeRunFile,
-} from '../../run/stored-run.ts';
+} from '../../run/stored/stored-run.ts';
 import { CallTrace } from '../../search/call-sites/call-trace.ts';
 import { searchProgramOrigin } from '../../search/origin/program-origin.ts';
 import { searchOrigin } from '../../search/origin/search-origin.ts';

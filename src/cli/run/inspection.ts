@@ -6,7 +6,7 @@ import { hasOrdinaryPrograms, hasServers } from '../../registry/node-kind.ts';
 import type { Registry } from '../../registry/registry.ts';
 import { span } from '../../report/line.ts';
 import { partsOf } from '../../run/parts.ts';
-import type { StoredRun } from '../../run/stored-run.ts';
+import type { StoredRun } from '../../run/stored/stored-run.ts';
 import type { SimOptions } from '../../runtime/sim/sim-options.ts';
 import { programsOf } from '../../search/software-changes.ts';
 import type { Output } from '../output.ts';

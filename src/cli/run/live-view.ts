@@ -4,7 +4,7 @@ import type { Clock, ClockTimer } from '../../base/clock.ts';
 import { formatDuration, formatElapsed } from '../../base/duration.ts';
 import { formatNumber } from '../../base/text.ts';
 import { type Line, span } from '../../report/line.ts';
-import { hasScenarios } from '../../report/scenarios.ts';
+import { hasScenarios } from '../../report/overview/scenarios.ts';
 import type { RunSpec } from '../../run/types.ts';
 import { barOf } from '../long-work.ts';
 import type { LiveArea } from '../output.ts';

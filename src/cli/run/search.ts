@@ -9,7 +9,7 @@ import { Coverage } from '../../coverage/coverage.ts';
 import { runSearch, storeSeed } from '../../launch/search.ts';
 import { commandLine, huntCommand } from '../../report/repeat-command.ts';
 import { runDefaults } from '../../run/defaults.ts';
-import { outcomeOfRun } from '../../run/outcome.ts';
+import { outcomeOfRun } from '../../run/judging/outcome.ts';
 import type { CorpusFolder } from '../../search/corpus-folder.ts';
 import { type Group, groupResults } from '../../search/groups.ts';
 import { outcomeOfSearch, type Rerun } from '../../search/outcome.ts';

@@ -9,9 +9,9 @@ import { count } from '../../base/text.ts';
 import { openHistory } from '../../history/long-history.ts';
 import { systemNamed } from '../../registry/named.ts';
 import { span } from '../../report/line.ts';
-import { findingsOfRun } from '../../run/findings.ts';
-import { writeShrunk } from '../../run/shrunk-finding.ts';
-import { pointLatest, RunFile, readStoredRun } from '../../run/stored-run.ts';
+import { findingsOfRun } from '../../run/findings/findings.ts';
+import { writeShrunk } from '../../run/findings/shrunk-finding.ts';
+import { pointLatest, RunFile, readStoredRun } from '../../run/stored/stored-run.ts';
 import { CandidateClusters } from '../../search/shrink/real/clusters.ts';
 import {
   type RealShrunk,
@@ -24,7 +24,7 @@ import { recordOrWarn, recordRecurrence } from '../../search/trials/recurrence.t
 import { trialJobs } from '../../search/trials/run-trials.ts';
 import type { StoredFinding } from '../../search/trials/stored-finding.ts';
 import { problemsOfPlan } from '../../spec/plan-file.ts';
-import { SWEEP_FILE } from '../../sweep/stored-sweep.ts';
+import { SWEEP_FILE } from '../../sweep/stored/stored-sweep.ts';
 import { scenarioOfViolation } from '../../verdict/assess/attribution.ts';
 import { idOf } from '../../verdict/outcome.ts';
 import type { CommandContext } from '../command.ts';

@@ -8,7 +8,7 @@ import type { SubmittedProject } from '../../campaign/kubernetes/pod-settings.ts
 import { yamlPaths } from '../../config/find-config.ts';
 import { findSystem, projectFolder, type Registry } from '../../registry/registry.ts';
 import { runDefaults } from '../../run/defaults.ts';
-import { parseStoredJson } from '../../run/stored-json.ts';
+import { parseStoredJson } from '../../run/stored/stored-json.ts';
 import { neededVariables, type UsedVariable } from '../../system/variables.ts';
 import { hashProject, projectPath } from './project-files.ts';
 

@@ -4,18 +4,18 @@ import { homedir } from 'node:os';
 import { resolve } from 'node:path';
 import { hostTimestamp } from '../../base/clock.ts';
 import { HarnessError, UsageError } from '../../base/errors.ts';
-import { subnetEnvironment } from '../../base/subnet-range.ts';
+import { subnetEnvironment } from '../../base/host/subnet-range.ts';
 import { shardArguments } from '../../campaign/shard.ts';
 import { runSwarmJob, type SwarmJob } from '../../campaign/submit-swarm.ts';
-import { BASE_IMAGE_VARIABLE } from '../../runtime/docker/base-image.ts';
 import {
   type Engine,
   explainFailure,
   findEngine,
   openEngine,
-} from '../../runtime/docker/engine.ts';
-import { listEngineAddresses } from '../../runtime/docker/engine-address.ts';
-import { copyImages, ensureHarnessImage } from '../../runtime/docker/harness-image.ts';
+} from '../../runtime/docker/engine/engine.ts';
+import { listEngineAddresses } from '../../runtime/docker/engine/engine-address.ts';
+import { BASE_IMAGE_VARIABLE } from '../../runtime/docker/images/base-image.ts';
+import { copyImages, ensureHarnessImage } from '../../runtime/docker/images/harness-image.ts';
 import { isSwarmManager, type Mount, notAManager } from '../../runtime/docker/swarm-job.ts';
 import type { Scheduler, SubmitRequest } from './scheduler.ts';
 

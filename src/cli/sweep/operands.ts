@@ -5,9 +5,9 @@ import { isYaml } from '../../config/find-config.ts';
 import { registryFor } from '../../registry/open.ts';
 import { findSystem } from '../../registry/registry.ts';
 import { storedResumeCommand } from '../../report/stored/resume-command.ts';
-import { DEFAULT_RUNS_DIRECTORY } from '../../run/runs-directory.ts';
-import { findResumable } from '../../sweep/find-sweep.ts';
-import { readSweep } from '../../sweep/stored-sweep.ts';
+import { DEFAULT_RUNS_DIRECTORY } from '../../run/stored/runs-directory.ts';
+import { findResumable } from '../../sweep/stored/find-sweep.ts';
+import { readSweep } from '../../sweep/stored/stored-sweep.ts';
 import type { SweepOptions } from '../options/sweep.ts';
 import { shownPath } from '../shown-path.ts';
 

@@ -13,7 +13,7 @@ import { missingLevelFlags } from '../../report/sweep/words.ts';
 import type { TestRequest } from '../../spec/request.ts';
 import { settingArguments } from '../../spec/settings.ts';
 import { outcomeOfSweep } from '../../sweep/outcome.ts';
-import { isResumable } from '../../sweep/resumable.ts';
+import { isResumable } from '../../sweep/stored/resumable.ts';
 import type { SweepOutcome, SweepSettings } from '../../sweep/types.ts';
 import { idOf } from '../../verdict/outcome.ts';
 import type { ExitCode } from '../exit-codes.ts';

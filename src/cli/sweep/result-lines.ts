@@ -17,9 +17,9 @@ import { sweepScreen } from '../../report/sweep/screen/screen.ts';
 import { newViolations, type Violation } from '../../report/sweep/screen/violations.ts';
 import { terminalSweep } from '../../report/sweep/terminal.ts';
 import type { PrintedSweep } from '../../report/sweep/words.ts';
-import { DEFAULT_RUNS_DIRECTORY } from '../../run/runs-directory.ts';
-import { readStoredTest } from '../../run/stored-run.ts';
-import { findSweep } from '../../sweep/find-sweep.ts';
+import { DEFAULT_RUNS_DIRECTORY } from '../../run/stored/runs-directory.ts';
+import { readStoredTest } from '../../run/stored/stored-run.ts';
+import { findSweep } from '../../sweep/stored/find-sweep.ts';
 import { idOf } from '../../verdict/outcome.ts';
 
 export function resultLines(

@@ -2,7 +2,7 @@
 
 import { basename } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { expectedError } from '../../base/system-error.ts';
+import { expectedError } from '../../base/host/system-error.ts';
 import { recordRecurrence } from '../../search/trials/recurrence.ts';
 import { RECORDED_CONFIG, REGRESSION_CONFIG } from '../../sweep/recorded-files.ts';
 import { idOf } from '../../verdict/outcome.ts';

@@ -4,7 +4,7 @@ import { intervalText, type Proportion } from '../../base/proportion.ts';
 import { count } from '../../base/text.ts';
 import { limitsSuffix } from '../../report/gate.ts';
 import { type Line, span } from '../../report/line.ts';
-import { closestTo, likenessOf } from '../../run/same-bug.ts';
+import { closestTo, likenessOf } from '../../run/findings/same-bug.ts';
 import { codedText, warningText } from '../../verdict/coded-text.ts';
 import type { Gated } from '../../verdict/gate.ts';
 import { idOf } from '../../verdict/outcome.ts';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { hostTimestamp } from '../../base/clock.ts';
 import { count } from '../../base/text.ts';
 import { span } from '../../report/line.ts';
-import { createRunDirectory, pointLatest } from '../../run/stored-run.ts';
+import { createRunDirectory, pointLatest } from '../../run/stored/stored-run.ts';
 import type { Runtime } from '../../runtime/types.ts';
 import { countOf } from '../../search/trials/count-trial.ts';
 import { trialCapacity } from '../../search/trials/run-trials.ts';

@@ -3,7 +3,7 @@
 import type { Readable } from 'node:stream';
 import { InputError, messageOf } from '../../base/errors.ts';
 import type { Json } from '../../base/json.ts';
-import type { Credentials } from '../../config/compose/logins.ts';
+import type { Credentials } from '../../config/compose/recognize/logins.ts';
 import type { Address } from '../../runtime/types.ts';
 import type { Scope } from '../template.ts';
 import type { TlsOptions } from '../tls/settings.ts';

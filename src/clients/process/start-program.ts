@@ -3,7 +3,7 @@
 import { type ChildProcess, type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { InputError, messageOf } from '../../base/errors.ts';
-import { ownerName } from '../../base/owner.ts';
+import { ownerName } from '../../base/host/owner.ts';
 
 const running = new Set<ChildProcess>();
 

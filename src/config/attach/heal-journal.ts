@@ -4,11 +4,11 @@
 import { existsSync, mkdirSync, readdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { messageOf } from '../../base/errors.ts';
+import { ownerName, stateOfOwner } from '../../base/host/owner.ts';
+import { stateDirectory } from '../../base/host/state-directory.ts';
 import { LIMITS } from '../../base/input/limits.ts';
 import { readText } from '../../base/input/read-file.ts';
-import { ownerName, stateOfOwner } from '../../base/owner.ts';
 import { randomSeed } from '../../base/random.ts';
-import { stateDirectory } from '../../base/state-directory.ts';
 
 export interface HealEntry {
   readonly system: string;

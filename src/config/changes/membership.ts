@@ -5,7 +5,6 @@ import type { NodeId } from '../../node/types.ts';
 import type { ServerNode } from '../../runtime/implementation.ts';
 import type { MemberHook, Members, Membership } from '../../system/changes.ts';
 import type { NodeAccess } from '../../system/node-access.ts';
-import { callHook } from '../call-hook.ts';
 import type {
   HookLinks,
   MembershipDefinition,
@@ -13,7 +12,8 @@ import type {
   NodePlace,
   SystemDefinition,
 } from '../definition.ts';
-import type { Guard } from '../guard.ts';
+import { callHook } from '../guards/call-hook.ts';
+import type { Guard } from '../guards/guard.ts';
 import type { OwnSystem } from '../own.ts';
 
 /** The smallest majority-based cluster that tolerates a fault. */

@@ -27,20 +27,20 @@ import type { OwnNodes } from '../own.ts';
 import { type FoundFile, placeOfField } from '../place-in.ts';
 import { checkSpares, checkVersion } from './changing-services.ts';
 import { isDataDirectory, unmounted } from './data-directories.ts';
-import { isOptional } from './dependencies.ts';
 import { publishedByReplica } from './host-gateway.ts';
-import { type Lifetime, lifetimeOf, longRunning } from './jobs.ts';
-import { hasStockImage, imageNameOf, stockServer } from './known-images.ts';
 import { observedDirectories } from './observed-directories.ts';
 import { projectOf } from './open-project.ts';
-import { disablesRestart } from './restart-policy.ts';
-import { isSameKind } from './same-kind.ts';
-import { serverPorts } from './server-ports.ts';
-import { factsOfClient, isOriginal } from './servers.ts';
-import { instancesOf } from './service-names.ts';
-import { viewOf } from './service-view.ts';
+import { type Lifetime, lifetimeOf, longRunning } from './recognize/jobs.ts';
+import { hasStockImage, imageNameOf, stockServer } from './recognize/known-images.ts';
+import { isSameKind } from './recognize/same-kind.ts';
+import { serverPorts } from './recognize/server-ports.ts';
+import { factsOfClient, isOriginal } from './recognize/servers.ts';
+import { instancesOf } from './recognize/service-names.ts';
+import { viewOf } from './recognize/service-view.ts';
+import { unlistedServices } from './recognize/unlisted-services.ts';
+import { isOptional } from './service/dependencies.ts';
+import { disablesRestart } from './service/restart-policy.ts';
 import type { ComposeProject, ComposeService } from './types.ts';
-import { unlistedServices } from './unlisted-services.ts';
 
 /** `file` is where the definition stands. Throws an `InputError` that names the line. */
 export function composedNodes(

@@ -4,10 +4,10 @@
 import { posix } from 'node:path';
 import { sentenceList } from '../../base/text.ts';
 import type { DraftFields } from '../draft-fields.ts';
-import { identify } from './identify.ts';
-import { contains } from './project-file.ts';
-import { builtImageOf } from './service-files.ts';
-import { viewOf } from './service-view.ts';
+import { contains } from './files/project-file.ts';
+import { identify } from './recognize/identify.ts';
+import { builtImageOf } from './recognize/service-files.ts';
+import { viewOf } from './recognize/service-view.ts';
 import type { ComposeService } from './types.ts';
 
 /** These hold much besides a server's data. */

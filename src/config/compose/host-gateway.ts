@@ -2,10 +2,10 @@
 // A run has an address that stands in for the host. It has those ports, and no others.
 
 import type { PublishedPort } from '../../runtime/implementation.ts';
-import type { ComposeValue } from './compose-value.ts';
-import { withSettings } from './container.ts';
-import { hostEntriesOf } from './isolation.ts';
-import { viewOf } from './service-view.ts';
+import type { ComposeValue } from './files/compose-value.ts';
+import { viewOf } from './recognize/service-view.ts';
+import { withSettings } from './service/container.ts';
+import { hostEntriesOf } from './service/isolation.ts';
 import type { ComposeContext, ComposeService } from './types.ts';
 
 /** Docker Desktop resolves it without `extra_hosts`. */

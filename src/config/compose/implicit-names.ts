@@ -1,7 +1,7 @@
 // Host names that resolve under Compose although no service declares them. They become aliases.
 
 import { basename } from 'node:path';
-import { attachmentsOf, isExternal } from './networks.ts';
+import { attachmentsOf, isExternal } from './service/networks.ts';
 import type { ComposeContext, ComposeService } from './types.ts';
 
 /** A declared name always keeps its owner. */

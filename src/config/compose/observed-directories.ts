@@ -3,9 +3,9 @@
 import { posix } from 'node:path';
 import type { NodeFiles } from '../../runtime/types.ts';
 import { unmounted } from './data-directories.ts';
-import { contains } from './project-file.ts';
-import { builtImageOf } from './service-files.ts';
-import { instancesOf } from './service-names.ts';
+import { contains } from './files/project-file.ts';
+import { builtImageOf } from './recognize/service-files.ts';
+import { instancesOf } from './recognize/service-names.ts';
 import type { ComposeService } from './types.ts';
 
 /** These hold programs, or the files of several servers. */

@@ -3,25 +3,25 @@
 
 import { LIMITS, overLimit } from '../../base/input/limits.ts';
 import { hintFor } from '../../base/suggest.ts';
-import type { ComposeValue } from './compose-value.ts';
-import { checkDependencies, withLinks } from './dependencies.ts';
-import { withGuessedPorts } from './exposed-ports.ts';
-import { checkKeys } from './fields.ts';
-import { Findings } from './findings.ts';
+import type { ComposeValue } from './files/compose-value.ts';
+import { Findings } from './files/findings.ts';
+import { parseFile } from './files/parse-file.ts';
+import { contains, ProjectFiles } from './files/project-file.ts';
+import { type ComposeSource, readTree } from './files/project-tree.ts';
+import { withOverrides } from './files/version-overrides.ts';
 import { withHostGateway } from './host-gateway.ts';
 import { withImplicitNames } from './implicit-names.ts';
-import { checkPrivileged } from './isolation.ts';
-import { withClosedJobInput } from './job-input.ts';
-import { withSharedCopies } from './mounts.ts';
-import { withNetworkSettings } from './network-settings.ts';
-import { hostNamesOf, noteMergedAliases, subnetsOf } from './networks.ts';
-import { parseFile } from './parse-file.ts';
-import { contains, ProjectFiles } from './project-file.ts';
-import { type ComposeSource, readTree } from './project-tree.ts';
-import { readService } from './service.ts';
-import { withBuiltImages, withPullPolicies } from './source.ts';
+import { withClosedJobInput } from './recognize/job-input.ts';
+import { checkDependencies, withLinks } from './service/dependencies.ts';
+import { withGuessedPorts } from './service/exposed-ports.ts';
+import { checkKeys } from './service/fields.ts';
+import { checkPrivileged } from './service/isolation.ts';
+import { withSharedCopies } from './service/mounts.ts';
+import { withNetworkSettings } from './service/network-settings.ts';
+import { hostNamesOf, noteMergedAliases, subnetsOf } from './service/networks.ts';
+import { readService } from './service/service.ts';
+import { withBuiltImages, withPullPolicies } from './service/source.ts';
 import type { ComposeContext, ComposeProject, ComposeService, ProjectChoices } from './types.ts';
-import { withOverrides } from './version-overrides.ts';
 
 const FIELDS = [
   'name',

@@ -9,9 +9,9 @@ import type {
 } from '../../runtime/implementation.ts';
 import type { UsedVariable } from '../../system/variables.ts';
 import type { FilePath, LocatedFile } from '../../yaml/located-file.ts';
-import type { ComposeValue, Environment } from './compose-value.ts';
-import type { Findings } from './findings.ts';
-import type { ProjectFiles } from './project-file.ts';
+import type { ComposeValue, Environment } from './files/compose-value.ts';
+import type { Findings } from './files/findings.ts';
+import type { ProjectFiles } from './files/project-file.ts';
 
 export interface ComposeProject {
   /** What it is called; null: as its folder. */

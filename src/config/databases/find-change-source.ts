@@ -5,8 +5,8 @@ import type { Server } from '../../clients/changes/server.ts';
 import type { ChangeSource } from '../../clients/changes/types.ts';
 import { serverNamed } from '../../registry/servers.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
-import { credentialsOf, inferLogin } from '../compose/logins.ts';
-import { instancesOf } from '../compose/service-names.ts';
+import { credentialsOf, inferLogin } from '../compose/recognize/logins.ts';
+import { instancesOf } from '../compose/recognize/service-names.ts';
 import type { RuleTargets } from '../rules/targets.ts';
 import { defaultPort, type FoundDatabase, findAllDatabases } from './find-database.ts';
 

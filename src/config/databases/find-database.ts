@@ -9,8 +9,8 @@ import { redis } from '../../clients/databases/redis.ts';
 import type { ServiceDefaults } from '../../clients/ready/service-facts.ts';
 import { portName, serverNamed } from '../../registry/servers.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
-import { defaultsOf, imageNameOf, writtenKind } from '../compose/known-images.ts';
-import { writtenView } from '../compose/service-view.ts';
+import { defaultsOf, imageNameOf, writtenKind } from '../compose/recognize/known-images.ts';
+import { writtenView } from '../compose/recognize/service-view.ts';
 import type { ComposeService } from '../compose/types.ts';
 import { isComposed, type RuleTargets } from '../rules/targets.ts';
 

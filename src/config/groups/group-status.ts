@@ -11,9 +11,14 @@ import {
 import { serverNamed } from '../../registry/servers.ts';
 import type { Group } from '../../system/cluster-map.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
-import { serverOf } from '../compose/known-images.ts';
-import { inferLogin } from '../compose/logins.ts';
-import { factsNamed, inferLeadership, mayRun, usualLeadership } from '../compose/servers.ts';
+import { serverOf } from '../compose/recognize/known-images.ts';
+import { inferLogin } from '../compose/recognize/logins.ts';
+import {
+  factsNamed,
+  inferLeadership,
+  mayRun,
+  usualLeadership,
+} from '../compose/recognize/servers.ts';
 import type { ComposeService } from '../compose/types.ts';
 import type { StatusHook } from '../definition.ts';
 import { isComposed, portChoices } from '../rules/targets.ts';

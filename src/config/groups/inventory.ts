@@ -3,8 +3,8 @@
 import { hintFor } from '../../base/suggest.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
-import { instancesOf } from '../compose/service-names.ts';
-import { wordsOf } from '../compose/service-view.ts';
+import { instancesOf } from '../compose/recognize/service-names.ts';
+import { wordsOf } from '../compose/recognize/service-view.ts';
 import type { ComposeService } from '../compose/types.ts';
 import type { RuleService } from '../rules/targets.ts';
 

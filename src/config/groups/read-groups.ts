@@ -4,7 +4,7 @@ import type { ClientMaker } from '../../clients/client-maker.ts';
 import type { NodeId } from '../../node/types.ts';
 import { dataGroupsFirst, type Group } from '../../system/cluster-map.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
-import { Findings } from '../compose/findings.ts';
+import { Findings } from '../compose/files/findings.ts';
 import type { GroupDefinition } from '../definition.ts';
 import { isComposed } from '../rules/targets.ts';
 import type { DeclaredCluster, DeclaredGroup } from './declared.ts';

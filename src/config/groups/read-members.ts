@@ -3,7 +3,7 @@
 import type { NodeId } from '../../node/types.ts';
 import type { Group } from '../../system/cluster-map.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
-import type { Findings } from '../compose/findings.ts';
+import type { Findings } from '../compose/files/findings.ts';
 import { type Inventory, nodesNamed } from './inventory.ts';
 
 /** JavaScript sorts numeric keys first, which would change the main group. */

@@ -1,9 +1,14 @@
 // Chooses the pods that become the nodes, and the container that runs the server in each.
 
-import { isGateway, isWitness, mayBeMember, productOf } from '../compose/cluster-parts.ts';
-import { type FoundGroup, findGroups } from '../compose/find-groups.ts';
-import { identify } from '../compose/identify.ts';
-import { viewOf } from '../compose/service-view.ts';
+import {
+  isGateway,
+  isWitness,
+  mayBeMember,
+  productOf,
+} from '../compose/recognize/cluster-parts.ts';
+import { type FoundGroup, findGroups } from '../compose/recognize/find-groups.ts';
+import { identify } from '../compose/recognize/identify.ts';
+import { viewOf } from '../compose/recognize/service-view.ts';
 import { defaultContainer } from './objects.ts';
 import type { PodContainer } from './pod-containers.ts';
 import { byPodName } from './workloads.ts';

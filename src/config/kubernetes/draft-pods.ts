@@ -2,12 +2,12 @@
 
 import { type Json, type JsonObject, objectIn } from '../../base/json.ts';
 import { count, sentenceList } from '../../base/text.ts';
-import { draftClient, draftLeadership, withGroupSettings } from '../compose/draft-client.ts';
-import { draftGroups, type GroupDraft } from '../compose/draft-groups.ts';
-import type { FoundCluster } from '../compose/find-cluster.ts';
-import { predictFindings } from '../compose/predict-findings.ts';
-import { serverPorts } from '../compose/server-ports.ts';
-import { isReplicated } from '../compose/servers.ts';
+import { draftClient, draftLeadership, withGroupSettings } from '../compose/draft/draft-client.ts';
+import { draftGroups, type GroupDraft } from '../compose/draft/draft-groups.ts';
+import { predictFindings } from '../compose/draft/predict-findings.ts';
+import type { FoundCluster } from '../compose/recognize/find-cluster.ts';
+import { serverPorts } from '../compose/recognize/server-ports.ts';
+import { isReplicated } from '../compose/recognize/servers.ts';
 import {
   type AskPort,
   type ConfigDraft,

@@ -1,7 +1,7 @@
 // Presents each container of a namespace as a Compose service, so that the servers' facts apply to it.
 
-import { ComposeValue } from '../compose/compose-value.ts';
-import { Findings } from '../compose/findings.ts';
+import { ComposeValue } from '../compose/files/compose-value.ts';
+import { Findings } from '../compose/files/findings.ts';
 import type { ComposeService } from '../compose/types.ts';
 import { expandReferences, type Inputs, mountedFiles, variablesOf } from './container-inputs.ts';
 import { type ContainerSpec, hasLabels, type NamespaceContent, type PodObject } from './objects.ts';

@@ -7,7 +7,7 @@ import { LIMITS } from '../../base/input/limits.ts';
 import { readText } from '../../base/input/read-file.ts';
 import { quoteWord } from '../../base/shell-word.ts';
 import { sentenceList } from '../../base/text.ts';
-import { yamlFilesIn } from '../compose/find-files.ts';
+import { yamlFilesIn } from '../compose/draft/find-files.ts';
 import { type ManifestObject, objectsIn } from './manifests.ts';
 
 /** Paths are relative to the directory of the config. */

@@ -1,7 +1,7 @@
 // The notes in which `ordeal init` reports what limits a test of the chosen pods.
 
 import { sentenceList } from '../../base/text.ts';
-import { isWitness } from '../compose/cluster-parts.ts';
+import { isWitness } from '../compose/recognize/cluster-parts.ts';
 import { defaultContainer } from './objects.ts';
 import type { PodContainer } from './pod-containers.ts';
 import { titleOf, type Workload } from './workloads.ts';

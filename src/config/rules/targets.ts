@@ -3,8 +3,8 @@
 import { hintFor } from '../../base/suggest.ts';
 import { portName } from '../../registry/servers.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
-import { chooseServices } from '../compose/choose-services.ts';
-import { lifetimeOf } from '../compose/jobs.ts';
+import { chooseServices } from '../compose/draft/choose-services.ts';
+import { lifetimeOf } from '../compose/recognize/jobs.ts';
 import type { ComposeProject, ComposeService } from '../compose/types.ts';
 
 /** A program that every node runs. It is named after its system. */

@@ -3,7 +3,7 @@
 import { hintFor } from '../../base/suggest.ts';
 import type { Step } from '../../clients/steps/step.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
-import { instancesOf } from '../compose/service-names.ts';
+import { instancesOf } from '../compose/recognize/service-names.ts';
 import { isComposed, type RuleService, type RuleTargets } from '../rules/targets.ts';
 
 /** Throws an `InputError` with the position. */

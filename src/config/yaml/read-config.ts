@@ -27,8 +27,8 @@ import { readNemeses } from '../attach/read-nemeses.ts';
 import { checkService, withServiceGateway } from '../attach/service-gateway.ts';
 import { likelyNodes } from '../compose/composed-nodes.ts';
 import { openProject, projectOfSystem } from '../compose/open-project.ts';
-import { defaultNodes, factsOfClient, usualLeadership } from '../compose/servers.ts';
-import { instancesOf } from '../compose/service-names.ts';
+import { defaultNodes, factsOfClient, usualLeadership } from '../compose/recognize/servers.ts';
+import { instancesOf } from '../compose/recognize/service-names.ts';
 import type { ComposeProject, ComposeService } from '../compose/types.ts';
 import type {
   AttachDefinition,

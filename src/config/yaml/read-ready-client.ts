@@ -16,11 +16,16 @@ import { fillKnown } from '../../clients/template.ts';
 import type { TlsSetting } from '../../clients/tls/settings.ts';
 import { serverNamed } from '../../registry/servers.ts';
 import type { LocatedValue } from '../../yaml/located-value.ts';
-import { defaultsOf } from '../compose/known-images.ts';
-import { inferLogin } from '../compose/logins.ts';
-import { serverPorts } from '../compose/server-ports.ts';
-import { factsOfClient, inferLeadership, isReplicated, mayRun } from '../compose/servers.ts';
-import { instancesOf } from '../compose/service-names.ts';
+import { defaultsOf } from '../compose/recognize/known-images.ts';
+import { inferLogin } from '../compose/recognize/logins.ts';
+import { serverPorts } from '../compose/recognize/server-ports.ts';
+import {
+  factsOfClient,
+  inferLeadership,
+  isReplicated,
+  mayRun,
+} from '../compose/recognize/servers.ts';
+import { instancesOf } from '../compose/recognize/service-names.ts';
 import type { ComposeService } from '../compose/types.ts';
 import type { SystemDefinition } from '../definition.ts';
 import { MEMBER_STATUS, type ReadDefinition } from '../groups/declared.ts';

@@ -3,8 +3,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { hostTimestamp } from '../../base/clock.ts';
-import { readStoredJson } from '../../run/stored-json.ts';
-import { writeWholeFile } from '../../run/stored-run.ts';
+import { readStoredJson } from '../../run/stored/stored-json.ts';
+import { writeWholeFile } from '../../run/stored/stored-run.ts';
 import type { FileCounts } from './line-counts.ts';
 
 const FILE = 'code-coverage.json';

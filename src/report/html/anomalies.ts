@@ -5,7 +5,7 @@ import { formatMoment } from '../../base/duration.ts';
 import { clip, count } from '../../base/text.ts';
 import type { RunResults } from '../../results/run.ts';
 import { checkerName } from '../../system/invariant.ts';
-import { findingsOf } from '../account.ts';
+import { findingsOf } from '../failure/account.ts';
 import {
   type CommitDetails,
   type CycleDetails,
@@ -21,8 +21,10 @@ import {
   linearizabilityDetails,
   ruleDetails,
   type ShownInside,
-} from '../anomaly-details.ts';
-import { heldTwice } from '../held-twice.ts';
+} from '../failure/anomaly-details.ts';
+import { heldTwice } from '../failure/held-twice.ts';
+import { logsOfRequests } from '../failure/request-logs.ts';
+import { faultGroupsOf } from '../failure/rule-faults.ts';
 import {
   type NodeSuffix,
   nodeSuffixes,
@@ -30,8 +32,6 @@ import {
   operationsAt,
   processText,
 } from '../operations.ts';
-import { logsOfRequests } from '../request-logs.ts';
-import { faultGroupsOf } from '../rule-faults.ts';
 import { requestBlocks } from './calls-section.ts';
 import { cycleDrawing } from './drawings/cycle.ts';
 import { holdsDrawing } from './drawings/holds.ts';

@@ -2,7 +2,7 @@
 
 import { count, formatNumber } from '../../base/text.ts';
 import type { AttemptCounts } from '../../results/run.ts';
-import { peakText, ratioText } from '../attempts.ts';
+import { peakText, ratioText } from '../overview/attempts.ts';
 import { type Content, type Markup, markup, nothing } from './markup.ts';
 import type { ReportData } from './report-data.ts';
 

@@ -2,8 +2,8 @@
 
 import type { Diagnosis } from '../../../checkers/checker.ts';
 import type { RunResults } from '../../results/run.ts';
-import { causeText } from '../../run/findings.ts';
-import { diagnosedFindings, occurrencesText, unclassifiedOf } from '../diagnoses.ts';
+import { causeText } from '../../run/findings/findings.ts';
+import { diagnosedFindings, occurrencesText, unclassifiedOf } from '../failure/diagnoses.ts';
 import { causeBlock } from './finding.ts';
 import { type Content, type Markup, markup } from './markup.ts';
 

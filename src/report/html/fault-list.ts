@@ -2,8 +2,8 @@
 
 import { formatMoment } from '../../base/duration.ts';
 import type { FaultRecord } from '../../faults/fault-record.ts';
+import type { FaultGroup } from '../failure/rule-faults.ts';
 import { abridged, faultText } from '../faults.ts';
-import type { FaultGroup } from '../rule-faults.ts';
 import { type Markup, markup } from './markup.ts';
 
 export function faultList(faults: readonly FaultRecord[]): Markup {

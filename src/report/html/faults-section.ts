@@ -7,7 +7,7 @@ import { count } from '../../base/text.ts';
 import type { FaultRecord } from '../../faults/fault-record.ts';
 import { notCarriedOut } from '../../faults/punctuality.ts';
 import { abridged, evidenceText, faultText, isActive } from '../faults.ts';
-import { recoveryText } from '../recovery.ts';
+import { recoveryText } from '../overview/recovery.ts';
 import { type Markup, markup, nothing } from './markup.ts';
 import { detailNote } from './overview-section.ts';
 import type { ReportData } from './report-data.ts';

@@ -1,7 +1,7 @@
 // The beginning of a finding in the report of a run or a sweep: its cause and its strips.
 
 import { count } from '../../base/text.ts';
-import type { Finding } from '../anomaly-details.ts';
+import type { Finding } from '../failure/anomaly-details.ts';
 import { type Lane, stripDrawing } from './drawings/strip.ts';
 import { type Content, markup } from './markup.ts';
 import type { FindingStrips, Strip } from './report-data.ts';

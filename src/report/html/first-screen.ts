@@ -5,7 +5,7 @@ import { formatMoment } from '../../base/duration.ts';
 import { unreachable } from '../../base/errors.ts';
 import { count, formatNumber } from '../../base/text.ts';
 import type { RunResults } from '../../results/run.ts';
-import { adviceOfRun, causeText, findingsOfRun } from '../../run/findings.ts';
+import { adviceOfRun, causeText, findingsOfRun } from '../../run/findings/findings.ts';
 import { describeMap } from '../../system/cluster-map.ts';
 import { checkerName, INSIDE } from '../../system/invariant.ts';
 import { codedText } from '../../verdict/coded-text.ts';
@@ -18,21 +18,21 @@ import {
   explainedFindings,
   findingsOf,
   leadingFindings,
-} from '../account.ts';
-import type { Finding } from '../anomaly-details.ts';
-import { attemptNotes } from '../attempts.ts';
-import { checkNotes } from '../check-notes.ts';
-import { clientSuspicions, otherDoubts } from '../client-suspicion.ts';
-import { shownMap } from '../cluster.ts';
-import { diagnosedFindings } from '../diagnoses.ts';
-import { failoverNotes } from '../failovers.ts';
+} from '../failure/account.ts';
+import type { Finding } from '../failure/anomaly-details.ts';
+import { clientSuspicions, otherDoubts } from '../failure/client-suspicion.ts';
+import { diagnosedFindings } from '../failure/diagnoses.ts';
 import { abridgedDoubts, type FaultsThen } from '../faults.ts';
-import { activeCheckers } from '../idle-checkers.ts';
-import { latencyLine } from '../latency.ts';
-import { recoveryNotes } from '../recovery.ts';
-import { listedWarnings } from '../run-warnings.ts';
-import { scenarioNotes } from '../scenarios.ts';
-import { unusedServiceNotes } from '../unused-services.ts';
+import { attemptNotes } from '../overview/attempts.ts';
+import { checkNotes } from '../overview/check-notes.ts';
+import { shownMap } from '../overview/cluster.ts';
+import { failoverNotes } from '../overview/failovers.ts';
+import { activeCheckers } from '../overview/idle-checkers.ts';
+import { latencyLine } from '../overview/latency.ts';
+import { recoveryNotes } from '../overview/recovery.ts';
+import { listedWarnings } from '../overview/run-warnings.ts';
+import { scenarioNotes } from '../overview/scenarios.ts';
+import { unusedServiceNotes } from '../overview/unused-services.ts';
 import { diagnosisText, unclassifiedParagraphs } from './diagnosis.ts';
 import { faultGroup, faultList } from './fault-list.ts';
 import { causeBlock, findingId, stripsFigure } from './finding.ts';

@@ -2,7 +2,7 @@
 
 import { count } from '../../base/text.ts';
 import { limitsSuffix } from '../gate.ts';
-import { mainPhaseText, planTitle } from '../scenarios.ts';
+import { mainPhaseText, planTitle } from '../overview/scenarios.ts';
 import { type Markup, markup } from './markup.ts';
 import type { ReportData } from './report-data.ts';
 import { type Standing, sentenceOf, standingOf, standingSigns } from './titles.ts';

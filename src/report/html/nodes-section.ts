@@ -1,9 +1,9 @@
 // The table of nodes: each one's final state, its operations, and both role and operations over time.
 
 import { formatNumber } from '../../base/text.ts';
-import { groupLabel, shownMap } from '../cluster.ts';
 import { nodesHit } from '../faults.ts';
-import { countsByNode, finalState, OUTCOMES, type OutcomeCounts } from '../nodes.ts';
+import { groupLabel, shownMap } from '../overview/cluster.ts';
+import { countsByNode, finalState, OUTCOMES, type OutcomeCounts } from '../overview/nodes.ts';
 import { nodeStrip } from './drawings/node-strip.ts';
 import { detailedFaults } from './faults-section.ts';
 import { type Content, type Markup, markup, nothing } from './markup.ts';

@@ -3,9 +3,9 @@
 
 import { formatMoment } from '../../base/duration.ts';
 import { intervalText } from '../../base/proportion.ts';
-import type { Origin } from '../../run/origin.ts';
-import { type CodeAccount, codeAccountOf } from '../call-sites.ts';
-import { FUTURES_EXPLAINED, NO_BRANCHES, originSentences } from '../origin.ts';
+import type { Origin } from '../../run/findings/origin.ts';
+import { type CodeAccount, codeAccountOf } from '../failure/call-sites.ts';
+import { FUTURES_EXPLAINED, NO_BRANCHES, originSentences } from '../failure/origin.ts';
 import { type Markup, markup, nothing } from './markup.ts';
 import type { ReportData } from './report-data.ts';
 

@@ -3,7 +3,7 @@
 import { formatElapsed, formatMoment } from '../../base/duration.ts';
 import { count, formatNumber } from '../../base/text.ts';
 import type { FaultRecord } from '../../faults/fault-record.ts';
-import { leadingFindings } from '../account.ts';
+import { leadingFindings } from '../failure/account.ts';
 import { faultsByKind } from '../faults.ts';
 import { type Operation, operationsAt, type Span } from '../operations.ts';
 import { activeShares, overviewDrawing } from './drawings/overview.ts';

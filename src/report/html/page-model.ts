@@ -4,8 +4,8 @@
 import type { OverTime } from '../../../checkers/checker.ts';
 import { intervalOf } from '../../base/proportion.ts';
 import { threadCount } from '../../run/clients/thread-count.ts';
-import type { CurvePoint } from '../../run/origin.ts';
-import { leadingFindings } from '../account.ts';
+import type { CurvePoint } from '../../run/findings/origin.ts';
+import { leadingFindings } from '../failure/account.ts';
 import { faultText, nodesHit } from '../faults.ts';
 import { detailedFaults } from './faults-section.ts';
 import type { ClockSample, LogLine, NodeState, ReportData } from './report-data.ts';

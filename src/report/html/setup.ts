@@ -5,7 +5,7 @@ import { formatDuration } from '../../base/duration.ts';
 import { count, formatNumber } from '../../base/text.ts';
 import { checkerName } from '../../system/invariant.ts';
 import { idleCheckersOf } from '../../verdict/idle-checkers.ts';
-import { mainPhaseText, planTitle } from '../scenarios.ts';
+import { mainPhaseText, planTitle } from '../overview/scenarios.ts';
 import { type Content, type Markup, markup } from './markup.ts';
 import type { ReportData } from './report-data.ts';
 

@@ -3,7 +3,7 @@
 import { formatMoment } from '../../base/duration.ts';
 import type { History } from '../../history/types.ts';
 import type { RunResults } from '../../results/run.ts';
-import { type Finding, recordedMoment } from '../anomaly-details.ts';
+import { type Finding, recordedMoment } from '../failure/anomaly-details.ts';
 import { nodeOf, operationsAt, outcomeText, requestText, type Span } from '../operations.ts';
 
 /** Each mark takes a row. The cause is usually at the start of a witness, and the symptom at its end. */

@@ -1,7 +1,7 @@
 // The operations of the witness, among the faults, role changes and rare log lines around them.
 
 import { formatMoment } from '../../base/duration.ts';
-import { labelOf, WITNESS_TITLE, type WitnessEvent, witnessLegend } from '../witness.ts';
+import { labelOf, WITNESS_TITLE, type WitnessEvent, witnessLegend } from '../failure/witness.ts';
 import { type Markup, markup, nothing } from './markup.ts';
 import type { ReportData } from './report-data.ts';
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fileSize } from '../../base/file-size.ts';
 import { seek } from '../../history/json-lines.ts';
 import { linesBefore, linesFrom, type TextLine } from '../../history/text-lines.ts';
-import { RunFile } from '../../run/stored-run.ts';
+import { RunFile } from '../../run/stored/stored-run.ts';
 import type { Span } from '../operations.ts';
 import { eventsIn, lastEvent } from './stored-events.ts';
 

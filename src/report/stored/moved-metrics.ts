@@ -2,8 +2,8 @@
 
 import type { History } from '../../history/types.ts';
 import type { RunResults } from '../../results/run.ts';
-import { movedMost } from '../metrics.ts';
-import { violationSpan, violationTime, violationWithin } from '../violation-time.ts';
+import { violationSpan, violationTime, violationWithin } from '../failure/violation-time.ts';
+import { movedMost } from '../overview/metrics.ts';
 import { isLongRun } from './long-run.ts';
 import { readMetrics } from './node-lines.ts';
 

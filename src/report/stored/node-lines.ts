@@ -6,12 +6,12 @@ import { requestIdsIn } from '../../base/request-ids.ts';
 import { rangeOf, readJsonLines } from '../../history/json-lines.ts';
 import type { RunResults } from '../../results/run.ts';
 import type { MetricLine } from '../../run/metrics/metric-log.ts';
-import { logFiles, logLineOf } from '../../run/stored-logs.ts';
-import { RunFile } from '../../run/stored-run.ts';
-import { findingsOf } from '../account.ts';
+import { logFiles, logLineOf } from '../../run/stored/stored-logs.ts';
+import { RunFile } from '../../run/stored/stored-run.ts';
+import { findingsOf } from '../failure/account.ts';
+import { type RequestLogLine, requestIdsOf } from '../failure/request-logs.ts';
 import type { ClockSample, LogLine, NodeState } from '../html/report-data.ts';
 import type { Span } from '../operations.ts';
-import { type RequestLogLine, requestIdsOf } from '../request-logs.ts';
 
 /** Lines that a report holds; of longer logs, the part around what broke. */
 const LINES_MAX = 20_000;

@@ -2,9 +2,9 @@
 
 import { fileSize } from '../../base/file-size.ts';
 import { type ByteRange, readJsonLines, seek, WHOLE_FILE } from '../../history/json-lines.ts';
-import { lineText, logFiles, logLineOf, messageKey } from '../../run/stored-logs.ts';
+import { lineText, logFiles, logLineOf, messageKey } from '../../run/stored/stored-logs.ts';
+import { type Anchor, distanceNs, isNear, type WitnessEvent } from '../failure/witness.ts';
 import type { LogLine } from '../html/report-data.ts';
-import { type Anchor, distanceNs, isNear, type WitnessEvent } from '../witness.ts';
 
 /** For all nodes together: about 100,000 lines, or two seconds of work. */
 const BYTES_MAX = 16e6;

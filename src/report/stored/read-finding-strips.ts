@@ -5,9 +5,8 @@ import { scenarioOf } from '../../../nemeses/index.ts';
 import type { FaultRecord } from '../../faults/fault-record.ts';
 import type { History } from '../../history/types.ts';
 import type { RunResults } from '../../results/run.ts';
-import { RunFile, readStoredPlan } from '../../run/stored-run.ts';
-import type { Finding } from '../anomaly-details.ts';
-import { shownMap } from '../cluster.ts';
+import { RunFile, readStoredPlan } from '../../run/stored/stored-run.ts';
+import type { Finding } from '../failure/anomaly-details.ts';
 import { gapNs, isActive } from '../faults.ts';
 import type { FindingStrips, Phase, Strip } from '../html/report-data.ts';
 import {
@@ -18,6 +17,7 @@ import {
   witnessMarks,
 } from '../html/witness-marks.ts';
 import type { Span } from '../operations.ts';
+import { shownMap } from '../overview/cluster.ts';
 import { readStatuses } from './node-lines.ts';
 import { eventAt, lastEvent } from './stored-events.ts';
 

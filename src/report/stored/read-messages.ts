@@ -11,7 +11,7 @@ import {
   seek,
   WHOLE_FILE,
 } from '../../history/json-lines.ts';
-import { RunFile } from '../../run/stored-run.ts';
+import { RunFile } from '../../run/stored/stored-run.ts';
 import { packMessages } from '../html/format/messages.ts';
 import type { Span } from '../operations.ts';
 import { SHARE_BEFORE } from './long-run.ts';

@@ -12,19 +12,19 @@ import {
   readStoredRun,
   readStoredTest,
   type StoredRun,
-} from '../../run/stored-run.ts';
+} from '../../run/stored/stored-run.ts';
 import { nodeNames } from '../../system/node-names.ts';
 import { withEarlierGaps } from '../../verdict/untested/earlier-runs.ts';
+import { violationSpan, violationWithin } from '../failure/violation-time.ts';
 import { findingId } from '../html/finding.ts';
 import { storyFindings } from '../html/first-screen.ts';
 import { spanText } from '../html/overview-section.ts';
 import type { ReportData } from '../html/report-data.ts';
 import { withReplyNodes } from '../html/witness-marks.ts';
-import { allMetrics, movedMost } from '../metrics.ts';
 import { nextSteps } from '../next-steps.ts';
-import { overTimeOf, overTimeWithin } from '../over-time.ts';
+import { allMetrics, movedMost } from '../overview/metrics.ts';
+import { overTimeOf, overTimeWithin } from '../overview/over-time.ts';
 import { commandLine } from '../repeat-command.ts';
-import { violationSpan, violationWithin } from '../violation-time.ts';
 import { isLongRun, REPORT_LIMITS, type ReportLimits } from './long-run.ts';
 import { nodeActivity } from './node-activity.ts';
 import {

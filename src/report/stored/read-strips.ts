@@ -3,8 +3,8 @@
 import { join } from 'node:path';
 import { findWorkload } from '../../../workloads/index.ts';
 import type { History } from '../../history/types.ts';
-import { causeText } from '../../run/findings.ts';
-import { RunFile, readStoredRun } from '../../run/stored-run.ts';
+import { causeText } from '../../run/findings/findings.ts';
+import { RunFile, readStoredRun } from '../../run/stored/stored-run.ts';
 import type { SweepOutcome, SweepResults, SweptScenario } from '../../sweep/types.ts';
 import { activityOf, readActivity } from '../../sweep/write-gaps/read-activity.ts';
 import {
@@ -15,12 +15,12 @@ import {
 } from '../../sweep/write-gaps/scenario-runs.ts';
 import { nodeNames } from '../../system/node-names.ts';
 import { idOf } from '../../verdict/outcome.ts';
-import { leadingFindings } from '../account.ts';
-import type { Finding } from '../anomaly-details.ts';
-import { shownMap } from '../cluster.ts';
+import { leadingFindings } from '../failure/account.ts';
+import type { Finding } from '../failure/anomaly-details.ts';
 import { findingId } from '../html/finding.ts';
 import { abridgedMarks, marksIn, withReplyNodes, witnessMarks } from '../html/witness-marks.ts';
 import { operationsAt } from '../operations.ts';
+import { shownMap } from '../overview/cluster.ts';
 import type { DrawnScenario, ScenarioStrip } from '../sweep/scenarios-section.ts';
 import type { Violation } from '../sweep/screen/violations.ts';
 import { scenarioPoints } from '../sweep/tallies.ts';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { epochMsOf } from '../../base/clock.ts';
 import { readJsonLines } from '../../history/json-lines.ts';
 import { readHistoryFile } from '../../history/jsonl.ts';
-import { RunFile, readStoredRun } from '../../run/stored-run.ts';
+import { RunFile, readStoredRun } from '../../run/stored/stored-run.ts';
 import type { MessageEvent } from '../../runtime/observation/message-trace.ts';
 import type { Traced } from '../traces.ts';
 

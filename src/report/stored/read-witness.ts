@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { readJsonLines } from '../../history/json-lines.ts';
 import type { History } from '../../history/types.ts';
 import type { RunResults } from '../../results/run.ts';
-import { RunFile } from '../../run/stored-run.ts';
+import { RunFile } from '../../run/stored/stored-run.ts';
 import {
   type Anchor,
   anchorsOf,
@@ -14,7 +14,7 @@ import {
   roleChangesNear,
   type WitnessContext,
   type WitnessEvent,
-} from '../witness.ts';
+} from '../failure/witness.ts';
 import { readRareLines } from './rare-lines.ts';
 
 /** `history` holds at least the operations of the leading findings. */

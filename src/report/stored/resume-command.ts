@@ -2,8 +2,8 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { parseStoredJson } from '../../run/stored-json.ts';
-import { readStoredTest, writeWholeFile } from '../../run/stored-run.ts';
+import { parseStoredJson } from '../../run/stored/stored-json.ts';
+import { readStoredTest, writeWholeFile } from '../../run/stored/stored-run.ts';
 import { RECORDED_CONFIG } from '../../sweep/recorded-files.ts';
 import type { SweepOutcome } from '../../sweep/types.ts';
 import { commandLine, needsPrefix } from '../repeat-command.ts';

@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { readHistoryFile } from '../../history/jsonl.ts';
 import type { History } from '../../history/types.ts';
 import type { RunResults } from '../../results/run.ts';
-import { RunFile } from '../../run/stored-run.ts';
-import { explainedFindings, findingsOf } from '../account.ts';
-import { eventsOf } from '../anomaly-details.ts';
-import { diagnosedFindings } from '../diagnoses.ts';
-import { cycleLines } from '../transactions.ts';
+import { RunFile } from '../../run/stored/stored-run.ts';
+import { explainedFindings, findingsOf } from '../failure/account.ts';
+import { eventsOf } from '../failure/anomaly-details.ts';
+import { diagnosedFindings } from '../failure/diagnoses.ts';
+import { cycleLines } from '../failure/transactions.ts';
 import { isLongRun, type ReportLimits } from './long-run.ts';
 import { readOperationsAt } from './stored-events.ts';
 

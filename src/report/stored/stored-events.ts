@@ -6,7 +6,7 @@ import { parseObject, seek } from '../../history/json-lines.ts';
 import { opOfJson } from '../../history/op-shape.ts';
 import { linesBefore, linesFrom, type TextLine } from '../../history/text-lines.ts';
 import type { Op } from '../../history/types.ts';
-import { RunFile } from '../../run/stored-run.ts';
+import { RunFile } from '../../run/stored/stored-run.ts';
 
 export interface StoredEvent {
   readonly op: Op;

@@ -1,7 +1,7 @@
 // The command that reproduces a stored run.
 
 import { join } from 'node:path';
-import { RunFile } from '../../run/stored-run.ts';
+import { RunFile } from '../../run/stored/stored-run.ts';
 import type { RunSpec } from '../../run/types.ts';
 import { repeatCommand, replayCommand } from '../repeat-command.ts';
 

@@ -4,7 +4,12 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { scenarioOf } from '../../../nemeses/index.ts';
 import type { AppliedGate } from '../../campaign/types.ts';
-import { RunFile, readStoredPlan, readStoredTest, writeWholeFile } from '../../run/stored-run.ts';
+import {
+  RunFile,
+  readStoredPlan,
+  readStoredTest,
+  writeWholeFile,
+} from '../../run/stored/stored-run.ts';
 import type { SweepOutcome } from '../../sweep/types.ts';
 import { sweepPage } from '../sweep/html.ts';
 import { shownViolations } from '../sweep/violation-sections.ts';

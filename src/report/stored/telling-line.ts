@@ -1,6 +1,6 @@
 // Chooses the one log line that is most likely to explain a violation. It never affects a verdict.
 
-import type { Anchor, WitnessEvent } from '../witness.ts';
+import type { Anchor, WitnessEvent } from '../failure/witness.ts';
 import { readRareLines } from './rare-lines.ts';
 
 /**

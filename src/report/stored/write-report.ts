@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { HarnessError } from '../../base/errors.ts';
 import { packageRoot } from '../../base/package-root.ts';
-import { RunFile, writeWholeFile } from '../../run/stored-run.ts';
+import { RunFile, writeWholeFile } from '../../run/stored/stored-run.ts';
 import { faultStyles } from '../fault-styles.ts';
 import { type PageAssets, reportPage } from '../html/page.ts';
 import { type ReportOptions, readReportData } from './read-run.ts';

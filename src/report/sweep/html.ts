@@ -3,7 +3,7 @@
 import { count, formatNumber } from '../../base/text.ts';
 import { coverageLimits, otherNotes } from '../../sweep/coverage-limits.ts';
 import { PointLabels } from '../../sweep/point-labels.ts';
-import { isResumable } from '../../sweep/resumable.ts';
+import { isResumable } from '../../sweep/stored/resumable.ts';
 import { describeMap } from '../../system/cluster-map.ts';
 import { checkerName } from '../../system/invariant.ts';
 import { type CodedText, codeList } from '../../verdict/coded-text.ts';
@@ -14,7 +14,7 @@ import { codeSpans } from '../html/code-spans.ts';
 import { type Content, type Markup, markup, nothing } from '../html/markup.ts';
 import { documentText, type PageAssets } from '../html/page.ts';
 import { standingSigns } from '../html/titles.ts';
-import { activeCheckers, idleTexts } from '../idle-checkers.ts';
+import { activeCheckers, idleTexts } from '../overview/idle-checkers.ts';
 import { commandLine, shellQuote } from '../repeat-command.ts';
 import { entry, fieldEntries } from './entries.ts';
 import { eventsSection, racesSection } from './events-sections.ts';

@@ -11,13 +11,13 @@ import { describeMap } from '../../system/cluster-map.ts';
 import { shownLimits } from '../../verdict/limits.ts';
 import { idOf } from '../../verdict/outcome.ts';
 import { levelSize } from '../../verdict/untested/levels.ts';
-import { siteText } from '../call-sites.ts';
+import { siteText } from '../failure/call-sites.ts';
 import { limitsSuffix, reasonHints, suggestionLines } from '../gate.ts';
-import { activeCheckers, idleTexts } from '../idle-checkers.ts';
 import { indent, type Line, span } from '../line.ts';
 import type { NextStep } from '../next-step.ts';
-import { reasonLine, warningLine } from '../run-warnings.ts';
-import { checkersLine } from '../terminal.ts';
+import { activeCheckers, idleTexts } from '../overview/idle-checkers.ts';
+import { reasonLine, warningLine } from '../overview/run-warnings.ts';
+import { checkersLine } from '../terminal/terminal.ts';
 import {
   acceptedOf,
   diagnosisTexts,

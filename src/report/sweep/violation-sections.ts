@@ -7,7 +7,7 @@ import { otherIdsOf } from '../../sweep/outcome.ts';
 import type { PointLabels } from '../../sweep/point-labels.ts';
 import type { SweepViolation } from '../../sweep/types.ts';
 import type { TimedOperation } from '../../sweep/write-gaps/read-activity.ts';
-import { siteText } from '../call-sites.ts';
+import { siteText } from '../failure/call-sites.ts';
 import { codeSpans } from '../html/code-spans.ts';
 import { sequenceDiagram } from '../html/drawings/sequence.ts';
 import { causeBlock, stripsFigure } from '../html/finding.ts';

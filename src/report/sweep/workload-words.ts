@@ -1,7 +1,7 @@
 // Names the workloads that shared the scenarios of a gate.
 
 import type { SweepResults, SweptWorkload } from '../../sweep/types.ts';
-import { guaranteeTexts } from '../check-notes.ts';
+import { guaranteeTexts } from '../overview/check-notes.ts';
 
 /** "register (linearizable), set". Null if the sweep has no list of workloads. */
 export function workloadsText({ workloads }: SweepResults): string | null {

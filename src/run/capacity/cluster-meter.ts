@@ -2,7 +2,7 @@
 
 import { totalmem } from 'node:os';
 import { hostMonotonicMs } from '../../base/clock.ts';
-import { sumOf, type Usage, usageOfProcessTree } from '../../base/process-usage.ts';
+import { sumOf, type Usage, usageOfProcessTree } from '../../base/host/process-usage.ts';
 import type { Runtime } from '../../runtime/types.ts';
 import type { RunObserver } from '../types.ts';
 import { type ClusterSize, type Host, localHost } from './jobs.ts';

@@ -1,7 +1,7 @@
 // The default number of clusters that run at once.
 
 import { freemem } from 'node:os';
-import { freeGroupBytes } from '../../base/group-limits.ts';
+import { freeGroupBytes } from '../../base/host/group-limits.ts';
 import { localProcessors } from './processors.ts';
 
 /** More clusters than this hardly shorten a sweep. Scenarios mostly wait, so they get more. */

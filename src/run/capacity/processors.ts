@@ -2,8 +2,8 @@
 
 import { availableParallelism, cpus, loadavg } from 'node:os';
 import { type Clock, createRealClock } from '../../base/clock.ts';
-import { cpuQuota, readOrEmpty } from '../../base/group-limits.ts';
-import { processorShare } from '../../base/processor-share.ts';
+import { cpuQuota, readOrEmpty } from '../../base/host/group-limits.ts';
+import { processorShare } from '../../base/host/processor-share.ts';
 
 /** Less idle time than this also occurs on a fully loaded host. */
 export const IDLE_CORES_MIN = 0.25;

@@ -2,7 +2,7 @@
 
 import type { NodeId } from '../../node/types.ts';
 import type { Client, Completion, System } from '../../system/system.ts';
-import type { Monitor } from '../monitor.ts';
+import type { Monitor } from '../live/monitor.ts';
 
 export interface HealthClientParts {
   readonly monitor: Pick<Monitor, 'poll' | 'errors'>;

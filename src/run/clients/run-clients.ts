@@ -15,6 +15,13 @@ import type { ClientRun } from '../../system/client-run.ts';
 import type { Client } from '../../system/system.ts';
 import { doubtReplies } from '../../verdict/untested/load.ts';
 import type { RunDependencies } from '../dependencies.ts';
+import type { Monitor } from '../live/monitor.ts';
+import { connectTo, endpointOf } from '../live/reach-node.ts';
+import type { RunSpec } from '../types.ts';
+import { ClientConduct } from './conduct.ts';
+import { withFreshKeys } from './fresh-keys.ts';
+import { healthClient } from './health-client.ts';
+import { Homes } from './homes.ts';
 import {
   closeThreads,
   createThreads,
@@ -22,14 +29,7 @@ import {
   type InterpreterOptions,
   interpret,
   type Threads,
-} from '../interpreter.ts';
-import type { Monitor } from '../monitor.ts';
-import { connectTo, endpointOf } from '../reach-node.ts';
-import type { RunSpec } from '../types.ts';
-import { ClientConduct } from './conduct.ts';
-import { withFreshKeys } from './fresh-keys.ts';
-import { healthClient } from './health-client.ts';
-import { Homes } from './homes.ts';
+} from './interpreter.ts';
 import type { OverdueRequests } from './overdue-requests.ts';
 import { ClientRenewal } from './renewal.ts';
 import { RetiredClients } from './retired-clients.ts';

@@ -1,7 +1,7 @@
 // What nodes have left on their disks, for the invariants that could not look into them.
 
 import type { NodeId } from '../../node/types.ts';
-import type { LiveRun } from '../live-run.ts';
+import type { LiveRun } from '../live/live-run.ts';
 import type { InvariantWatch } from './watch.ts';
 
 /** Kills all nodes first, so that nothing is written meanwhile; does nothing where none asks. */

@@ -3,7 +3,7 @@
 
 import type { Statuses } from '../../faults/survey.ts';
 import type { NodeId } from '../../node/types.ts';
-import type { LiveRun } from '../live-run.ts';
+import type { LiveRun } from '../live/live-run.ts';
 import type { InvariantWatch } from './watch.ts';
 
 /**

@@ -15,10 +15,10 @@ import type { NodeExit } from '../../runtime/types.ts';
 import type { Group } from '../../system/cluster-map.ts';
 import type { OutageStep } from '../../system/lifecycle.ts';
 import type { NodeOperation } from '../../system/node-access.ts';
-import type { LiveRun } from '../live-run.ts';
+import { warn } from '../judging/warnings.ts';
+import type { LiveRun } from '../live/live-run.ts';
 import type { RecoveryWatch } from '../recovery/watch.ts';
 import type { PreparedRun } from '../stages/prepare.ts';
-import { warn } from '../warnings.ts';
 import { describeError, endForHook } from './hook-failure.ts';
 import { OutageWatch } from './outage-watch.ts';
 

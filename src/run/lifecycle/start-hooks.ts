@@ -8,7 +8,7 @@ import type { NodeId } from '../../node/types.ts';
 import type { Cluster } from '../../runtime/types.ts';
 import type { StartHook } from '../../system/lifecycle.ts';
 import type { System } from '../../system/system.ts';
-import type { Monitor } from '../monitor.ts';
+import type { Monitor } from '../live/monitor.ts';
 import { describeError, type EndableRun } from './hook-failure.ts';
 
 /** Short compared with the start of a server, so that it adds little to a recovery. */

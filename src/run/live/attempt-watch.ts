@@ -5,7 +5,7 @@ import type { Op, RequestAttempt } from '../../history/types.ts';
 import type { ActionAttempts } from '../../results/run.ts';
 import type { HttpCalls } from '../../runtime/abilities/exchanges.ts';
 import type { Cluster } from '../../runtime/types.ts';
-import type { CallSample } from '../attempt-results.ts';
+import type { CallSample } from '../summaries/attempt-results.ts';
 
 const INTERVAL_MS = 1_000;
 /** Counts are cumulative, so a long run can drop every second sample. */

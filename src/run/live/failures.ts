@@ -8,10 +8,10 @@ import {
   type OrdealError,
   StuckNodeError,
 } from '../../base/errors.ts';
-import { expectedError } from '../../base/system-error.ts';
+import { expectedError } from '../../base/host/system-error.ts';
 import type { Doubt } from '../../results/run.ts';
 import { hasRuntimeStopped } from '../../verdict/run-facts.ts';
-import { doubtOfFullDisk } from '../run-files.ts';
+import { doubtOfFullDisk } from '../stored/run-files.ts';
 import type { RunSignals } from './run-signals.ts';
 
 export class Failures {

@@ -15,12 +15,12 @@ import { claimsToLead } from '../../system/roles.ts';
 import type { NodeStatus } from '../../system/system.ts';
 import { type RunDependencies, readsMetrics } from '../dependencies.ts';
 import { MetricLog } from '../metrics/metric-log.ts';
-import type { Monitor } from '../monitor.ts';
-import { RunFiles } from '../run-files.ts';
 import { redactingHistory } from '../secrets/redact-events.ts';
-import { RunFile } from '../stored-run.ts';
+import { RunFiles } from '../stored/run-files.ts';
+import { RunFile } from '../stored/stored-run.ts';
 import type { RunSpec } from '../types.ts';
 import { compactingObservations } from './compact-observations.ts';
+import type { Monitor } from './monitor.ts';
 import { type Standing, watchStatuses } from './status-watch.ts';
 
 /** How long a node may take to tell its metrics. */

@@ -5,7 +5,7 @@ import type { Roster } from '../../faults/roster.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { Cluster } from '../../runtime/types.ts';
 import type { NodeStatus } from '../../system/system.ts';
-import type { Monitor } from '../monitor.ts';
+import type { Monitor } from './monitor.ts';
 
 /** What Ordeal knows of a node without asking it. */
 export type Standing = {

@@ -4,7 +4,7 @@ import type { Anomaly, CheckResult, Diagnosis } from '../../../checkers/checker.
 import { groupBy } from '../../../checkers/group-by.ts';
 import type { LivenessAttempt } from '../../../checkers/liveness.ts';
 import { clip, sanitize } from '../../base/text.ts';
-import { faultsAround } from '../finding-faults.ts';
+import { faultsAround } from '../findings/finding-faults.ts';
 import { type NodeFacts, type NodeFailure, NodeFailures } from './node-failures.ts';
 import { unsyncedFilesText } from './unsynced-files.ts';
 

@@ -4,7 +4,7 @@ import type { CheckResult } from '../../../checkers/checker.ts';
 import type { FaultRecord } from '../../faults/fault-record.ts';
 import { nodeNames } from '../../system/node-names.ts';
 import { hasRuntimeFailed } from '../../verdict/run-facts.ts';
-import type { LiveRun } from '../live-run.ts';
+import type { LiveRun } from '../live/live-run.ts';
 import type { PreparedRun } from '../stages/prepare.ts';
 import { diagnoseNodes, type NodeResults } from './diagnose-nodes.ts';
 

@@ -8,7 +8,7 @@ import { onThreads } from '../../generator/on-threads.ts';
 import { done } from '../../generator/step.ts';
 import { createRecorder } from '../../history/recorder.ts';
 import type { NodeId } from '../../node/types.ts';
-import type { LiveRun } from '../live-run.ts';
+import type { LiveRun } from '../live/live-run.ts';
 import { Starvation } from '../recovery/starvation.ts';
 import { type FinalRead, fromMostBehind, type ReplicaReads } from './replica-reads.ts';
 

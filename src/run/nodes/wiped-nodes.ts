@@ -6,7 +6,7 @@ import { nodesOfDeed } from '../../faults/vocabulary/asks.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { RunResults, RunWarning } from '../../results/run.ts';
 import { wipedNodeGaps } from '../../verdict/untested/nodes.ts';
-import type { LiveRun } from '../live-run.ts';
+import type { LiveRun } from '../live/live-run.ts';
 
 export function wipedMembers({ roster }: LiveRun, faults: FaultController): readonly NodeId[] {
   const targets = faults.records

@@ -5,7 +5,7 @@ import type { FaultRecord } from '../../faults/fault-record.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { Crash } from '../../results/run.ts';
 import type { NodeExit } from '../../runtime/types.ts';
-import { faultsAround } from '../finding-faults.ts';
+import { faultsAround } from '../findings/finding-faults.ts';
 
 /** A crash loop in a long run must not flood the results. */
 const REPEATS_APART_NS = 10e9;

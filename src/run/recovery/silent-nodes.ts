@@ -1,7 +1,7 @@
 // Describes the nodes that do not answer their status requests as an obstacle to recovery.
 
 import type { NodeId } from '../../node/types.ts';
-import type { LiveRun } from '../live-run.ts';
+import type { LiveRun } from '../live/live-run.ts';
 import type { PreparedRun } from '../stages/prepare.ts';
 import { statusError } from '../stages/readiness.ts';
 import type { Obstacle } from './service.ts';

@@ -1,7 +1,7 @@
 // Detects a host that is too busy to let the system recover, or that was suspended meanwhile.
 
 import { type Clock, sleep } from '../../base/clock.ts';
-import { processorShare } from '../../base/processor-share.ts';
+import { processorShare } from '../../base/host/processor-share.ts';
 import type { Remote } from '../../runtime/abilities/remote.ts';
 
 /** Two busy processes on each processor still leave this share to a third. */

@@ -4,7 +4,7 @@ import { type Conflict, ConflictSearch } from '../../../checkers/copy-conflicts.
 import type { FaultController } from '../../faults/controller.ts';
 import { eventsBetween } from '../../history/recorded-history.ts';
 import type { Group } from '../../system/cluster-map.ts';
-import type { LiveRun } from '../live-run.ts';
+import type { LiveRun } from '../live/live-run.ts';
 import { exemptionOf } from '../stages/recover.ts';
 import type { CopyComparison } from './copy-comparison.ts';
 import { claimants } from './rival-leaders.ts';

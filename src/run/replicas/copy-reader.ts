@@ -5,9 +5,9 @@ import { messageOf } from '../../base/errors.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { Client, Completion, Invocation } from '../../system/system.ts';
 import { withFreshKeys } from '../clients/fresh-keys.ts';
-import type { LiveRun } from '../live-run.ts';
-import { MONITOR } from '../monitor.ts';
-import { connectTo, endpointOf } from '../reach-node.ts';
+import type { LiveRun } from '../live/live-run.ts';
+import { MONITOR } from '../live/monitor.ts';
+import { connectTo, endpointOf } from '../live/reach-node.ts';
 import type { PreparedRun } from '../stages/prepare.ts';
 
 export class CopyReader {

@@ -3,7 +3,7 @@
 import type { FaultController } from '../../faults/controller.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { Group } from '../../system/cluster-map.ts';
-import type { LiveRun } from '../live-run.ts';
+import type { LiveRun } from '../live/live-run.ts';
 
 /** The groups that hold the workload's data on several nodes, without their witnesses. */
 export function dataGroups({ topology }: LiveRun): readonly Group[] {

@@ -22,9 +22,9 @@ import {
   skippedCopies,
   unreadCopy,
 } from '../../verdict/untested/copies.ts';
-import type { LiveRun } from '../live-run.ts';
+import { warn } from '../judging/warnings.ts';
+import type { LiveRun } from '../live/live-run.ts';
 import type { PreparedRun } from '../stages/prepare.ts';
-import { warn } from '../warnings.ts';
 import { type FindConflicts, watchConflicts } from './conflict-watch.ts';
 import { CopyComparison } from './copy-comparison.ts';
 import { CopyReader } from './copy-reader.ts';

@@ -3,11 +3,11 @@
 import { sleep } from '../../base/clock.ts';
 import type { FaultController } from '../../faults/controller.ts';
 import { type Excuse, excuseOf } from '../../verdict/excuse.ts';
-import type { LiveRun } from '../live-run.ts';
+import { stallExcuse } from '../judging/tunnel-stalls.ts';
+import type { LiveRun } from '../live/live-run.ts';
 import { Starvation } from '../recovery/starvation.ts';
 import type { PreparedRun } from '../stages/prepare.ts';
 import { exemptionOf } from '../stages/recover.ts';
-import { stallExcuse } from '../tunnel-stalls.ts';
 
 /** A healthy follower is about one heartbeat behind. */
 const PAUSE_MS = { minimum: 20, maximum: 1_000 };

@@ -5,7 +5,7 @@ import type { Statuses } from '../../faults/survey.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { Group } from '../../system/cluster-map.ts';
 import { FROM_LOG } from '../../system/roles.ts';
-import type { LiveRun } from '../live-run.ts';
+import type { LiveRun } from '../live/live-run.ts';
 import type { PreparedRun } from '../stages/prepare.ts';
 import { leadersOf } from '../topology/group-statuses.ts';
 import { intactMembers } from './replica-groups.ts';

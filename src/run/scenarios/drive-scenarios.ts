@@ -22,12 +22,12 @@ import {
   unmetPremise,
   unperformedScenario,
 } from '../../verdict/untested/scenarios.ts';
-import type { LiveRun } from '../live-run.ts';
+import { noteShortfall } from '../judging/warnings.ts';
+import type { LiveRun } from '../live/live-run.ts';
 import { expectationIn, expectsLeader } from '../stages/failover.ts';
 import { isKnownInvalid } from '../stages/known-violation.ts';
 import type { PreparedRun } from '../stages/prepare.ts';
 import { learnTopology } from '../topology/learn.ts';
-import { noteShortfall } from '../warnings.ts';
 import { Cast } from './cast.ts';
 import type { EventFeed } from './event-feed.ts';
 import { Execution } from './execution.ts';

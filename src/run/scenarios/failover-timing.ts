@@ -4,7 +4,7 @@ import { sleep } from '../../base/clock.ts';
 import { USUAL_FAILOVER_MS } from '../../faults/plan/rehearsal.ts';
 import { declaresFixedPrimary, type Expectation } from '../../system/failover.ts';
 import { runDefaults } from '../defaults.ts';
-import type { LiveRun } from '../live-run.ts';
+import type { LiveRun } from '../live/live-run.ts';
 import { expectationIn, scaleRecovery } from '../stages/failover.ts';
 import type { PreparedRun } from '../stages/prepare.ts';
 import { retirementMs } from '../topology/served-keys.ts';

@@ -9,7 +9,7 @@ import type { CastRole, StepFault } from '../../faults/vocabulary/scenario.ts';
 import type { NodeId } from '../../node/types.ts';
 import { disturbsClocks } from '../../runtime/clocks/wrong-clocks.ts';
 import { VOTERS_MIN } from '../../system/quorum.ts';
-import type { LiveRun } from '../live-run.ts';
+import type { LiveRun } from '../live/live-run.ts';
 import type { Cast } from './cast.ts';
 import type { Scope } from './scope.ts';
 

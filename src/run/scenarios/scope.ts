@@ -5,7 +5,7 @@ import type { NodeId } from '../../node/types.ts';
 import { type Group, votersOf } from '../../system/cluster-map.ts';
 import { hasPeers } from '../../system/failover.ts';
 import { quorumOf } from '../../system/quorum.ts';
-import type { LiveRun } from '../live-run.ts';
+import type { LiveRun } from '../live/live-run.ts';
 
 export class Scope {
   /** False if the nodes take turns in place of roles. */

@@ -1,7 +1,7 @@
 // The parts of a run that the steps of one scenario use.
 
 import type { FaultController } from '../../faults/controller.ts';
-import type { LiveRun } from '../live-run.ts';
+import type { LiveRun } from '../live/live-run.ts';
 import type { PreparedRun } from '../stages/prepare.ts';
 import type { Cast } from './cast.ts';
 import type { FailoverTiming } from './failover-timing.ts';

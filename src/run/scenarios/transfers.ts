@@ -2,7 +2,7 @@
 
 import type { FaultLog } from '../../faults/fault-log.ts';
 import type { NodeId } from '../../node/types.ts';
-import type { LiveRun } from '../live-run.ts';
+import type { LiveRun } from '../live/live-run.ts';
 import type { PreparedRun } from '../stages/prepare.ts';
 import { Attempts } from './race/attempts.ts';
 import { operationNamed } from './race/operation.ts';

@@ -9,7 +9,7 @@ import type { Secrets } from '../../base/secrets/secrets.ts';
 import { linesFrom } from '../../history/text-lines.ts';
 import type { Op } from '../../history/types.ts';
 import type { RunWarning } from '../../results/run.ts';
-import { RunFile, readStoredTest, replaceFile, writeRunFile } from '../stored-run.ts';
+import { RunFile, readStoredTest, replaceFile, writeRunFile } from '../stored/stored-run.ts';
 import { lookalikeRedactor } from './lookalikes.ts';
 import { redactMessages, redactResults } from './redact-events.ts';
 

@@ -17,7 +17,7 @@ import { PackedHistory } from '../../history/packed/packed-history.ts';
 import { isInMemory, type RecordedHistory } from '../../history/recorded-history.ts';
 import type { History } from '../../history/types.ts';
 import { undecidedKeysOf } from '../../verdict/run-facts.ts';
-import { type CheckersBudget, runCheckers } from '../run-checkers.ts';
+import { type CheckersBudget, runCheckers } from '../judging/run-checkers.ts';
 import {
   availableBytes,
   BYTES_PER_EVENT,

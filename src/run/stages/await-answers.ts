@@ -4,7 +4,7 @@ import type { Anomaly } from '../../../checkers/checker.ts';
 import { RECOVERY } from '../../../checkers/recovery.ts';
 import { sleep } from '../../base/clock.ts';
 import { count } from '../../base/text.ts';
-import type { LiveRun } from '../live-run.ts';
+import type { LiveRun } from '../live/live-run.ts';
 import { faultNames } from '../recovery/result.ts';
 import type { PreparedRun } from './prepare.ts';
 

@@ -6,7 +6,7 @@ import { sentenceList } from '../../base/text.ts';
 import { errorWithRequest, isExpectedError } from '../../history/expected-error.ts';
 import { eventsBetween } from '../../history/recorded-history.ts';
 import type { Op } from '../../history/types.ts';
-import type { LiveRun } from '../live-run.ts';
+import type { LiveRun } from '../live/live-run.ts';
 import type { PreparedRun } from './prepare.ts';
 import { defaultLimitMs } from './recover.ts';
 

@@ -1,6 +1,6 @@
 // Reads the keys that a workload wrote only once from every node, after all other checks of the nodes.
 
-import type { LiveRun } from '../live-run.ts';
+import type { LiveRun } from '../live/live-run.ts';
 import { FINAL_TIMEOUT_MS } from './final-phase.ts';
 import type { PreparedRun } from './prepare.ts';
 

@@ -10,8 +10,8 @@ import { OwnFaults } from '../../faults/own-faults.ts';
 import type { Statuses, Survey } from '../../faults/survey.ts';
 import type { ClusterView } from '../../faults/vocabulary/cluster-view.ts';
 import { isPlain, votersOf } from '../../system/cluster-map.ts';
-import type { LiveRun } from '../live-run.ts';
-import { surveyOf } from '../monitor.ts';
+import type { LiveRun } from '../live/live-run.ts';
+import { surveyOf } from '../live/monitor.ts';
 import { stoppedBy } from '../recovery/crashes.ts';
 import type { PreparedRun } from './prepare.ts';
 

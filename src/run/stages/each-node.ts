@@ -21,15 +21,15 @@ import {
   spareWithoutClient,
   tooFewClients,
 } from '../../verdict/untested/nodes.ts';
-import type { LiveRun } from '../live-run.ts';
-import { statusesOf } from '../monitor.ts';
+import { stallExcuse } from '../judging/tunnel-stalls.ts';
+import type { LiveRun } from '../live/live-run.ts';
+import { statusesOf } from '../live/monitor.ts';
 import { awaitAgreement } from '../nodes/catch-up.ts';
 import { NodeBaseline } from '../nodes/node-baseline.ts';
 import { isReferral } from '../nodes/refusals.ts';
 import { fromMostBehind, type Replica, ReplicaReads } from '../nodes/replica-reads.ts';
 import { wipedMembers } from '../nodes/wiped-nodes.ts';
 import { errorOf } from '../recovery/service.ts';
-import { stallExcuse } from '../tunnel-stalls.ts';
 import type { PreparedRun } from './prepare.ts';
 import { isGuaranteed, obligedNodes } from './recover.ts';
 

@@ -24,7 +24,7 @@ import { declaresLeader, type Expectation, expectationOf } from '../../system/fa
 import { canFailOver, VOTERS_MIN } from '../../system/quorum.ts';
 import { awaitsLeader, isJoiningRole, leadersIn } from '../../system/roles.ts';
 import { runDefaults } from '../defaults.ts';
-import type { LiveRun } from '../live-run.ts';
+import type { LiveRun } from '../live/live-run.ts';
 import { coreOf } from '../parts.ts';
 import { contradictionsOf } from '../topology/contradictions.ts';
 import { leadersOf, shardsIn } from '../topology/group-statuses.ts';

@@ -5,7 +5,7 @@ import type { RunWarning } from '../../results/run.ts';
 import { untestedMoments } from '../../verdict/untested/moments.ts';
 import { unusedNemeses } from '../../verdict/untested/nemeses.ts';
 import { unavailableDefaults } from '../defaults.ts';
-import type { LiveRun } from '../live-run.ts';
+import type { LiveRun } from '../live/live-run.ts';
 import type { PreparedRun } from './prepare.ts';
 
 function generatesFaults({ spec, points, scenarios }: PreparedRun): boolean {

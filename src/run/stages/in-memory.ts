@@ -3,7 +3,7 @@
 
 import { deploymentFor } from '../../registry/node-kind.ts';
 import { inMemoryGap, isInMemoryGap, lateDataFile } from '../../verdict/untested/storage.ts';
-import type { LiveRun } from '../live-run.ts';
+import type { LiveRun } from '../live/live-run.ts';
 import type { PreparedRun } from './prepare.ts';
 
 /**

@@ -5,8 +5,8 @@ import { InputError } from '../../base/errors.ts';
 import type { Statuses } from '../../faults/survey.ts';
 import { nodeNames } from '../../system/node-names.ts';
 import { claimsToLead, MISSING_ROLE, MISSING_SHARD } from '../../system/roles.ts';
-import type { LiveRun } from '../live-run.ts';
-import { statusesOf } from '../monitor.ts';
+import type { LiveRun } from '../live/live-run.ts';
+import { statusesOf } from '../live/monitor.ts';
 import type { PreparedRun } from './prepare.ts';
 import { defaultLimitMs } from './recover.ts';
 

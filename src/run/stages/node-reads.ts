@@ -7,7 +7,7 @@ import { sleep } from '../../base/clock.ts';
 import { messageOf } from '../../base/errors.ts';
 import type { Body, NodeId } from '../../node/types.ts';
 import type { NodeAccess } from '../../system/node-access.ts';
-import type { LiveRun } from '../live-run.ts';
+import type { LiveRun } from '../live/live-run.ts';
 import { nodeOptionsOf } from '../parts.ts';
 import type { PreparedRun } from './prepare.ts';
 

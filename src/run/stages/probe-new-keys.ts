@@ -3,7 +3,7 @@
 import { hook } from '../../base/hook.ts';
 import { createRecorder } from '../../history/recorder.ts';
 import { unreadableNewKeys } from '../../verdict/untested/new-keys.ts';
-import type { LiveRun } from '../live-run.ts';
+import type { LiveRun } from '../live/live-run.ts';
 import { lastErrorIn, serviceWait } from '../waits/service-waits.ts';
 import type { PreparedRun } from './prepare.ts';
 

@@ -1,7 +1,7 @@
 // Reads the server's settings while the cluster is healthy, so that a finding can name them.
 
 import { within } from '../../base/clock.ts';
-import type { LiveRun } from '../live-run.ts';
+import type { LiveRun } from '../live/live-run.ts';
 import type { PreparedRun } from './prepare.ts';
 
 /** Enough for a few queries to each node on a busy machine. */

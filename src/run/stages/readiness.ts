@@ -10,7 +10,7 @@ import { startError } from '../../runtime/abilities/refusals.ts';
 import { leadersIn } from '../../system/roles.ts';
 import { describeError, endForHook } from '../lifecycle/hook-failure.ts';
 import { StartHooks } from '../lifecycle/start-hooks.ts';
-import type { LiveRun } from '../live-run.ts';
+import type { LiveRun } from '../live/live-run.ts';
 import { findObstacle } from '../waits/node-sight.ts';
 import { readinessWait, type SetupProgress, statusWait } from '../waits/start-waits.ts';
 import type { PreparedRun } from './prepare.ts';

@@ -13,7 +13,7 @@ import type { Claim } from '../../system/claims.ts';
 import { votersOf } from '../../system/cluster-map.ts';
 import { claimsOf, failoverClaim } from '../../system/list-claims.ts';
 import { usedSettings } from '../clients/used-settings.ts';
-import type { LiveRun } from '../live-run.ts';
+import type { LiveRun } from '../live/live-run.ts';
 import { coversSystem } from './fault-limits.ts';
 import type { PreparedRun } from './prepare.ts';
 import { isWhole } from './record-failovers.ts';

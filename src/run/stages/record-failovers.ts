@@ -11,7 +11,7 @@ import { declaresLeader } from '../../system/failover.ts';
 import { failoverClaim, impossibleFailover, obstacleOfGroup } from '../../system/list-claims.ts';
 import { canFailOver, VOTERS_MIN } from '../../system/quorum.ts';
 import { promisesFailover } from '../../system/replication.ts';
-import type { LiveRun } from '../live-run.ts';
+import type { LiveRun } from '../live/live-run.ts';
 import { faultNames } from '../recovery/result.ts';
 import { reportTopology } from '../topology/learn.ts';
 import {

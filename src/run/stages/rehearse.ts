@@ -4,10 +4,10 @@
 import { formatDuration } from '../../base/duration.ts';
 import { startError } from '../../runtime/abilities/refusals.ts';
 import { untestedActions } from '../../verdict/untested/rules.ts';
-import { derivedLoad } from '../derived-load.ts';
-import type { LiveRun } from '../live-run.ts';
+import { derivedLoad } from '../clients/derived-load.ts';
+import { warn } from '../judging/warnings.ts';
+import type { LiveRun } from '../live/live-run.ts';
 import { lastErrorIn, serviceWait } from '../waits/service-waits.ts';
-import { warn } from '../warnings.ts';
 import type { PreparedRun } from './prepare.ts';
 import { defaultLimitMs } from './recover.ts';
 import { storeResolvedPlan } from './store.ts';

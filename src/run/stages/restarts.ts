@@ -9,7 +9,7 @@ import type { FaultController } from '../../faults/controller.ts';
 import type { NodeId } from '../../node/types.ts';
 import { namesTransientCause } from '../../runtime/lifecycle/repeated-exits.ts';
 import type { Cluster, NodeExit } from '../../runtime/types.ts';
-import type { LiveRun } from '../live-run.ts';
+import type { LiveRun } from '../live/live-run.ts';
 import { stoppedBy } from '../recovery/crashes.ts';
 import { statusWait } from '../waits/start-waits.ts';
 import { NOTICE_MS } from '../waits/wait-reports.ts';

@@ -5,7 +5,7 @@ import { count } from '../../base/text.ts';
 import { allEnded } from '../../faults/control/pacing.ts';
 import type { FaultController } from '../../faults/controller.ts';
 import type { Generator } from '../../generator/generator.ts';
-import type { LiveRun } from '../live-run.ts';
+import type { LiveRun } from '../live/live-run.ts';
 import { driveScenarios } from '../scenarios/drive-scenarios.ts';
 import { closePlan } from '../scenarios/next-scenario.ts';
 import type { ScenarioRun } from '../scenarios/scenario-run.ts';

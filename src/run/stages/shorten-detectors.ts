@@ -7,7 +7,7 @@ import type { Fact } from '../../results/facts.ts';
 import type { FailureDetectors, Shortening } from '../../system/failure-detectors.ts';
 import type { NodeAccess } from '../../system/node-access.ts';
 import { StartHooks } from '../lifecycle/start-hooks.ts';
-import type { LiveRun } from '../live-run.ts';
+import type { LiveRun } from '../live/live-run.ts';
 import type { PreparedRun } from './prepare.ts';
 
 /** A restarted node that does not reply within this time gets another attempt. */

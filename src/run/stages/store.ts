@@ -1,13 +1,13 @@
 // Writes the JSON files that describe a run. A run without a directory stores nothing.
 
 import { messageOf } from '../../base/errors.ts';
+import { ownerName } from '../../base/host/owner.ts';
 import type { JsonObject } from '../../base/json.ts';
-import { ownerName } from '../../base/owner.ts';
 import { buildCommit } from '../../base/package-root.ts';
 import { redactRecord } from '../../base/secrets/redact-json.ts';
 import type { RunResults } from '../../results/run.ts';
-import { RUN_FORMAT, RunFile, type StoredTest, writeRunFile } from '../stored-run.ts';
-import { warn } from '../warnings.ts';
+import { warn } from '../judging/warnings.ts';
+import { RUN_FORMAT, RunFile, type StoredTest, writeRunFile } from '../stored/stored-run.ts';
 import type { PreparedRun } from './prepare.ts';
 
 export function storeTest(run: PreparedRun, facts: JsonObject, startedAt: string): void {

@@ -8,7 +8,7 @@ import {
   StartExitError,
   StuckStartError,
 } from '../../base/errors.ts';
-import type { LiveRun } from '../live-run.ts';
+import type { LiveRun } from '../live/live-run.ts';
 import type { PreparedRun } from './prepare.ts';
 
 /** `wait` must end when its signal aborts. It resolves to whether the cluster is ready. */

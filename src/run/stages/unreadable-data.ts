@@ -3,7 +3,7 @@
 import { checkNodeReads } from '../../../checkers/node-reads.ts';
 import { eventsBetween } from '../../history/recorded-history.ts';
 import type { Op } from '../../history/types.ts';
-import type { LiveRun } from '../live-run.ts';
+import type { LiveRun } from '../live/live-run.ts';
 import { errorOf } from '../recovery/service.ts';
 import type { PreparedRun } from './prepare.ts';
 

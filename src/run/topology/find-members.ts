@@ -7,8 +7,8 @@ import { VOTERS_MIN } from '../../system/quorum.ts';
 import { declaresReplication, promisesFailover } from '../../system/replication.ts';
 import { hasMemberRole, leadersIn, MISSING_ROLE } from '../../system/roles.ts';
 import type { NodeStatus } from '../../system/system.ts';
-import type { LiveRun } from '../live-run.ts';
-import { statusesOf } from '../monitor.ts';
+import type { LiveRun } from '../live/live-run.ts';
+import { statusesOf } from '../live/monitor.ts';
 import type { PreparedRun } from '../stages/prepare.ts';
 import { defaultLimitMs } from '../stages/recover.ts';
 

@@ -6,9 +6,9 @@ import { VOTERS_MIN } from '../../system/quorum.ts';
 import { declaresReplication } from '../../system/replication.ts';
 import { describeTopology } from '../../system/topology.ts';
 import { contradictedGroups, unconfirmedTopology } from '../../verdict/untested/topology.ts';
-import type { LiveRun } from '../live-run.ts';
+import { noteShortfall } from '../judging/warnings.ts';
+import type { LiveRun } from '../live/live-run.ts';
 import type { PreparedRun } from '../stages/prepare.ts';
-import { noteShortfall } from '../warnings.ts';
 
 /** Short, because the first fault waits for this polling. */
 const TICK_MS = 20;

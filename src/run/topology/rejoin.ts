@@ -4,7 +4,7 @@ import { sleep } from '../../base/clock.ts';
 import { lastEvent } from '../../history/recorded-history.ts';
 import { changesState } from '../../history/writes.ts';
 import type { NodeId } from '../../node/types.ts';
-import type { LiveRun } from '../live-run.ts';
+import type { LiveRun } from '../live/live-run.ts';
 import type { PreparedRun } from '../stages/prepare.ts';
 import { statusWait } from '../waits/start-waits.ts';
 

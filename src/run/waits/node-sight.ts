@@ -5,7 +5,7 @@ import { count } from '../../base/text.ts';
 import type { NodeId } from '../../node/types.ts';
 import type { Address, NodePorts } from '../../runtime/abilities/servers.ts';
 import type { StartObstacle } from '../../system/system.ts';
-import type { LiveRun } from '../live-run.ts';
+import type { LiveRun } from '../live/live-run.ts';
 import { type LoggingRun, type LogSight, lookAtLog, withLog } from './sight.ts';
 import type { Sight } from './wait-reports.ts';
 

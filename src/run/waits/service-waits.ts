@@ -4,7 +4,7 @@ import type { FaultController } from '../../faults/controller.ts';
 import { errorWithRequest, isExpectedError } from '../../history/expected-error.ts';
 import type { Op } from '../../history/types.ts';
 import type { NodeId } from '../../node/types.ts';
-import type { LiveRun } from '../live-run.ts';
+import type { LiveRun } from '../live/live-run.ts';
 import type { PreparedRun } from '../stages/prepare.ts';
 import { describeExits, findRepeatedError, lookAtNodes, silentNodes } from './node-sight.ts';
 import { withLog } from './sight.ts';

@@ -2,7 +2,7 @@
 
 import type { StartWait } from '../../runtime/lifecycle/start-wait.ts';
 import { nodeNames } from '../../system/node-names.ts';
-import type { LiveRun } from '../live-run.ts';
+import type { LiveRun } from '../live/live-run.ts';
 import type { PreparedRun } from '../stages/prepare.ts';
 import { findRepeatedError, lookAtNodes, silentNodes } from './node-sight.ts';
 import { lookAtLog, withLog } from './sight.ts';

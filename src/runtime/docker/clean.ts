@@ -2,10 +2,7 @@
 // on is left alone unless everything is asked for.
 
 import { createRealClock, sleep } from '../../base/clock.ts';
-import { BUILD_REPOSITORY } from './build-tags.ts';
-import { COMMIT_COMMENT } from './commit-image.ts';
-import { DISK_SUFFIX, DiskContainer } from './disk-container.ts';
-import { call, type Engine } from './engine.ts';
+import { call, type Engine } from './engine/engine.ts';
 import {
   BUILDING,
   IMAGE_LABEL,
@@ -14,10 +11,13 @@ import {
   ownerState,
   RUN_LABEL,
   TOOL_LABEL,
-} from './labels.ts';
-import { ensureNodeImage } from './node-image.ts';
-import { findPayload } from './package-files.ts';
-import { type ResourceKind, type ResourceName, removeAll } from './removal.ts';
+} from './engine/labels.ts';
+import { type ResourceKind, type ResourceName, removeAll } from './engine/removal.ts';
+import { BUILD_REPOSITORY } from './images/build-tags.ts';
+import { COMMIT_COMMENT } from './images/commit-image.ts';
+import { ensureNodeImage } from './images/node-image.ts';
+import { findPayload } from './images/package-files.ts';
+import { DISK_SUFFIX, DiskContainer } from './storage/disk-container.ts';
 
 /** Something of ours in an engine. */
 export interface Leftover extends ResourceName {

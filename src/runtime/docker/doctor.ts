@@ -10,13 +10,13 @@ import type { DoctorCheck } from '../host/doctor-check.ts';
 import type { Facilities, FacilityName } from '../sandbox/facilities.ts';
 import { describeMechanisms, packetAbilities, packetCapability } from '../sandbox/mechanisms.ts';
 import { findLeftovers } from './clean.ts';
-import { checkClientPath } from './client-path.ts';
-import { tryEngineClock } from './clock-trial.ts';
-import { tryEngineMount } from './disk-container.ts';
-import { call, type Engine, type EngineSearch, findEngine } from './engine.ts';
-import { ensureNodeImage } from './node-image.ts';
-import type { Payload } from './package-files.ts';
-import { findPayload } from './package-files.ts';
+import { tryEngineClock } from './clocks/clock-trial.ts';
+import { call, type Engine, type EngineSearch, findEngine } from './engine/engine.ts';
+import { ensureNodeImage } from './images/node-image.ts';
+import type { Payload } from './images/package-files.ts';
+import { findPayload } from './images/package-files.ts';
+import { checkClientPath } from './network/client-path.ts';
+import { tryEngineMount } from './storage/disk-container.ts';
 
 export interface DoctorOptions {
   /** The engine to look at; searched for where absent. */

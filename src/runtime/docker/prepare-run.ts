@@ -10,10 +10,10 @@ import { inVersion } from '../deployment/server-versions.ts';
 import type { ServerProcess } from '../implementation.ts';
 import { hostGatewayAddress, nodeAddress } from '../sandbox/subnet.ts';
 import type { ClusterSpec } from '../types.ts';
-import { fixedRanges } from './fixed-addresses.ts';
-import { runLabels } from './labels.ts';
-import { createNetwork, type Network, type RunName } from './network.ts';
-import { copyProject, type ProjectCopy, type ProjectCopyParts } from './project-copy.ts';
+import { runLabels } from './engine/labels.ts';
+import { fixedRanges } from './network/fixed-addresses.ts';
+import { createNetwork, type Network, type RunName } from './network/network.ts';
+import { copyProject, type ProjectCopy, type ProjectCopyParts } from './storage/project-copy.ts';
 
 /** No node's name has a dot in this place. */
 const COPY_SUFFIX = '.copy';

@@ -27,16 +27,16 @@ import {
 import { NODE_COUNT_MAX } from '../sandbox/subnet.ts';
 import { THIS_HOST, tracingCapability } from '../sandbox/tracing/capability.ts';
 import type { Capabilities, Capability, Cluster, ClusterSpec, Runtime } from '../types.ts';
-import { tryEngineClock } from './clock-trial.ts';
+import { tryEngineClock } from './clocks/clock-trial.ts';
+import { emulatedClock } from './clocks/emulated-clock.ts';
 import { DockerCluster } from './cluster.ts';
-import { tryEngineMount } from './disk-container.ts';
-import { emulatedClock } from './emulated-clock.ts';
-import { call, type Engine, engineLost, findEngine, pingEngine } from './engine.ts';
-import { engineUsage } from './engine-usage.ts';
-import { findImage } from './find-image.ts';
-import { ensureNodeImage, type NodeImage } from './node-image.ts';
-import { findPayload, type Payload } from './package-files.ts';
-import { ServerImages } from './server-image.ts';
+import { call, type Engine, engineLost, findEngine, pingEngine } from './engine/engine.ts';
+import { engineUsage } from './engine/engine-usage.ts';
+import { findImage } from './images/find-image.ts';
+import { ensureNodeImage, type NodeImage } from './images/node-image.ts';
+import { findPayload, type Payload } from './images/package-files.ts';
+import { ServerImages } from './images/server-image.ts';
+import { tryEngineMount } from './storage/disk-container.ts';
 
 export interface DockerRuntimeOptions {
   /** Found by `findEngine()` where absent. */

@@ -4,9 +4,9 @@
 // not started elsewhere.
 
 import { HarnessError } from '../../base/errors.ts';
-import { createDemultiplexer } from './demultiplex.ts';
-import { call, type Engine } from './engine.ts';
-import { toolLabels } from './labels.ts';
+import { createDemultiplexer } from './engine/demultiplex.ts';
+import { call, type Engine } from './engine/engine.ts';
+import { toolLabels } from './engine/labels.ts';
 
 export interface JobSpec {
   readonly name: string;

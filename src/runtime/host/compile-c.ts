@@ -5,8 +5,8 @@ import { createHash } from 'node:crypto';
 import { copyFile, mkdir, readFile, rename } from 'node:fs/promises';
 import { basename, dirname, join, parse } from 'node:path';
 import { promisify } from 'node:util';
-import { cacheDirectory } from '../../base/cache-directory.ts';
 import { CapabilityError, messageOf } from '../../base/errors.ts';
+import { cacheDirectory } from '../../base/host/cache-directory.ts';
 import { findBinary } from './find-binary.ts';
 
 export interface CBuild {

@@ -3,7 +3,7 @@
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { ownerName } from '../../base/owner.ts';
+import { ownerName } from '../../base/host/owner.ts';
 
 /** Variables that say whose a process is. */
 export interface Marks extends Readonly<Record<string, string>> {

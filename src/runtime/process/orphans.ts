@@ -6,7 +6,7 @@ import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { messageOf } from '../../base/errors.ts';
-import { stateOfOwner } from '../../base/owner.ts';
+import { stateOfOwner } from '../../base/host/owner.ts';
 import { mountLabel } from '../disk/client.ts';
 import { isDaemon } from '../disk/daemon/hung-daemons.ts';
 import { Household } from '../sandbox/household.ts';

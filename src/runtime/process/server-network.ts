@@ -3,8 +3,8 @@
 // one port of its bridges to another.
 
 import { HarnessError, messageOf } from '../../base/errors.ts';
+import { SUBNET_REMEDY, subnetRange } from '../../base/host/subnet-range.ts';
 import { shortHash } from '../../base/short-hash.ts';
-import { SUBNET_REMEDY, subnetRange } from '../../base/subnet-range.ts';
 import type { Agent } from '../sandbox/agent.ts';
 import { runTool } from '../sandbox/run-tool.ts';
 import { freeSubnets, type Subnet } from '../sandbox/subnet.ts';

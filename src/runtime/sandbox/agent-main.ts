@@ -13,7 +13,7 @@ import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import { createRealClock } from '../../base/clock.ts';
 import { assert } from '../../base/errors.ts';
-import { processorShare } from '../../base/processor-share.ts';
+import { processorShare } from '../../base/host/processor-share.ts';
 import type { ClockSetting } from '../abilities/clocks.ts';
 import type { ExchangeFault } from '../abilities/exchanges.ts';
 import type { TraceRule } from '../abilities/functions.ts';

@@ -3,8 +3,8 @@
 import { isIPv4 } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { assert } from '../../base/errors.ts';
+import { subnetRange } from '../../base/host/subnet-range.ts';
 import { shortHash } from '../../base/short-hash.ts';
-import { subnetRange } from '../../base/subnet-range.ts';
 
 /** Four parts of an IPv4 network `a.b.c.0/24`, as text: `198.18.7`. */
 export interface Subnet {

@@ -2,8 +2,8 @@
 // which does not.
 
 import { NodeError, StorageError } from '../../base/errors.ts';
+import { causesOf } from '../../base/host/system-error.ts';
 import type { Random } from '../../base/random.ts';
-import { causesOf } from '../../base/system-error.ts';
 import type { NodeId } from '../../node/types.ts';
 import { initialNodes, type LaunchTable } from '../deployment/launch-table.ts';
 import type { PowerFate, UnsyncedFate } from '../faults.ts';

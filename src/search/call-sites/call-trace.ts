@@ -6,7 +6,7 @@ import { activeSecrets } from '../../base/secrets/active.ts';
 import { type StepPoint, serviceOf } from '../../faults/vocabulary/point.ts';
 import type { Op } from '../../history/types.ts';
 import type { Registry } from '../../registry/registry.ts';
-import type { CallSite } from '../../run/origin.ts';
+import type { CallSite } from '../../run/findings/origin.ts';
 import { namePattern } from '../../run/points/files/file-pattern.ts';
 import type { ProgramCall } from '../../runtime/observation/program-calls.ts';
 import type { SimulateOptions } from '../simulate.ts';

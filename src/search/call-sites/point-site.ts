@@ -2,8 +2,8 @@
 
 import type { StepPoint } from '../../faults/vocabulary/point.ts';
 import type { Registry } from '../../registry/registry.ts';
-import type { CallSite } from '../../run/origin.ts';
-import { readStoredRun } from '../../run/stored-run.ts';
+import type { CallSite } from '../../run/findings/origin.ts';
+import { readStoredRun } from '../../run/stored/stored-run.ts';
 import { replaySimulated } from '../replay.ts';
 import { CallTrace } from './call-trace.ts';
 

@@ -6,7 +6,7 @@ import { objectIn } from '../../base/json.ts';
 import type { FaultRecord } from '../../faults/fault-record.ts';
 import type { History, Op } from '../../history/types.ts';
 import type { RunResults } from '../../results/run.ts';
-import { violationsOf } from '../../run/signature.ts';
+import { violationsOf } from '../../run/findings/signature.ts';
 
 export interface NamedRequest {
   readonly id: string;

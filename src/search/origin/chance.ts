@@ -3,7 +3,7 @@
 // it takes, what else its sender does. Halving the stretch again and again leads to the one after
 // which the share is up. Then each message that was sent there is made to fare differently.
 
-import type { Cause } from '../../run/origin.ts';
+import type { Cause } from '../../run/findings/origin.ts';
 import type { FailedRun } from './failed-run.ts';
 import { type Futures, isMost, type Moment, type Stretch } from './futures.ts';
 import { messageCause, type SentMessage } from './sent-messages.ts';

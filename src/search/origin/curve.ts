@@ -1,6 +1,6 @@
 // The curve over a failing run: what was measured on the way to the cause, and some faults more.
 
-import type { CurvePoint } from '../../run/origin.ts';
+import type { CurvePoint } from '../../run/findings/origin.ts';
 import { FEW, type Futures } from './futures.ts';
 import type { Stage } from './stages.ts';
 

@@ -1,6 +1,6 @@
 // The fault without which a run does not fail.
 
-import type { Cause } from '../../run/origin.ts';
+import type { Cause } from '../../run/findings/origin.ts';
 import type { FailedRun } from './failed-run.ts';
 import { type Futures, isLow, type Moment } from './futures.ts';
 import type { Stage } from './stages.ts';

@@ -3,7 +3,7 @@
 // still fails says how far the failure was decided by then.
 
 import type { Proportion } from '../../base/proportion.ts';
-import type { Difference } from '../../run/origin.ts';
+import type { Difference } from '../../run/findings/origin.ts';
 import type { RunSpec } from '../../run/types.ts';
 import type { MessageFate } from '../../runtime/observation/message-trace.ts';
 import { branchedAt } from '../simulate.ts';

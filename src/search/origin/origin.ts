@@ -8,7 +8,7 @@
 // Else it is one before, whose harm needed some more bad luck (fault-cause.ts), or there was bad
 // luck alone (chance.ts). A late or duplicated message is named as well (stale-message.ts).
 
-import type { Cause, Origin } from '../../run/origin.ts';
+import type { Cause, Origin } from '../../run/findings/origin.ts';
 import { chanceBetween } from './chance.ts';
 import { curveOf } from './curve.ts';
 import type { FailedRun } from './failed-run.ts';

@@ -5,7 +5,7 @@
 import { nemesisOf, pointOf } from '../../../nemeses/index.ts';
 import type { FaultRecord } from '../../faults/fault-record.ts';
 import type { RunResults } from '../../results/run.ts';
-import type { Origin } from '../../run/origin.ts';
+import type { Origin } from '../../run/findings/origin.ts';
 import type { CallTrace } from '../call-sites/call-trace.ts';
 import {
   anomaliesOf,

@@ -4,7 +4,7 @@
 import { InputError } from '../../base/errors.ts';
 import { hasServers } from '../../registry/node-kind.ts';
 import type { Registry } from '../../registry/registry.ts';
-import type { Origin } from '../../run/origin.ts';
+import type { Origin } from '../../run/findings/origin.ts';
 import { partsOf } from '../../run/parts.ts';
 import type { RunSpec } from '../../run/types.ts';
 import { OpEnds } from '../op-ends.ts';

@@ -1,8 +1,8 @@
 // The messages of nodes and clients in a run, and what happened to each. The harness's own traffic
 // (status polls, probes and hooks) is omitted, because it is not part of the system under test.
 
-import { MONITOR } from '../../run/monitor.ts';
-import type { MessageCause } from '../../run/origin.ts';
+import type { MessageCause } from '../../run/findings/origin.ts';
+import { MONITOR } from '../../run/live/monitor.ts';
 import type { MessageEvent } from '../../runtime/observation/message-trace.ts';
 import { HARNESS as TCP_HARNESS } from '../../runtime/sim/tcp/link-table.ts';
 

@@ -1,6 +1,6 @@
 // Ends a failing run soon after its violation, so that its branches take less time.
 
-import { isInside } from '../../run/signature.ts';
+import { isInside } from '../../run/findings/signature.ts';
 import type { RunSpec } from '../../run/types.ts';
 import { endingAt } from '../shrink/time-passes.ts';
 import type { Failure } from './futures.ts';

@@ -2,7 +2,7 @@
 // the failure curve rises. The run branches right before its arrival, with and without it, so both
 // sides share their past, and a mere change of timing cannot look like a cause.
 
-import type { Cause } from '../../run/origin.ts';
+import type { Cause } from '../../run/findings/origin.ts';
 import type { FailedRun } from './failed-run.ts';
 import type { Futures, Moment } from './futures.ts';
 import { messageCause, type SentMessage } from './sent-messages.ts';

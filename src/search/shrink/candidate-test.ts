@@ -1,7 +1,7 @@
 // Decides whether a simulated candidate may replace the run that is being shrunk.
 
 import { hypothesesOf } from '../../../checkers/diagnosis/hypotheses.ts';
-import { closestTo, withoutOthers } from '../../run/same-bug.ts';
+import { closestTo, withoutOthers } from '../../run/findings/same-bug.ts';
 import { type Finding, idOf } from '../../verdict/outcome.ts';
 
 export type CandidateTest = (signature: string | null, findings: readonly Finding[]) => boolean;

@@ -4,7 +4,7 @@
 
 import { nemesisOf, pointOf, resetOn } from '../../../nemeses/index.ts';
 import { threadCount } from '../../run/clients/thread-count.ts';
-import { signatureOf } from '../../run/signature.ts';
+import { signatureOf } from '../../run/findings/signature.ts';
 import type { RunSpec } from '../../run/types.ts';
 import type { PlannedFault } from '../../runtime/faults.ts';
 import type { MessageEvent, RecordMessage } from '../../runtime/observation/message-trace.ts';

@@ -6,9 +6,9 @@ import { RECOVERY } from '../../../checkers/recovery.ts';
 import { RESTART } from '../../../checkers/restart.ts';
 import type { Proportion } from '../../base/proportion.ts';
 import type { RunResults } from '../../results/run.ts';
-import { findingsOfRun } from '../../run/findings.ts';
-import { outcomeOfRun } from '../../run/outcome.ts';
-import { checkerOf, closestTo, type Named, withoutOthers } from '../../run/same-bug.ts';
+import { findingsOfRun } from '../../run/findings/findings.ts';
+import { checkerOf, closestTo, type Named, withoutOthers } from '../../run/findings/same-bug.ts';
+import { outcomeOfRun } from '../../run/judging/outcome.ts';
 import { codedText } from '../../verdict/coded-text.ts';
 import { idOf } from '../../verdict/outcome.ts';
 

@@ -3,10 +3,10 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { InputError } from '../../base/errors.ts';
+import { expectedError } from '../../base/host/system-error.ts';
 import type { Proportion } from '../../base/proportion.ts';
-import { expectedError } from '../../base/system-error.ts';
-import { parseStoredJson } from '../../run/stored-json.ts';
-import { writeRunFile } from '../../run/stored-run.ts';
+import { parseStoredJson } from '../../run/stored/stored-json.ts';
+import { writeRunFile } from '../../run/stored/stored-run.ts';
 
 const RECURRENCE_FILE = 'recurrence.json';
 

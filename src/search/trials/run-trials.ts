@@ -2,7 +2,7 @@
 
 import { nemesisOf } from '../../../nemeses/index.ts';
 import type { OrdealError } from '../../base/errors.ts';
-import { expectedError } from '../../base/system-error.ts';
+import { expectedError } from '../../base/host/system-error.ts';
 import { type ClusterMeter, createMeter } from '../../run/capacity/cluster-meter.ts';
 import { affordableJobs, type Host, localHost, measuredJobs } from '../../run/capacity/jobs.ts';
 import { invalidOutcomeOf } from '../../run/interruption.ts';

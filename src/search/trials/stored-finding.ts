@@ -3,7 +3,7 @@
 import type { Registry } from '../../registry/registry.ts';
 import type { Confirmation } from '../../results/confirmation.ts';
 import type { RunResults } from '../../results/run.ts';
-import type { StoredRun } from '../../run/stored-run.ts';
+import type { StoredRun } from '../../run/stored/stored-run.ts';
 import type { RunSpec } from '../../run/types.ts';
 import type { Finding } from '../../verdict/outcome.ts';
 

@@ -1,7 +1,7 @@
 // The first scenario of a sweep, and the run without faults. A real cluster saves that run: it serves
 // without faults before its first scenario, and continues with the others if all is well.
 
-import { findingsOfRun } from '../../run/findings.ts';
+import { findingsOfRun } from '../../run/findings/findings.ts';
 import type { ScenariosSoFar } from '../../run/types.ts';
 import { wasShownByScenarios } from '../../verdict/assess/attribution.ts';
 import { wasOverloaded } from '../../verdict/assess/causes.ts';

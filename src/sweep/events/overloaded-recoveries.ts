@@ -5,7 +5,7 @@
 
 import { basename } from 'node:path';
 import type { PointFault } from '../../faults/vocabulary/point.ts';
-import { isMissedDeadline } from '../../run/overloaded-findings.ts';
+import { isMissedDeadline } from '../../run/judging/overloaded-findings.ts';
 import { keyOf } from '../../run/points/selection.ts';
 import { isRecoveryUndecided, overloadedRecoveryOf } from '../../verdict/assess/causes.ts';
 import { gapOfRun } from '../../verdict/assess/gaps.ts';

@@ -3,7 +3,7 @@
 import type { Diagnosis } from '../../../checkers/checker.ts';
 import { hypothesesOf, titleOf } from '../../../checkers/diagnosis/hypotheses.ts';
 import type { RunResults } from '../../results/run.ts';
-import { findingsOfRun } from '../../run/findings.ts';
+import { findingsOfRun } from '../../run/findings/findings.ts';
 import type { Finding } from '../../verdict/outcome.ts';
 
 /** For findings without a diagnosis, by signature. The most specific comes first. */

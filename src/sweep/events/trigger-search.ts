@@ -3,7 +3,7 @@
 import { LONE_FAULTS } from '../../../nemeses/scenario/catalog.ts';
 import { hasTarget, splitName } from '../../../nemeses/scenario/targets.ts';
 import { type StepFault, triggerFaults } from '../../faults/vocabulary/scenario.ts';
-import { findingsOfRun, idsOfRun } from '../../run/findings.ts';
+import { findingsOfRun, idsOfRun } from '../../run/findings/findings.ts';
 import { keyOf } from '../../run/points/selection.ts';
 import { EVENT_POLICY } from '../../verdict/assess/policy.ts';
 import { keepGaps } from '../../verdict/assess/replacement.ts';

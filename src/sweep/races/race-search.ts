@@ -1,6 +1,6 @@
 // Confirms the race that showed a violation, and then replaces it with the narrowest reliable one.
 
-import { idsOfRun } from '../../run/findings.ts';
+import { idsOfRun } from '../../run/findings/findings.ts';
 import type { Attempt, EventTask } from '../events/event-runs.ts';
 import type { SweepState } from '../state.ts';
 import type { SweepViolation } from '../types.ts';

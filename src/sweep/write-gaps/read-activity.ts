@@ -8,7 +8,7 @@ import { opOfJson } from '../../history/op-shape.ts';
 import { completeLines } from '../../history/text-lines.ts';
 import type { Op, OpType } from '../../history/types.ts';
 import { changesState } from '../../history/writes.ts';
-import { RunFile } from '../../run/stored-run.ts';
+import { RunFile } from '../../run/stored/stored-run.ts';
 
 /** Times are in nanoseconds since the start of the run. */
 export interface TimedOperation {

@@ -8,7 +8,7 @@ import { InputError } from '../../base/errors.ts';
 import type { PointFault } from '../../faults/vocabulary/point.ts';
 import { changesState } from '../../history/writes.ts';
 import type { RunResults } from '../../results/run.ts';
-import { readStoredPlan } from '../../run/stored-run.ts';
+import { readStoredPlan } from '../../run/stored/stored-run.ts';
 import type { PlannedSweep } from '../plan-sweep.ts';
 import type { FinishedRun } from '../sweep-runs.ts';
 import type { SweepResults, SweepViolation, SweptScenario } from '../types.ts';

@@ -5,7 +5,7 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { builtFile } from '../../../src/base/built-files.ts';
-import { ownerName } from '../../../src/base/owner.ts';
+import { ownerName } from '../../../src/base/host/owner.ts';
 import { DAEMON_ENVIRONMENT, DiskClient, mountLabel } from '../../../src/runtime/disk/client.ts';
 import { findCommand } from '../../../src/runtime/host/host-tools.ts';
 import { abortHungDisk, tryLocalMount } from '../../../src/runtime/process/local-disk.ts';

@@ -4,8 +4,8 @@
 import { join } from 'node:path';
 import { build } from 'esbuild';
 import { afterAll, describe } from 'vitest';
-import { type Engine, findEngine } from '../../../src/runtime/docker/engine.ts';
-import type { Payload } from '../../../src/runtime/docker/package-files.ts';
+import { type Engine, findEngine } from '../../../src/runtime/docker/engine/engine.ts';
+import type { Payload } from '../../../src/runtime/docker/images/package-files.ts';
 import { cannotTest } from '../../support/requirements.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { startRelay } from './relay.ts';

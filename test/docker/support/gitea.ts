@@ -3,9 +3,9 @@
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { buildImage } from '../../../src/runtime/docker/build-image.ts';
-import { ensureDebianImage } from '../../../src/runtime/docker/debian-image.ts';
-import type { Engine } from '../../../src/runtime/docker/engine.ts';
+import type { Engine } from '../../../src/runtime/docker/engine/engine.ts';
+import { buildImage } from '../../../src/runtime/docker/images/build-image.ts';
+import { ensureDebianImage } from '../../../src/runtime/docker/images/debian-image.ts';
 import { root } from '../../support/imports.ts';
 import { pinned } from '../../support/pinned.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';

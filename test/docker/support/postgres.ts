@@ -4,8 +4,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse, stringify } from 'yaml';
-import { buildImage } from '../../../src/runtime/docker/build-image.ts';
-import type { Engine } from '../../../src/runtime/docker/engine.ts';
+import type { Engine } from '../../../src/runtime/docker/engine/engine.ts';
+import { buildImage } from '../../../src/runtime/docker/images/build-image.ts';
 import { startOrdeal } from '../../cli/support/ordeal.ts';
 import { root } from '../../support/imports.ts';
 

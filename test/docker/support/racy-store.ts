@@ -3,9 +3,9 @@
 import { execFileSync } from 'node:child_process';
 import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Engine } from '../../../src/runtime/docker/engine.ts';
-import { importImage } from '../../../src/runtime/docker/import-image.ts';
-import { packTar } from '../../../src/runtime/docker/tar.ts';
+import type { Engine } from '../../../src/runtime/docker/engine/engine.ts';
+import { packTar } from '../../../src/runtime/docker/engine/tar.ts';
+import { importImage } from '../../../src/runtime/docker/images/import-image.ts';
 import { startOrdeal } from '../../cli/support/ordeal.ts';
 
 const SOURCE = join(import.meta.dirname, '../fixtures/racy-store.c');

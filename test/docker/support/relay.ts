@@ -5,7 +5,7 @@ import { createConnection, createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { Transform } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Engine, openEngine } from '../../../src/runtime/docker/engine.ts';
+import { type Engine, openEngine } from '../../../src/runtime/docker/engine/engine.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 export interface Relay {

@@ -4,9 +4,9 @@
 import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'esbuild';
-import type { Engine } from '../../../src/runtime/docker/engine.ts';
-import { ensureNodeImage } from '../../../src/runtime/docker/node-image.ts';
-import { findPayload } from '../../../src/runtime/docker/package-files.ts';
+import type { Engine } from '../../../src/runtime/docker/engine/engine.ts';
+import { ensureNodeImage } from '../../../src/runtime/docker/images/node-image.ts';
+import { findPayload } from '../../../src/runtime/docker/images/package-files.ts';
 import { root } from '../../support/imports.ts';
 import { useLocalPostgres } from './postgres.ts';
 

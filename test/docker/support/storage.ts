@@ -4,9 +4,9 @@ import { chmodSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from '
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { findLeftovers } from '../../../src/runtime/docker/clean.ts';
-import type { Engine } from '../../../src/runtime/docker/engine.ts';
-import { ensureNodeImage } from '../../../src/runtime/docker/node-image.ts';
-import { findPayload } from '../../../src/runtime/docker/package-files.ts';
+import type { Engine } from '../../../src/runtime/docker/engine/engine.ts';
+import { ensureNodeImage } from '../../../src/runtime/docker/images/node-image.ts';
+import { findPayload } from '../../../src/runtime/docker/images/package-files.ts';
 import { startOrdeal } from '../../cli/support/ordeal.ts';
 import { processesNaming, stateOf } from '../../cli/support/processes.ts';
 

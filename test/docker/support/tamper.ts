@@ -2,7 +2,7 @@
 
 import { PassThrough } from 'node:stream';
 import { finished } from 'node:stream/promises';
-import { NODE_LABEL, PART_LABEL, RUN_LABEL } from '../../../src/runtime/docker/labels.ts';
+import { NODE_LABEL, PART_LABEL, RUN_LABEL } from '../../../src/runtime/docker/engine/labels.ts';
 import { engine } from './engine.ts';
 
 /** Ids of the containers of a run: of one part, or of both. */

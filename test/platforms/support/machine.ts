@@ -3,7 +3,7 @@
 
 import { chmodSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { openEngine } from '../../../src/runtime/docker/engine.ts';
+import { openEngine } from '../../../src/runtime/docker/engine/engine.ts';
 import { pinned } from '../../support/pinned.ts';
 import { installTarball } from '../../support/tarball.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { endOfOutcome, endOfResults, withHunted } from '../../../src/campaign/run-end.ts';
 import { resultsOfHistory } from '../../../src/check/history-results.ts';
-import { outcomeOfRun } from '../../../src/run/outcome.ts';
+import { outcomeOfRun } from '../../../src/run/judging/outcome.ts';
 import { merge } from '../../../src/verdict/outcome.ts';
 import { planOfSeeds, ran, summaryOf } from './support/campaigns.ts';
 

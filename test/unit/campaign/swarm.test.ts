@@ -5,7 +5,7 @@ import { makeBlob } from '../../../src/campaign/blob.ts';
 import { frameBlob } from '../../../src/campaign/blob-frames.ts';
 import { Submission } from '../../../src/campaign/submission.ts';
 import { runSwarmJob } from '../../../src/campaign/submit-swarm.ts';
-import type { Engine } from '../../../src/runtime/docker/engine.ts';
+import type { Engine } from '../../../src/runtime/docker/engine/engine.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { judged, planOfSeeds, ran, summaryOf } from './support/campaigns.ts';
 

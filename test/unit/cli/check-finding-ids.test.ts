@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import type { Json } from '../../../src/base/json.ts';
 import type { RunResults } from '../../../src/results/run.ts';
-import { findingsOfRun } from '../../../src/run/findings.ts';
+import { findingsOfRun } from '../../../src/run/findings/findings.ts';
 import { gateFindings, matches } from '../../../src/verdict/known.ts';
 import { idOf, mergeFindings } from '../../../src/verdict/outcome.ts';
 import { runCommand } from '../../support/command-line.ts';

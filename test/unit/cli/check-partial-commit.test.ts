@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import { diagnoseResults } from '../../../checkers/diagnosis/diagnose.ts';
 import { listAppendChecker } from '../../../checkers/elle/list-append.ts';
 import type { History } from '../../../src/history/types.ts';
-import { findingsOfRun } from '../../../src/run/findings.ts';
+import { findingsOfRun } from '../../../src/run/findings/findings.ts';
 import { gateFindings } from '../../../src/verdict/known.ts';
 import { idOf } from '../../../src/verdict/outcome.ts';
 import { runCommand } from '../../support/command-line.ts';

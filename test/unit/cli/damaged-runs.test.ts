@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { JsonObject } from '../../../src/base/json.ts';
 import { createRandom } from '../../../src/base/random.ts';
-import { createRunDirectory } from '../../../src/run/stored-run.ts';
+import { createRunDirectory } from '../../../src/run/stored/stored-run.ts';
 import { simulate } from '../../support/bundled.ts';
 import { runCommand } from '../../support/command-line.ts';
 import { damageRun } from '../../support/damage.ts';

@@ -3,7 +3,7 @@
 import { Worker } from 'node:worker_threads';
 import { describe, expect, it } from 'vitest';
 import { HarnessError, InputError } from '../../../src/base/errors.ts';
-import { BUG_HINT } from '../../../src/base/system-error.ts';
+import { BUG_HINT } from '../../../src/base/host/system-error.ts';
 import { describeFailure, failureLines } from '../../../src/cli/failure.ts';
 import { plainText } from '../../../src/report/line.ts';
 

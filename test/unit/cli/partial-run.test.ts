@@ -4,7 +4,7 @@
 import { appendFileSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { createRunDirectory } from '../../../src/run/stored-run.ts';
+import { createRunDirectory } from '../../../src/run/stored/stored-run.ts';
 import { simulate } from '../../support/bundled.ts';
 import { runCommand } from '../../support/command-line.ts';
 import { raftKvSpec } from '../../support/run-spec.ts';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { nemeses } from '../../../nemeses/index.ts';
 import type { InputError } from '../../../src/base/errors.ts';
-import { createRunDirectory } from '../../../src/run/stored-run.ts';
+import { createRunDirectory } from '../../../src/run/stored/stored-run.ts';
 import { openNodeLog } from '../../../src/runtime/observation/node-log.ts';
 import { readPlanFile } from '../../../src/spec/plan-file.ts';
 import { raftKv } from '../../../systems/raft-kv/index.ts';

@@ -10,7 +10,7 @@ import {
   topologyFindings,
 } from '../../../src/cli/actions/validate.ts';
 import { plainText } from '../../../src/report/line.ts';
-import { validationLines } from '../../../src/report/validation.ts';
+import { validationLines } from '../../../src/report/terminal/validation.ts';
 
 const record = (kind: string, resolved: object, effective: boolean) => ({
   kind,

@@ -3,7 +3,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { listRuns } from '../../../src/run/stored-run.ts';
+import { listRuns } from '../../../src/run/stored/stored-run.ts';
 import { root } from '../../support/imports.ts';
 import { openCheckout } from '../../support/public-surface/checkout.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';

@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import { fillMongo } from '../../../src/clients/databases/mongo-template.ts';
 import { fillRedis } from '../../../src/clients/databases/redis-template.ts';
 import { fillSql } from '../../../src/clients/databases/sql-template.ts';
-import { credentialsOf } from '../../../src/config/compose/logins.ts';
+import { credentialsOf } from '../../../src/config/compose/recognize/logins.ts';
 import { clusterAt, databaseStep, projectOfServices } from '../../support/database-step.ts';
 
 const MONGO = { db: { image: 'mongo' } };

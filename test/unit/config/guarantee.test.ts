@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { registryOf } from '../../../src/config/load-config.ts';
 import { readYamlConfig } from '../../../src/config/yaml/read-config.ts';
 import { image, readyClient } from '../../../src/library/ordeal.ts';
-import { checkedGuarantee, guaranteeFacts } from '../../../src/run/guarantee.ts';
+import { checkedGuarantee, guaranteeFacts } from '../../../src/run/judging/guarantee.ts';
 import { specOfSeed } from '../../../src/search/simulate-seed.ts';
 import { chooseParts } from '../../../src/spec/choose-parts.ts';
 import { makeSpec } from '../../../src/spec/make-spec.ts';

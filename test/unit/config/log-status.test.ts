@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { createRealClock } from '../../../src/base/clock.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
-import { RoleLines } from '../../../src/run/role-lines.ts';
+import { RoleLines } from '../../../src/run/live/role-lines.ts';
 import type { ProcessOutput } from '../../../src/runtime/observation/process-output.ts';
 import type { System } from '../../../src/system/system.ts';
 import { projectWith } from '../../support/project-files.ts';

@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import { nodeProgram } from '../../../src/config/define.ts';
 import { loadConfig, registryOf } from '../../../src/config/load-config.ts';
 import type { Registry } from '../../../src/registry/registry.ts';
-import { mountsFor } from '../../../src/runtime/docker/node-program.ts';
+import { mountsFor } from '../../../src/runtime/docker/nodes/node-program.ts';
 import type { ServerImplementation } from '../../../src/runtime/implementation.ts';
 import { projectWith } from '../../support/project-files.ts';
 

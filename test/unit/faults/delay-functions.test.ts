@@ -5,7 +5,7 @@ import { delayFunctions } from '../../../nemeses/delay-functions/delay-functions
 import { findNemesis } from '../../../nemeses/index.ts';
 import { missingFor } from '../../../src/faults/capabilities.ts';
 import { planProblems } from '../../../src/faults/plan/rules.ts';
-import { unlessDistorted } from '../../../src/run/distortions.ts';
+import { unlessDistorted } from '../../../src/run/judging/distortions.ts';
 import { LIMITS } from '../../../src/runtime/sandbox/functions/problems.ts';
 import { tracingCapability } from '../../../src/runtime/sandbox/tracing/capability.ts';
 import { mergeStatuses } from '../../../src/runtime/sandbox/tracing/merge-statuses.ts';

@@ -3,8 +3,8 @@
 import { expect, it } from 'vitest';
 import { ClockEvidence } from '../../../nemeses/clock/evidence.ts';
 import { defaultNemeses } from '../../../src/run/defaults.ts';
-import { doubtFaults } from '../../../src/run/fault-facts.ts';
-import { unavailableFaultWarnings } from '../../../src/run/unavailable-faults.ts';
+import { doubtFaults } from '../../../src/run/judging/fault-facts.ts';
+import { unavailableFaultWarnings } from '../../../src/run/judging/unavailable-faults.ts';
 import { serverClock } from '../../../src/runtime/deployment/server-capabilities.ts';
 
 it.each([

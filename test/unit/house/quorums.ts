@@ -49,7 +49,7 @@ describe('the map of a cluster', () => {
 
   it('decides whether a system is replicated, as it is declared and as it is observed', () => {
     expect(filesWith(DECIDES_REPLICATION)).toEqual([
-      'src/config/compose/servers.ts',
+      'src/config/compose/recognize/servers.ts',
       'src/run/topology/learn.ts',
       'src/system/replication.ts',
     ]);

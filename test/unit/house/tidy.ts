@@ -1,6 +1,6 @@
 // House rules that a machine can keep: who may touch time and randomness, how files are named.
 
-import { basename } from 'node:path';
+import { basename, dirname } from 'node:path';
 import ts from 'typescript-6';
 import { describe, expect, it } from 'vitest';
 import { parse, parsed, productFolders, readSource, sourcesIn } from '../../support/imports.ts';
@@ -201,6 +201,13 @@ describe('files', () => {
   it('have no default exports, but for config files, which are that', () => {
     const others = product.filter((path) => !path.endsWith('/ordeal.config.ts'));
     expect(others.filter((path) => /^export default\b/m.test(readSource(path)))).toEqual([]);
+  });
+
+  it('are grouped in folders that a reader can survey', () => {
+    const crowded = [...Map.groupBy(sourcesIn('src'), dirname)].flatMap(([folder, files]) =>
+      files.length > 45 ? `${folder} has ${files.length} files; group them by their job` : [],
+    );
+    expect(crowded).toEqual([]);
   });
 
   it('hold no notes of unfinished work', () => {

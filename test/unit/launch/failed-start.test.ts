@@ -7,7 +7,7 @@ import { historiesOf } from '../../../src/cli/check/operands.ts';
 import { executeRun } from '../../../src/launch/execute.ts';
 import { reserveRun } from '../../../src/launch/preparing.ts';
 import { bundled } from '../../../src/registry/registry.ts';
-import { readStoredRun } from '../../../src/run/stored-run.ts';
+import { readStoredRun } from '../../../src/run/stored/stored-run.ts';
 import { DEFAULT_SIM_PROFILE } from '../../../src/runtime/sim/profile.ts';
 import { createSimRuntime } from '../../../src/runtime/sim/sim-runtime.ts';
 import { replaySimulated } from '../../../src/search/replay.ts';

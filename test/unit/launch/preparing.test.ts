@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { reserveRun } from '../../../src/launch/preparing.ts';
 import { bundled } from '../../../src/registry/registry.ts';
-import { listRuns, readStoredRun } from '../../../src/run/stored-run.ts';
+import { listRuns, readStoredRun } from '../../../src/run/stored/stored-run.ts';
 import { chooseParts } from '../../../src/spec/choose-parts.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 

@@ -5,7 +5,7 @@ import { checkCapabilities } from '../../../src/faults/capabilities.ts';
 import { planProblems } from '../../../src/faults/plan/rules.ts';
 import { nemesesFor } from '../../../src/faults/possible.ts';
 import { linksOf } from '../../../src/faults/wanted.ts';
-import { doubtFaults } from '../../../src/run/fault-facts.ts';
+import { doubtFaults } from '../../../src/run/judging/fault-facts.ts';
 import { resolveFault } from './support/resolve.ts';
 
 const nodes = ['app-1', 'app-2', 'db', 'mailer'];

@@ -3,10 +3,10 @@ import type { Anomaly } from '../../../checkers/checker.ts';
 import type { Json } from '../../../src/base/json.ts';
 import type { FaultRecord } from '../../../src/faults/fault-record.ts';
 import type { Op, OpType } from '../../../src/history/types.ts';
-import { accountOf, causeOf, findingsOf } from '../../../src/report/account.ts';
-import type { Finding } from '../../../src/report/anomaly-details.ts';
+import { accountOf, causeOf, findingsOf } from '../../../src/report/failure/account.ts';
+import type { Finding } from '../../../src/report/failure/anomaly-details.ts';
 import { plainText } from '../../../src/report/line.ts';
-import { explain } from '../../../src/report/terminal-failure.ts';
+import { explain } from '../../../src/report/terminal/terminal-failure.ts';
 import type { RunResults } from '../../../src/results/run.ts';
 
 /** An operation of two events, 1 ms long. */

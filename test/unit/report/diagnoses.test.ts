@@ -5,8 +5,8 @@ import { diagnosisLead } from '../../../src/report/html/diagnosis.ts';
 import { markup } from '../../../src/report/html/markup.ts';
 import { plainText } from '../../../src/report/line.ts';
 import { nextSteps } from '../../../src/report/next-steps.ts';
-import { summaryLine } from '../../../src/report/terminal.ts';
-import { explain } from '../../../src/report/terminal-failure.ts';
+import { summaryLine } from '../../../src/report/terminal/terminal.ts';
+import { explain } from '../../../src/report/terminal/terminal-failure.ts';
 import { runSpec } from '../../support/run-spec.ts';
 import { resultsWith } from './support/results.ts';
 

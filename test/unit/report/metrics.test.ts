@@ -1,7 +1,7 @@
 // Which series moved most around what broke.
 
 import { describe, expect, it } from 'vitest';
-import { allMetrics, movedMost } from '../../../src/report/metrics.ts';
+import { allMetrics, movedMost } from '../../../src/report/overview/metrics.ts';
 import type { MetricLine } from '../../../src/run/metrics/metric-log.ts';
 
 const SECOND = 1e9;

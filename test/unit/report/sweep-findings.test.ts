@@ -21,7 +21,7 @@ import { terminalSweep } from '../../../src/report/sweep/terminal.ts';
 import { SoftwareFiles } from '../../../src/software/files.ts';
 import { Ledger } from '../../../src/sweep/ledger.ts';
 import { outcomeOfSweep } from '../../../src/sweep/outcome.ts';
-import { readSweep } from '../../../src/sweep/stored-sweep.ts';
+import { readSweep } from '../../../src/sweep/stored/stored-sweep.ts';
 import type { SweepResults } from '../../../src/sweep/types.ts';
 import { footprintSweep, sampleSweep } from '../../support/sweep-results.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';

@@ -3,8 +3,12 @@ import type { CheckResult } from '../../../checkers/checker.ts';
 import type { FaultRecord } from '../../../src/faults/fault-record.ts';
 import type { Op } from '../../../src/history/types.ts';
 import { plainText } from '../../../src/report/line.ts';
-import { type ReportedRun, summaryLine, terminalReport } from '../../../src/report/terminal.ts';
-import { storyLines } from '../../../src/report/terminal-story.ts';
+import {
+  type ReportedRun,
+  summaryLine,
+  terminalReport,
+} from '../../../src/report/terminal/terminal.ts';
+import { storyLines } from '../../../src/report/terminal/terminal-story.ts';
 import type { RunResults } from '../../../src/results/run.ts';
 import { withEarlierGaps } from '../../../src/verdict/untested/earlier-runs.ts';
 import { runSpec } from '../../support/run-spec.ts';

@@ -2,8 +2,8 @@
 
 import { expect, it } from 'vitest';
 import type { Json } from '../../../src/base/json.ts';
+import { modelLines } from '../../../src/report/failure/transactions.ts';
 import { plainText } from '../../../src/report/line.ts';
-import { modelLines } from '../../../src/report/transactions.ts';
 import type { RunResults } from '../../../src/results/run.ts';
 
 function linesOf(statistics: Json): readonly string[] {

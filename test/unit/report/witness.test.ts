@@ -2,8 +2,8 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import type { Op } from '../../../src/history/types.ts';
+import { labelOf } from '../../../src/report/failure/witness.ts';
 import { readWitnessContext } from '../../../src/report/stored/read-witness.ts';
-import { labelOf } from '../../../src/report/witness.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { resultsWith } from './support/results.ts';
 

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Line, plainText, span } from '../../../src/report/line.ts';
-import { wrapLine } from '../../../src/report/wrap.ts';
+import { wrapLine } from '../../../src/report/terminal/wrap.ts';
 
 function wrapped(line: Line, columns: number): readonly string[] {
   return wrapLine(line, columns).map(plainText);

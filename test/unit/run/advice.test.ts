@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { findingFields } from '../../../src/report/sweep/findings.ts';
-import { withAdvice } from '../../../src/run/advice.ts';
+import { withAdvice } from '../../../src/run/findings/advice.ts';
 import { FindingLog } from '../../../src/sweep/finding-log.ts';
 import { Warnings } from '../../../src/sweep/warnings.ts';
 

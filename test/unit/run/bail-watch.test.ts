@@ -3,7 +3,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { registryOf } from '../../../src/config/load-config.ts';
 import { defineSystem, image } from '../../../src/library/ordeal.ts';
-import { findingsOfRun } from '../../../src/run/findings.ts';
+import { findingsOfRun } from '../../../src/run/findings/findings.ts';
 import { Starvation } from '../../../src/run/recovery/starvation.ts';
 import { EarlyFindings } from '../../../src/sweep/events/early-findings.ts';
 import { symptomOf } from '../../../src/sweep/events/symptoms.ts';

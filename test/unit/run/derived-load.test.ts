@@ -1,7 +1,7 @@
 // The rate and timeout for the latencies of a rehearsal.
 
 import { expect, it } from 'vitest';
-import { derivedLoad } from '../../../src/run/derived-load.ts';
+import { derivedLoad } from '../../../src/run/clients/derived-load.ts';
 
 /** Each burst lists the latencies of its requests, in milliseconds. */
 function historyOf(bursts: readonly number[][]) {

@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from 'vitest';
 import type { Generator, GeneratorContext, Step } from '../../../src/generator/generator.ts';
 import { createRecorder } from '../../../src/history/recorder.ts';
 import type { Op } from '../../../src/history/types.ts';
-import { createThreads, interpret } from '../../../src/run/interpreter.ts';
+import { createThreads, interpret } from '../../../src/run/clients/interpreter.ts';
 import type { Client, Completion, Invocation } from '../../../src/system/system.ts';
 import { createVirtualClock, type VirtualClock } from '../../support/virtual-clock.ts';
 

@@ -4,8 +4,8 @@ import { readdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { Secrets } from '../../../src/base/secrets/secrets.ts';
-import { KeptData } from '../../../src/run/kept-data.ts';
-import { withoutProjectFiles } from '../../../src/runtime/docker/container-data.ts';
+import { KeptData } from '../../../src/run/stored/kept-data.ts';
+import { withoutProjectFiles } from '../../../src/runtime/docker/storage/container-data.ts';
 import { localDataFiles } from '../../../src/runtime/observation/data-files.ts';
 import { projectWith } from '../../support/project-files.ts';
 

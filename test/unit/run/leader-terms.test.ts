@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { surveyOf } from '../../../src/run/monitor.ts';
+import { surveyOf } from '../../../src/run/live/monitor.ts';
 
 it.each([
   [['4.n2'], 'n1'],

@@ -6,7 +6,7 @@ import { errorKind } from '../../../checkers/diagnosis/nodes/error-kind.ts';
 import { Secrets } from '../../../src/base/secrets/secrets.ts';
 import type { FaultRecord } from '../../../src/faults/fault-record.ts';
 import type { Crash } from '../../../src/results/run.ts';
-import { findingsOfRun, idsOfRun } from '../../../src/run/findings.ts';
+import { findingsOfRun, idsOfRun } from '../../../src/run/findings/findings.ts';
 import { diagnoseNodes, type NodeResults } from '../../../src/run/node-findings/diagnose-nodes.ts';
 import type { NodeFacts } from '../../../src/run/node-findings/node-failures.ts';
 import { unsyncedFilesText } from '../../../src/run/node-findings/unsynced-files.ts';

@@ -9,7 +9,7 @@ import { createRandom } from '../../../src/base/random.ts';
 import { evolve } from '../../../src/generator/evolve.ts';
 import { readHistoryFile } from '../../../src/history/jsonl.ts';
 import { createRecorder } from '../../../src/history/recorder.ts';
-import { createThreads, interpret } from '../../../src/run/interpreter.ts';
+import { createThreads, interpret } from '../../../src/run/clients/interpreter.ts';
 import type { Call } from '../../../src/system/outcome.ts';
 import { clientsOf } from '../../support/own-client.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';

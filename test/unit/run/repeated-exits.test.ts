@@ -1,8 +1,8 @@
 // A run stops waiting for a node that cannot start, but not for one that only cannot start yet.
 
 import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { signatureOf } from '../../../src/run/findings/signature.ts';
 import { Starvation } from '../../../src/run/recovery/starvation.ts';
-import { signatureOf } from '../../../src/run/signature.ts';
 import { FakeStore, fault } from './support/fake-store.ts';
 
 let store: FakeStore;

@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { registryOf } from '../../../src/config/load-config.ts';
 import { checkMapping, checkRequests } from '../../../src/config/mapping/check-http.ts';
 import { defineSystem, fail, httpClient, image } from '../../../src/library/ordeal.ts';
-import { idsOfRun } from '../../../src/run/findings.ts';
+import { idsOfRun } from '../../../src/run/findings/findings.ts';
 import { Starvation } from '../../../src/run/recovery/starvation.ts';
 import { append } from '../../../workloads/append.ts';
 import { FakeServers } from './support/fake-servers.ts';

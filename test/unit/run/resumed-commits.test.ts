@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { failoverNotes } from '../../../src/report/failovers.ts';
+import { failoverNotes } from '../../../src/report/overview/failovers.ts';
 import type { RunResults } from '../../../src/results/run.ts';
-import { ResumedCommits } from '../../../src/run/resumed-commits.ts';
+import { ResumedCommits } from '../../../src/run/summaries/resumed-commits.ts';
 
 /** What three new primaries of a MongoDB 8.3.7 shard logged: 0, 3 and 1 unfinished commits. */
 const LINES = readFileSync(

@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { independentKeys } from '../../../checkers/independent.ts';
-import { runCheckers } from '../../../src/run/run-checkers.ts';
+import { runCheckers } from '../../../src/run/judging/run-checkers.ts';
 
 const VALID = { verdict: 'valid' };
 const INVALID = { verdict: 'invalid', anomalies: [{ kind: 'bug', summary: 'A bug.', ops: [] }] };

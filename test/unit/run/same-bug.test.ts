@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { likenessOf } from '../../../src/run/same-bug.ts';
+import { likenessOf } from '../../../src/run/findings/same-bug.ts';
 
 const signature = 'linearizable/nonlinearizable';
 const diagnosed = (id, more) => ({ signature, id, ...more });

@@ -2,8 +2,8 @@
 // have theirs in test/simulation/nothing-tested.test.ts.
 
 import { expect, it } from 'vitest';
-import { unusedServiceNotes } from '../../../src/report/unused-services.ts';
-import { serviceResults } from '../../../src/run/service-results.ts';
+import { unusedServiceNotes } from '../../../src/report/overview/unused-services.ts';
+import { serviceResults } from '../../../src/run/summaries/service-results.ts';
 import { doubtLinks } from '../../../src/verdict/untested/network.ts';
 
 const services = ['app-1', 'app-2', 'db', 'mailer'];

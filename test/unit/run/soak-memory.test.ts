@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { listAppendChecker } from '../../../checkers/elle/list-append.ts';
 import { LatencyLog, summarizeLatencies } from '../../../checkers/percentiles.ts';
 import { statsChecker } from '../../../checkers/stats.ts';
-import { createWork } from '../../../src/run/create-work.ts';
+import { createWork } from '../../../src/run/clients/create-work.ts';
 import { checkRecorded } from '../../../src/run/soak/check-recorded.ts';
 import { memoryNotice } from '../../../src/run/soak/memory-need.ts';
 import { workloads } from '../../../workloads/index.ts';

@@ -7,8 +7,8 @@ import { once } from '../../../src/generator/once.ts';
 import { script } from '../../../src/generator/script.ts';
 import { stagger } from '../../../src/generator/stagger.ts';
 import { createRecorder } from '../../../src/history/recorder.ts';
+import { createThreads, interpret } from '../../../src/run/clients/interpreter.ts';
 import { withStandby } from '../../../src/run/clients/standby-load.ts';
-import { createThreads, interpret } from '../../../src/run/interpreter.ts';
 import { createVirtualClock } from '../../support/virtual-clock.ts';
 
 const [ORDINARY, STANDBY, TIMEOUT_MS] = [9, 30, 2_000];

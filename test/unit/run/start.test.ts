@@ -12,7 +12,7 @@ import {
 } from '../../../src/base/errors.ts';
 import { readHistoryFile } from '../../../src/history/jsonl.ts';
 import { runTest } from '../../../src/run/run.ts';
-import { readStoredRun } from '../../../src/run/stored-run.ts';
+import { readStoredRun } from '../../../src/run/stored/stored-run.ts';
 import { wrapCluster } from '../../../src/runtime/abilities/wrap-cluster.ts';
 import { DEFAULT_SIM_PROFILE } from '../../../src/runtime/sim/profile.ts';
 import { createSimRuntime } from '../../../src/runtime/sim/sim-runtime.ts';

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import type { CheckResult } from '../../../checkers/checker.ts';
 import type { FaultRecord } from '../../../src/faults/fault-record.ts';
 import type { Op } from '../../../src/history/types.ts';
-import { doubtFaults } from '../../../src/run/fault-facts.ts';
-import { judgeRun } from '../../../src/run/verdict.ts';
+import { doubtFaults } from '../../../src/run/judging/fault-facts.ts';
+import { judgeRun } from '../../../src/run/judging/verdict.ts';
 import type { PlannedFault } from '../../../src/runtime/faults.ts';
 import { doubtRequired } from '../../../src/verdict/untested/load.ts';
 

@@ -3,7 +3,7 @@ import type { Checker, OnlineViolation } from '../../../checkers/checker.ts';
 import { linearizable } from '../../../checkers/linearizable/checker.ts';
 import { register } from '../../../checkers/linearizable/models/register.ts';
 import type { Op } from '../../../src/history/types.ts';
-import { onlineCheckers, ViolationWatch } from '../../../src/run/violation-watch.ts';
+import { onlineCheckers, ViolationWatch } from '../../../src/run/judging/violation-watch.ts';
 import { createVirtualClock } from '../../support/virtual-clock.ts';
 
 const MS = 1e6;

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { abilityOf } from '../../../src/faults/vocabulary/ability-of.ts';
-import { connectTo, endpointOf } from '../../../src/run/reach-node.ts';
+import { connectTo, endpointOf } from '../../../src/run/live/reach-node.ts';
 import { wrapCluster } from '../../../src/runtime/abilities/wrap-cluster.ts';
 import { startSimulation } from '../../simulation/support/clusters.ts';
 

@@ -4,7 +4,7 @@ import { createServer, type Server, type Socket } from 'node:net';
 import { afterEach, describe, expect, it } from 'vitest';
 import { createRealClock } from '../../../src/base/clock.ts';
 import type { Message } from '../../../src/node/types.ts';
-import { openTcpConnection } from '../../../src/runtime/docker/tcp-connection.ts';
+import { openTcpConnection } from '../../../src/runtime/docker/network/tcp-connection.ts';
 import type { Connection } from '../../../src/runtime/types.ts';
 
 const cleanups: (() => void)[] = [];

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { serverSpec } from '../../../src/runtime/docker/server-specs.ts';
+import { serverSpec } from '../../../src/runtime/docker/nodes/server-specs.ts';
 import { tracingEnvironment } from '../../../src/runtime/sandbox/tracing/environment.ts';
 
 it("raises the number of Go's processors only for tracing, and never lowers it", () => {

@@ -9,7 +9,7 @@ import { definitionsOf } from '../../../src/runtime/attach/kubernetes/namespace/
 import { comparePods, compareSoftware } from '../../../src/software/compare.ts';
 import { chooseParts } from '../../../src/spec/choose-parts.ts';
 import { coverageLimits } from '../../../src/sweep/coverage-limits.ts';
-import { SweptSoftware } from '../../../src/sweep/swept-software.ts';
+import { SweptSoftware } from '../../../src/sweep/stored/swept-software.ts';
 import { projectWith } from '../../support/project-files.ts';
 
 const OLD = {

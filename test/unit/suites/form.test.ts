@@ -12,7 +12,7 @@ import { parse } from 'yaml';
 import { DriverAccess } from '../../../src/clients/ready/driver-access.ts';
 import { formCluster } from '../../../src/clients/ready/form-cluster.ts';
 import { openProject } from '../../../src/config/compose/open-project.ts';
-import { viewOf } from '../../../src/config/compose/service-view.ts';
+import { viewOf } from '../../../src/config/compose/recognize/service-view.ts';
 import { draftConfig } from '../../../src/config/draft-config.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
 import { serverNamed } from '../../../src/registry/servers.ts';

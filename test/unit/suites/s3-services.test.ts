@@ -2,9 +2,9 @@
 
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { identify } from '../../../src/config/compose/identify.ts';
-import { inferLogin } from '../../../src/config/compose/logins.ts';
 import { openProject } from '../../../src/config/compose/open-project.ts';
+import { identify } from '../../../src/config/compose/recognize/identify.ts';
+import { inferLogin } from '../../../src/config/compose/recognize/logins.ts';
 import { serverNamed } from '../../../src/registry/servers.ts';
 import { projectWith } from '../../support/project-files.ts';
 

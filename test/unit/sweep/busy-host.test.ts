@@ -4,7 +4,7 @@
 import { describe, expect, it } from 'vitest';
 import { sleep } from '../../../src/base/clock.ts';
 import { HarnessError, HookError, NodeError, UsageError } from '../../../src/base/errors.ts';
-import { cpuQuota, freeGroupBytes } from '../../../src/base/group-limits.ts';
+import { cpuQuota, freeGroupBytes } from '../../../src/base/host/group-limits.ts';
 import { HostLoad } from '../../../src/run/capacity/host-load.ts';
 import { allowedProcessors } from '../../../src/run/capacity/processors.ts';
 import { StartQueue } from '../../../src/run/capacity/start-queue.ts';

@@ -1,7 +1,7 @@
 import { realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { findResumable } from '../../../src/sweep/find-sweep.ts';
+import { findResumable } from '../../../src/sweep/stored/find-sweep.ts';
 import { projectWith } from '../../support/project-files.ts';
 
 it('resumes the newest sweep as latest, also after a later run', () => {

@@ -3,8 +3,8 @@
 import { describe, expect, it } from 'vitest';
 import { ruleChecker } from '../../../checkers/rules/rule-checker.ts';
 import { InterruptedError } from '../../../src/base/errors.ts';
-import { unlessDistorted } from '../../../src/run/distortions.ts';
-import { judgeRun } from '../../../src/run/verdict.ts';
+import { unlessDistorted } from '../../../src/run/judging/distortions.ts';
+import { judgeRun } from '../../../src/run/judging/verdict.ts';
 import { INVALID, suspecting, sweep, unknown } from './scripted-sweep.ts';
 
 describe('a sweep', () => {

@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest';
 import { canonicalJson } from '../../../src/base/json.ts';
 import { shortHash } from '../../../src/base/short-hash.ts';
-import { requireSameSettings } from '../../../src/sweep/resume.ts';
+import { requireSameSettings } from '../../../src/sweep/stored/resume.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 it('resumes the sweep of a store whose runs had no base time limit', () => {

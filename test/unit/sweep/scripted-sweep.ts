@@ -4,7 +4,7 @@ import { PointTable } from '../../../src/run/points/point-table.ts';
 import { keyOf } from '../../../src/run/points/selection.ts';
 import { watchGate } from '../../../src/sweep/gate/board.ts';
 import { SweepState } from '../../../src/sweep/state.ts';
-import { readSweep } from '../../../src/sweep/stored-sweep.ts';
+import { readSweep } from '../../../src/sweep/stored/stored-sweep.ts';
 import { performRuns } from '../../../src/sweep/sweep.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 

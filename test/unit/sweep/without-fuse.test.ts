@@ -9,7 +9,7 @@ import { ABILITIES } from '../../../src/runtime/deployment/abilities.ts';
 import { cannotMount, withMountTrials } from '../../../src/runtime/disk/capabilities.ts';
 import { chooseParts } from '../../../src/spec/choose-parts.ts';
 import { planSweep } from '../../../src/sweep/plan-sweep.ts';
-import { SWEEP_FILE } from '../../../src/sweep/stored-sweep.ts';
+import { SWEEP_FILE } from '../../../src/sweep/stored/stored-sweep.ts';
 import { limitsClause } from '../../../src/verdict/limits.ts';
 import { unsweptParts } from '../../../src/verdict/untested/points.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';

@@ -12,8 +12,8 @@ import {
 } from '../../../src/campaign/run-end.ts';
 import { NO_MEASUREMENTS, resultsOfHistory } from '../../../src/check/history-results.ts';
 import { exitCodeOf } from '../../../src/cli/exit-codes.ts';
-import { concludeHistory } from '../../../src/run/judge.ts';
-import { outcomeOfRun } from '../../../src/run/outcome.ts';
+import { concludeHistory } from '../../../src/run/judging/judge.ts';
+import { outcomeOfRun } from '../../../src/run/judging/outcome.ts';
 import { groupResults } from '../../../src/search/groups.ts';
 import { outcomeOfSearch } from '../../../src/search/outcome.ts';
 import { outcomeOfSweep } from '../../../src/sweep/outcome.ts';

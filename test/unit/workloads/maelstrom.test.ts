@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { createRandom } from '../../../src/base/random.ts';
 import { simulate } from '../../../src/generator/simulate.ts';
-import { mainGenerator } from '../../../src/run/main-generator.ts';
+import { mainGenerator } from '../../../src/run/clients/main-generator.ts';
 import { findWorkload } from '../../../workloads/index.ts';
 import { withMaelstromLoad } from '../../../workloads/maelstrom/index.ts';
 

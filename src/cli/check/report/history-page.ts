@@ -3,7 +3,7 @@
 import { packageVersion } from '../../../base/package-root.ts';
 import { withProcessNames } from '../../../history/import/process-names.ts';
 import type { Op } from '../../../history/types.ts';
-import { leadingFindings } from '../../../report/account.ts';
+import { leadingFindings } from '../../../report/failure/account.ts';
 import { type FileReportData, filePage } from '../../../report/html/file-page.ts';
 import { EVENT_SPACING } from '../../../report/html/format/operations.ts';
 import { REPORT_LIMITS, SHARE_BEFORE } from '../../../report/stored/long-run.ts';

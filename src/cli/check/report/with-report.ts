@@ -5,7 +5,7 @@ import { existsSync, fstatSync, rmSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { UsageError } from '../../../base/errors.ts';
 import { span } from '../../../report/line.ts';
-import { writeWholeFile } from '../../../run/stored-run.ts';
+import { writeWholeFile } from '../../../run/stored/stored-run.ts';
 import { printNotes } from '../notes.ts';
 import { type CheckPlan, type CheckTask, converting } from '../tasks/task.ts';
 import { type CheckedHistory, historyPage } from './history-page.ts';

@@ -1,7 +1,7 @@
 // The messages between `ordeal check` and its child processes.
 
 import { CapabilityError, HarnessError, InputError, UsageError } from '../../../base/errors.ts';
-import { expectedError } from '../../../base/system-error.ts';
+import { expectedError } from '../../../base/host/system-error.ts';
 import type { Output } from '../../output.ts';
 import type { CheckRequest } from './task.ts';
 

@@ -4,7 +4,7 @@ import { type ChildProcess, fork } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { type ClockTimer, createRealClock, hostWallMs } from '../../../base/clock.ts';
 import { HarnessError, InterruptedError } from '../../../base/errors.ts';
-import { BUG_HINT } from '../../../base/system-error.ts';
+import { BUG_HINT } from '../../../base/host/system-error.ts';
 import { runsFromSources } from '../../../base/worker-thread.ts';
 import type { CheckObserver } from '../../../check/watched-source.ts';
 import type { Output } from '../../output.ts';

@@ -4,7 +4,7 @@
 import type { CheckBudget } from '../../../../checkers/checker.ts';
 import { hostMonotonicMs } from '../../../base/clock.ts';
 import type { CheckObserver, Checkpoints } from '../../../check/watched-source.ts';
-import { DEFAULT_CHECK_TIME_MS } from '../../../run/run-checkers.ts';
+import { DEFAULT_CHECK_TIME_MS } from '../../../run/judging/run-checkers.ts';
 import type { ExitCode } from '../../exit-codes.ts';
 import type { CheckOptions } from '../../options/check.ts';
 import type { Output } from '../../output.ts';

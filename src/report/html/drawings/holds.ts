@@ -2,7 +2,7 @@
 // that the lock was its. Places are shares of the width, so that it fits a phone as well as a desk.
 
 import { formatMoment } from '../../../base/duration.ts';
-import type { Hold } from '../../anomaly-details.ts';
+import type { Hold } from '../../failure/anomaly-details.ts';
 import { type Markup, markup } from '../markup.ts';
 
 const ROW = 48;

@@ -4,9 +4,9 @@
 import { groupBy } from '../../../../checkers/group-by.ts';
 import { clip } from '../../../base/text.ts';
 import type { FaultRecord } from '../../../faults/fault-record.ts';
-import { groupLabel } from '../../cluster.ts';
 import { faultText, resolvedText } from '../../faults.ts';
 import type { Span } from '../../operations.ts';
+import { groupLabel } from '../../overview/cluster.ts';
 import { type Content, type Markup, markup } from '../markup.ts';
 import { spanText } from '../overview-section.ts';
 import type { Phase, Strip } from '../report-data.ts';

@@ -7,7 +7,7 @@ import type { Damage, ReviewFinding, SweepResults, SweepViolation } from '../../
 import type { CodedText } from '../../../verdict/coded-text.ts';
 import { idOf } from '../../../verdict/outcome.ts';
 import { untestedWrites } from '../../../verdict/untested/footprints.ts';
-import { siteText } from '../../call-sites.ts';
+import { siteText } from '../../failure/call-sites.ts';
 import { acceptanceText } from '../../findings.ts';
 import { type Line, span } from '../../line.ts';
 import { openFindings, REVIEW_TITLE } from '../findings.ts';

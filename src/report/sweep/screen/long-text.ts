@@ -3,7 +3,7 @@
 import { displayWidth } from '../../../base/display-width.ts';
 import { clip } from '../../../base/text.ts';
 import { indent, type Line, plainText } from '../../line.ts';
-import { wrapLine } from '../../wrap.ts';
+import { wrapLine } from '../../terminal/wrap.ts';
 import { COLUMNS } from './rows.ts';
 
 /** A step and the step before it then share one line. */

@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../../../checkers/group-by.ts';
 import { type Line, type Style, span } from '../../line.ts';
-import { wrapLine } from '../../wrap.ts';
+import { wrapLine } from '../../terminal/wrap.ts';
 
 /** The width of a wide terminal, and of a CI log. */
 export const COLUMNS = 120;

@@ -9,10 +9,10 @@ import { checkerName } from '../../../system/invariant.ts';
 import { codeList } from '../../../verdict/coded-text.ts';
 import { idOf } from '../../../verdict/outcome.ts';
 import { limitsSuffix, reasonHints, suggestionLines, unmatchedTexts } from '../../gate.ts';
-import { activeCheckers, idleTexts } from '../../idle-checkers.ts';
 import { indent, type Line, plainText, span } from '../../line.ts';
 import type { NextStep } from '../../next-step.ts';
-import { reasonLine } from '../../run-warnings.ts';
+import { activeCheckers, idleTexts } from '../../overview/idle-checkers.ts';
+import { reasonLine } from '../../overview/run-warnings.ts';
 import {
   acceptedOf,
   headlineOf,

@@ -2,8 +2,8 @@
 
 import type { UnmetPremise } from '../../../faults/vocabulary/scenario.ts';
 import type { Advice } from '../../../system/advice.ts';
-import type { Finding } from '../../anomaly-details.ts';
-import type { WitnessEvent } from '../../witness.ts';
+import type { Finding } from '../../failure/anomaly-details.ts';
+import type { WitnessEvent } from '../../failure/witness.ts';
 
 export interface Evidence {
   /** The run that shows it, relative to the sweep's directory, and its finding there. */

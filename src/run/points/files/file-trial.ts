@@ -10,7 +10,7 @@ import type { NodeId } from '../../../node/types.ts';
 import type { PowerFate } from '../../../runtime/faults.ts';
 import { votersOf } from '../../../system/cluster-map.ts';
 import { toleratedOf } from '../../../system/quorum.ts';
-import { surveyOf } from '../../monitor.ts';
+import { surveyOf } from '../../live/monitor.ts';
 import { coreOf } from '../../parts.ts';
 import { statusesIn } from '../../topology/group-statuses.ts';
 import type { Driving } from '../explorer.ts';

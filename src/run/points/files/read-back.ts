@@ -7,7 +7,7 @@ import { done } from '../../../generator/step.ts';
 import { isInMemory } from '../../../history/recorded-history.ts';
 import type { Op } from '../../../history/types.ts';
 import { isWritingTransaction } from '../../../history/writes.ts';
-import { DEFAULT_CHECK_MEMORY_BYTES, runCheckers } from '../../run-checkers.ts';
+import { DEFAULT_CHECK_MEMORY_BYTES, runCheckers } from '../../judging/run-checkers.ts';
 import type { Stepper } from '../stepper.ts';
 
 const READS_MS = 10_000;

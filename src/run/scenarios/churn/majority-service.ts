@@ -11,9 +11,9 @@ import { eventsBetween } from '../../../history/recorded-history.ts';
 import type { Op } from '../../../history/types.ts';
 import type { NodeId } from '../../../node/types.ts';
 import { stalledMajority, uncheckedShard } from '../../../verdict/untested/churn.ts';
+import { warn } from '../../judging/warnings.ts';
 import { sufficient } from '../../liveness-phase.ts';
 import { coreOf } from '../../parts.ts';
-import { warn } from '../../warnings.ts';
 import type { StepParts } from '../step-parts.ts';
 import { ShardService } from './shard-service.ts';
 

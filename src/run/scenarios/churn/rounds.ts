@@ -9,9 +9,9 @@ import type { ChurnRecord, ChurnRound, RoundAbsence } from '../../../faults/voca
 import type { NodeId } from '../../../node/types.ts';
 import { minorityOf } from '../../../system/quorum.ts';
 import { unexplainedElection } from '../../../verdict/untested/churn.ts';
+import { warn } from '../../judging/warnings.ts';
 import { coreOf } from '../../parts.ts';
 import { isKnownInvalid } from '../../stages/known-violation.ts';
-import { warn } from '../../warnings.ts';
 import type { ScenarioFault } from '../scenario-faults.ts';
 import type { StepParts } from '../step-parts.ts';
 import { ElectionWatch } from './election-watch.ts';

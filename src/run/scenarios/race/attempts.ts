@@ -7,7 +7,7 @@ import type { Random } from '../../../base/random.ts';
 import { clip } from '../../../base/text.ts';
 import type { FaultLog } from '../../../faults/fault-log.ts';
 import type { NodeId } from '../../../node/types.ts';
-import type { LiveRun } from '../../live-run.ts';
+import type { LiveRun } from '../../live/live-run.ts';
 import { MAINTENANCE_MS, type Waits } from '../waits.ts';
 import type { Operation } from './operation.ts';
 

@@ -6,7 +6,7 @@ import { abilityOf } from '../../../faults/vocabulary/ability-of.ts';
 import type { Op } from '../../../history/types.ts';
 import type { NodeId } from '../../../node/types.ts';
 import type { TraceRule } from '../../../runtime/abilities/functions.ts';
-import type { LiveRun } from '../../live-run.ts';
+import type { LiveRun } from '../../live/live-run.ts';
 
 /** The windows are short, so that periodic work, such as a snapshot every 20 writes, misses several. */
 const WINDOWS = { count: 8, commonMin: 6 };

@@ -7,7 +7,7 @@ import type { NodeId } from '../../../node/types.ts';
 import type { Target } from '../../../runtime/faults.ts';
 import { appliesTo } from '../../../system/maintenance.ts';
 import type { RunDependencies } from '../../dependencies.ts';
-import type { LiveRun } from '../../live-run.ts';
+import type { LiveRun } from '../../live/live-run.ts';
 
 export interface Operation {
   readonly name: string;

@@ -8,7 +8,7 @@ import type { RaceParams, RaceRecord } from '../../../faults/vocabulary/race.ts'
 import type { NodeId } from '../../../node/types.ts';
 import type { FunctionHit } from '../../../runtime/abilities/functions.ts';
 import { LIMITS } from '../../../runtime/sandbox/functions/problems.ts';
-import type { LiveRun } from '../../live-run.ts';
+import type { LiveRun } from '../../live/live-run.ts';
 import type { Scope } from '../scope.ts';
 import { traceAll } from './common-functions.ts';
 

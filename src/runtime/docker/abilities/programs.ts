@@ -6,8 +6,8 @@ import type { ClientLinks } from '../../links/client-links.ts';
 import type { NodeEvents } from '../../observation/node-events.ts';
 import { createLogObservation } from '../../sandbox/abilities/observation.ts';
 import type { ClusterAbilities } from '../../types.ts';
-import type { ClusterNode } from '../cluster-node.ts';
-import { ProgramNode } from '../program-node.ts';
+import type { ClusterNode } from '../nodes/cluster-node.ts';
+import { ProgramNode } from '../nodes/program-node.ts';
 
 /** `clients` is null where no fault will hit the connections of clients. */
 export function createProgramAbilities(

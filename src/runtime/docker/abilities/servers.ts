@@ -9,8 +9,8 @@ import { createLogObservation } from '../../sandbox/abilities/observation.ts';
 import { createSandboxedServers } from '../../sandbox/abilities/servers.ts';
 import type { ClientForwards } from '../../sandbox/client-forwards.ts';
 import type { ClusterAbilities } from '../../types.ts';
-import type { ClusterNode } from '../cluster-node.ts';
-import { ServerNode } from '../server-node.ts';
+import type { ClusterNode } from '../nodes/cluster-node.ts';
+import { ServerNode } from '../nodes/server-node.ts';
 
 /** `clients` is null where no fault will hit the connections of clients. */
 export function createServerAbilities(

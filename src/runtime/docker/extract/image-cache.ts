@@ -12,9 +12,9 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
+import { ownerName, stateOfOwner } from '../../../base/host/owner.ts';
 import { LIMITS } from '../../../base/input/limits.ts';
 import { readText } from '../../../base/input/read-file.ts';
-import { ownerName, stateOfOwner } from '../../../base/owner.ts';
 import type { Unpacked } from './unpack.ts';
 
 export const CACHE_BYTES_MAX = 4 * 1024 ** 3;

@@ -2,13 +2,13 @@
 
 import { join } from 'node:path';
 import type Docker from 'dockerode';
-import { cacheDirectory } from '../../../base/cache-directory.ts';
 import { InputError, messageOf } from '../../../base/errors.ts';
+import { cacheDirectory } from '../../../base/host/cache-directory.ts';
 import type { ImageConfig, ImageOutcome, ImageRequest } from '../../deployment/image-files.ts';
-import { call, type Engine, findEngine } from '../engine.ts';
-import { findImage } from '../find-image.ts';
-import { type ServerImage, ServerImages } from '../server-image.ts';
-import { withThrowaway } from '../throwaway.ts';
+import { withThrowaway } from '../containers/throwaway.ts';
+import { call, type Engine, findEngine } from '../engine/engine.ts';
+import { findImage } from '../images/find-image.ts';
+import { type ServerImage, ServerImages } from '../images/server-image.ts';
 import { findForeignAddOn } from './add-ons.ts';
 import { CACHE_BYTES_MAX, cachedImage } from './image-cache.ts';
 import { type Unpacked, unpack } from './unpack.ts';

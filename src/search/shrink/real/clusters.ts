@@ -4,7 +4,7 @@ import { rmSync } from 'node:fs';
 import type { OrdealError } from '../../../base/errors.ts';
 import { repetitionOf } from '../../../faults/plan/repetition.ts';
 import type { RunResults } from '../../../results/run.ts';
-import { findingsOfRun, idsOfRun } from '../../../run/findings.ts';
+import { findingsOfRun, idsOfRun } from '../../../run/findings/findings.ts';
 import type { RunSpec } from '../../../run/types.ts';
 import { wasOverloaded } from '../../../verdict/assess/causes.ts';
 import { type Finding, idOf } from '../../../verdict/outcome.ts';

@@ -4,7 +4,7 @@ import { objectIn } from '../../../base/json.ts';
 import type { FaultRecord } from '../../../faults/fault-record.ts';
 import type { RecordedHistory } from '../../../history/recorded-history.ts';
 import type { RunResults } from '../../../results/run.ts';
-import { faultsAround } from '../../../run/finding-faults.ts';
+import { faultsAround } from '../../../run/findings/finding-faults.ts';
 import type { FaultPlan } from '../../../runtime/faults.ts';
 import { isLeaderRole } from '../../../system/roles.ts';
 import type { Finding } from '../../../verdict/outcome.ts';

@@ -6,10 +6,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { shortHash } from '../../../../src/base/short-hash.ts';
-import { buildImage } from '../../../../src/runtime/docker/build-image.ts';
-import { ensureDebianImage } from '../../../../src/runtime/docker/debian-image.ts';
-import type { Engine } from '../../../../src/runtime/docker/engine.ts';
-import { findImage } from '../../../../src/runtime/docker/find-image.ts';
+import type { Engine } from '../../../../src/runtime/docker/engine/engine.ts';
+import { buildImage } from '../../../../src/runtime/docker/images/build-image.ts';
+import { ensureDebianImage } from '../../../../src/runtime/docker/images/debian-image.ts';
+import { findImage } from '../../../../src/runtime/docker/images/find-image.ts';
 import { pinned } from '../../../support/pinned.ts';
 import { withUnstable } from './unstable-program.ts';
 

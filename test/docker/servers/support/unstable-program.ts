@@ -3,8 +3,8 @@
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { shortHash } from '../../../../src/base/short-hash.ts';
-import type { Engine } from '../../../../src/runtime/docker/engine.ts';
-import { findImage } from '../../../../src/runtime/docker/find-image.ts';
+import type { Engine } from '../../../../src/runtime/docker/engine/engine.ts';
+import { findImage } from '../../../../src/runtime/docker/images/find-image.ts';
 import { root } from '../../../support/imports.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 

@@ -8,7 +8,7 @@ import type { Secrets } from '../../../../src/base/secrets/secrets.ts';
 import { causesOf } from '../../../../src/causes/causes.ts';
 import type { Op } from '../../../../src/history/types.ts';
 import type { RunResults } from '../../../../src/results/run.ts';
-import { recordsOf } from '../../../../src/run/run-records.ts';
+import { recordsOf } from '../../../../src/run/stored/run-records.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 export type Log = readonly (readonly [seconds: number, text: string])[];

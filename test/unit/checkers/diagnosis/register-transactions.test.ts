@@ -10,7 +10,7 @@ import { registerModelsChecker } from '../../../../checkers/elle/register-soundn
 import type { Json } from '../../../../src/base/json.ts';
 import { PackedHistory } from '../../../../src/history/packed/packed-history.ts';
 import type { History } from '../../../../src/history/types.ts';
-import { findingsOfRun } from '../../../../src/run/findings.ts';
+import { findingsOfRun } from '../../../../src/run/findings/findings.ts';
 import { gateFindings } from '../../../../src/verdict/known.ts';
 import { type Finding, idOf, signaturesOf } from '../../../../src/verdict/outcome.ts';
 import { firstOrAll, scaled } from '../../../support/tiers.ts';

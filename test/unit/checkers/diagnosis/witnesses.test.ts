@@ -28,7 +28,7 @@ import { createRandom } from '../../../../src/base/random.ts';
 import { columnsOfHistory } from '../../../../src/history/event-columns.ts';
 import type { History, Op } from '../../../../src/history/types.ts';
 import { type Operation, operationsAt } from '../../../../src/report/operations.ts';
-import { findingsOfRun } from '../../../../src/run/findings.ts';
+import { findingsOfRun } from '../../../../src/run/findings/findings.ts';
 import { gateFindings } from '../../../../src/verdict/known.ts';
 import { scaled } from '../../../support/tiers.ts';
 import { smallHistories } from '../elle/small-histories.ts';

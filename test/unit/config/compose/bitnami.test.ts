@@ -3,8 +3,8 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { inferLogin } from '../../../../src/config/compose/logins.ts';
 import { openProject } from '../../../../src/config/compose/open-project.ts';
+import { inferLogin } from '../../../../src/config/compose/recognize/logins.ts';
 import { draftConfig } from '../../../../src/config/draft-config.ts';
 import { serverNamed } from '../../../../src/registry/servers.ts';
 import { projectWith } from '../../../support/project-files.ts';

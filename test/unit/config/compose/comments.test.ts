@@ -2,11 +2,11 @@
 
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { withoutComments } from '../../../../src/config/compose/comments.ts';
-import { identify } from '../../../../src/config/compose/identify.ts';
-import { inferLogin } from '../../../../src/config/compose/logins.ts';
 import { openProject } from '../../../../src/config/compose/open-project.ts';
-import { listenersIn } from '../../../../src/config/compose/proxy-listeners.ts';
+import { withoutComments } from '../../../../src/config/compose/recognize/comments.ts';
+import { identify } from '../../../../src/config/compose/recognize/identify.ts';
+import { inferLogin } from '../../../../src/config/compose/recognize/logins.ts';
+import { listenersIn } from '../../../../src/config/compose/recognize/proxy-listeners.ts';
 import { projectWith } from '../../../support/project-files.ts';
 
 it.each([

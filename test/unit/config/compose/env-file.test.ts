@@ -1,7 +1,7 @@
 // Errors in env files. differential.test.ts compares the values with those of Compose.
 
 import { expect, it } from 'vitest';
-import { parseEnvFile, parseRawEnvFile } from '../../../../src/config/compose/env-file.ts';
+import { parseEnvFile, parseRawEnvFile } from '../../../../src/config/compose/files/env-file.ts';
 
 const outer = (name: string) => (name === 'SET' ? 'here' : undefined);
 

@@ -3,9 +3,9 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { identify, isServerNode } from '../../../../src/config/compose/identify.ts';
-import { inferLogin } from '../../../../src/config/compose/logins.ts';
 import { openProject } from '../../../../src/config/compose/open-project.ts';
+import { identify, isServerNode } from '../../../../src/config/compose/recognize/identify.ts';
+import { inferLogin } from '../../../../src/config/compose/recognize/logins.ts';
 import { draftConfig } from '../../../../src/config/draft-config.ts';
 import { serverNamed } from '../../../../src/registry/servers.ts';
 import { projectWith } from '../../../support/project-files.ts';

@@ -1,7 +1,7 @@
 // Variables in Compose files, by the table of the Compose specification (Interpolation).
 
 import { expect, it } from 'vitest';
-import { interpolate } from '../../../../src/config/compose/interpolate.ts';
+import { interpolate } from '../../../../src/config/compose/files/interpolate.ts';
 
 const values: Readonly<Record<string, string>> = { SET: 'here', EMPTY: '', OTHER: 'there' };
 

@@ -3,7 +3,7 @@
 import { readdirSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { chooseServices } from '../../../../src/config/compose/choose-services.ts';
+import { chooseServices } from '../../../../src/config/compose/draft/choose-services.ts';
 import { openProject } from '../../../../src/config/compose/open-project.ts';
 
 const patterns = realpathSync(join(import.meta.dirname, 'patterns'));

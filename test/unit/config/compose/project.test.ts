@@ -5,8 +5,8 @@ import { readFileSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { failureLines } from '../../../../src/cli/failure.ts';
-import { credentialsOf } from '../../../../src/config/compose/logins.ts';
 import { openProject } from '../../../../src/config/compose/open-project.ts';
+import { credentialsOf } from '../../../../src/config/compose/recognize/logins.ts';
 import { compose } from '../../../../src/config/define.ts';
 import { draftConfig } from '../../../../src/config/draft-config.ts';
 import { loadConfig, registryOf } from '../../../../src/config/load-config.ts';

@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { openProject } from '../../../../src/config/compose/open-project.ts';
-import { serverPorts } from '../../../../src/config/compose/server-ports.ts';
+import { serverPorts } from '../../../../src/config/compose/recognize/server-ports.ts';
 import { serverNamed } from '../../../../src/registry/servers.ts';
 import { projectWith } from '../../../support/project-files.ts';
 

@@ -3,8 +3,8 @@
 import { expect, it } from 'vitest';
 import { composedNodes } from '../../../../src/config/compose/composed-nodes.ts';
 import { readProject } from '../../../../src/config/compose/read-project.ts';
-import { buildFlags } from '../../../../src/runtime/docker/build-settings.ts';
-import { createTerminalDecoder } from '../../../../src/runtime/docker/terminal-output.ts';
+import { createTerminalDecoder } from '../../../../src/runtime/docker/containers/terminal-output.ts';
+import { buildFlags } from '../../../../src/runtime/docker/images/build-settings.ts';
 import { LocatedFile } from '../../../../src/yaml/located-file.ts';
 import { projectWith } from '../../../support/project-files.ts';
 

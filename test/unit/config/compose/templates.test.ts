@@ -2,8 +2,8 @@
 
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { identify } from '../../../../src/config/compose/identify.ts';
 import { openProject } from '../../../../src/config/compose/open-project.ts';
+import { identify } from '../../../../src/config/compose/recognize/identify.ts';
 import { projectWith } from '../../../support/project-files.ts';
 
 it.each([

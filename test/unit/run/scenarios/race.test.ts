@@ -7,7 +7,7 @@ import { crashUnderLoad, transitions } from '../../../../nemeses/scenario/transi
 import { sleep } from '../../../../src/base/clock.ts';
 import { planProblems } from '../../../../src/faults/plan/rules.ts';
 import { fail } from '../../../../src/library/ordeal.ts';
-import { scenarioNotes } from '../../../../src/report/scenarios.ts';
+import { scenarioNotes } from '../../../../src/report/overview/scenarios.ts';
 import { LIMITS } from '../../../../src/runtime/sandbox/functions/problems.ts';
 import { raceOperations } from '../../../../src/system/race-operations.ts';
 import { FakeStore } from '../support/fake-store.ts';

@@ -1,7 +1,7 @@
 // The agent shares the memory limit of its pod.
 
 import { expect, it } from 'vitest';
-import { unlessDistorted } from '../../../../src/run/distortions.ts';
+import { unlessDistorted } from '../../../../src/run/judging/distortions.ts';
 import { agentContainer } from '../../../../src/runtime/attach/kubernetes/agent-container.ts';
 import { PodCluster } from '../../../../src/runtime/attach/kubernetes/pod-cluster.ts';
 import {

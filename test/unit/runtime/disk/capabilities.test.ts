@@ -10,7 +10,7 @@ import {
   triedCapabilities,
   withMountTrials,
 } from '../../../../src/runtime/disk/capabilities.ts';
-import { engineRefusal } from '../../../../src/runtime/docker/engine-errors.ts';
+import { engineRefusal } from '../../../../src/runtime/docker/engine/engine-errors.ts';
 
 const DECLARED = { kill: { available: true }, ...storageCapabilities(FUSE) };
 const DENIED = 'mount: /data: permission denied';

@@ -5,7 +5,7 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import Docker from 'dockerode';
 import { expect, it, onTestFinished } from 'vitest';
-import { attach } from '../../../../src/runtime/docker/attach.ts';
+import { attach } from '../../../../src/runtime/docker/engine/attach.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 /** An engine that answers the first bytes with `answer`; `received` is all that it was sent. */

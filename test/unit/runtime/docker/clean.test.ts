@@ -2,7 +2,11 @@
 
 import { afterEach, describe, expect, it } from 'vitest';
 import { clean } from '../../../../src/runtime/docker/clean.ts';
-import { OWNER_LABEL, RUN_LABEL, toolLabels } from '../../../../src/runtime/docker/labels.ts';
+import {
+  OWNER_LABEL,
+  RUN_LABEL,
+  toolLabels,
+} from '../../../../src/runtime/docker/engine/labels.ts';
 import { type FakeAnswer, type FakeEngine, startFakeEngine } from './support/fake-engine.ts';
 
 let fake: FakeEngine;

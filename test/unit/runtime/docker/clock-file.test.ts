@@ -5,7 +5,7 @@ import {
   clockFileText,
   correctedStart,
   offsetAt,
-} from '../../../../src/runtime/docker/clock-file.ts';
+} from '../../../../src/runtime/docker/clocks/clock-file.ts';
 
 /**
  * libfaketime's own rule: faked = real + offset + (real − start) × (rate − 1). The offset it

@@ -4,8 +4,8 @@ import { PassThrough } from 'node:stream';
 import { expect, it } from 'vitest';
 import { checkClock } from '../../../../src/runtime/clocks/check-clock.ts';
 import { triedClock } from '../../../../src/runtime/deployment/server-capabilities.ts';
-import { tryEngineClock } from '../../../../src/runtime/docker/clock-trial.ts';
-import { removeAll } from '../../../../src/runtime/docker/removal.ts';
+import { tryEngineClock } from '../../../../src/runtime/docker/clocks/clock-trial.ts';
+import { removeAll } from '../../../../src/runtime/docker/engine/removal.ts';
 
 const CLOCK = { available: true, mechanism: 'patch' };
 

@@ -5,8 +5,8 @@ import { Secrets } from '../../../../src/base/secrets/secrets.ts';
 import {
   containerHealth,
   showsEntryPoint,
-} from '../../../../src/runtime/docker/container-health.ts';
-import { imageHealthOf } from '../../../../src/runtime/docker/image-health.ts';
+} from '../../../../src/runtime/docker/containers/container-health.ts';
+import { imageHealthOf } from '../../../../src/runtime/docker/images/image-health.ts';
 import { PROBE_PORT } from '../../../../src/runtime/sandbox/prober.ts';
 import { CommandExitError } from '../../../../src/system/explain-command.ts';
 

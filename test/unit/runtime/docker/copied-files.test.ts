@@ -12,11 +12,11 @@ import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { extract } from 'tar-stream';
 import { describe, expect, it } from 'vitest';
-import { copyRoots, listCopiedFiles } from '../../../../src/runtime/docker/copied-files.ts';
-import { withOwners } from '../../../../src/runtime/docker/copy-owners.ts';
-import { copyProject } from '../../../../src/runtime/docker/project-copy.ts';
-import { Resources } from '../../../../src/runtime/docker/resources.ts';
-import { packTar } from '../../../../src/runtime/docker/tar.ts';
+import { Resources } from '../../../../src/runtime/docker/engine/resources.ts';
+import { packTar } from '../../../../src/runtime/docker/engine/tar.ts';
+import { copyRoots, listCopiedFiles } from '../../../../src/runtime/docker/storage/copied-files.ts';
+import { withOwners } from '../../../../src/runtime/docker/storage/copy-owners.ts';
+import { copyProject } from '../../../../src/runtime/docker/storage/project-copy.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 import { startFakeEngine } from './support/fake-engine.ts';
 

@@ -1,8 +1,11 @@
 // Where the packages of an image come from, with an engine that cannot pull.
 
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { debianImageName, ensureDebianImage } from '../../../../src/runtime/docker/debian-image.ts';
-import { hostAptRelease, releaseIn } from '../../../../src/runtime/docker/host-apt.ts';
+import {
+  debianImageName,
+  ensureDebianImage,
+} from '../../../../src/runtime/docker/images/debian-image.ts';
+import { hostAptRelease, releaseIn } from '../../../../src/runtime/docker/images/host-apt.ts';
 import { startFakeEngine } from './support/fake-engine.ts';
 
 const source = { kind: 'debian', packages: ['etcd-server'], program: '/usr/bin/etcd' } as const;

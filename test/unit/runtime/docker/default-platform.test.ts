@@ -3,8 +3,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { ServerImages } from '../../../../src/runtime/docker/server-image.ts';
-import { serverSpec } from '../../../../src/runtime/docker/server-specs.ts';
+import { ServerImages } from '../../../../src/runtime/docker/images/server-image.ts';
+import { serverSpec } from '../../../../src/runtime/docker/nodes/server-specs.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 import { startFakeEngine } from './support/fake-engine.ts';
 

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { createDemultiplexer } from '../../../../src/runtime/docker/demultiplex.ts';
+import { createDemultiplexer } from '../../../../src/runtime/docker/engine/demultiplex.ts';
 
 type Frame = readonly [kind: 'stdout' | 'stderr', text: string];
 

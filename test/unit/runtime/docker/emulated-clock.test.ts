@@ -1,7 +1,7 @@
 // The clock of an emulated node is unavailable.
 
 import { expect, it } from 'vitest';
-import { emulatedClock } from '../../../../src/runtime/docker/emulated-clock.ts';
+import { emulatedClock } from '../../../../src/runtime/docker/clocks/emulated-clock.ts';
 
 const refusal = (platform: string) =>
   `the clock of db cannot be set: its platform is ${platform}, and the engine's is arm64`;

@@ -7,7 +7,7 @@ import {
   type AddressSearch,
   describeAddress,
   listEngineAddresses,
-} from '../../../../src/runtime/docker/engine-address.ts';
+} from '../../../../src/runtime/docker/engine/engine-address.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 let home = '';

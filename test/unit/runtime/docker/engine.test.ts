@@ -2,8 +2,13 @@
 
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { HarnessError } from '../../../../src/base/errors.ts';
-import { call, findEngine, openEngine, pingEngine } from '../../../../src/runtime/docker/engine.ts';
-import { hintFor } from '../../../../src/runtime/docker/engine-errors.ts';
+import {
+  call,
+  findEngine,
+  openEngine,
+  pingEngine,
+} from '../../../../src/runtime/docker/engine/engine.ts';
+import { hintFor } from '../../../../src/runtime/docker/engine/engine-errors.ts';
 import { type FakeEngine, startFakeEngine } from './support/fake-engine.ts';
 
 let fake: FakeEngine;

@@ -3,13 +3,13 @@
 import { readdirSync, readFileSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { packTar, type TarEntry } from '../../../../src/runtime/docker/engine/tar.ts';
 import { findForeignAddOn } from '../../../../src/runtime/docker/extract/add-ons.ts';
 import {
   CACHE_BYTES_MAX,
   cachedImage,
 } from '../../../../src/runtime/docker/extract/image-cache.ts';
 import { unpack } from '../../../../src/runtime/docker/extract/unpack.ts';
-import { packTar, type TarEntry } from '../../../../src/runtime/docker/tar.ts';
 import { projectWith } from '../../../support/project-files.ts';
 
 const ALL = { isWanted: () => true, bytesMax: 100 };

@@ -1,7 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { planAddresses } from '../../../../src/runtime/deployment/address-plan.ts';
-import { fixedHosts, translationRules } from '../../../../src/runtime/docker/fixed-addresses.ts';
-import { networkSettingsOf } from '../../../../src/runtime/docker/network-settings.ts';
+import {
+  fixedHosts,
+  translationRules,
+} from '../../../../src/runtime/docker/network/fixed-addresses.ts';
+import { networkSettingsOf } from '../../../../src/runtime/docker/network/network-settings.ts';
 import { inboundRules, parseListeners } from '../../../../src/runtime/sandbox/inbound-addresses.ts';
 
 const members = (...fixed: string[][]) =>

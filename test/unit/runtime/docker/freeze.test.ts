@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { freeze } from '../../../../src/runtime/docker/freeze.ts';
+import { freeze } from '../../../../src/runtime/docker/containers/freeze.ts';
 
 const REFUSAL =
   '(HTTP code 500) server error - Cannot pause container d2: OCI runtime pause failed: unable to freeze: unknown';

@@ -1,7 +1,7 @@
 // The libraries that the base image needs, from the output of ldd.
 
 import { expect, it } from 'vitest';
-import { fileEntries, librariesIn } from '../../../../src/runtime/docker/host-files.ts';
+import { fileEntries, librariesIn } from '../../../../src/runtime/docker/images/host-files.ts';
 
 it('finds libraries and dynamic linkers whose paths have spaces', () => {
   const output = `/my tools/bin/node:

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import { HarnessError } from '../../../../src/base/errors.ts';
-import { ensureNodeImage } from '../../../../src/runtime/docker/node-image.ts';
+import { ensureNodeImage } from '../../../../src/runtime/docker/images/node-image.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 import { type FakeAnswer, type FakeEngine, startFakeEngine } from './support/fake-engine.ts';
 

@@ -1,9 +1,13 @@
 // Which images keep their tags when several processes build at once.
 
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { ownerName } from '../../../../src/base/owner.ts';
-import { addStableTag, keepBuild, newBuildTag } from '../../../../src/runtime/docker/build-tags.ts';
-import { makeSharedImage } from '../../../../src/runtime/docker/shared-image.ts';
+import { ownerName } from '../../../../src/base/host/owner.ts';
+import {
+  addStableTag,
+  keepBuild,
+  newBuildTag,
+} from '../../../../src/runtime/docker/images/build-tags.ts';
+import { makeSharedImage } from '../../../../src/runtime/docker/images/shared-image.ts';
 import { startFakeEngine } from './support/fake-engine.ts';
 
 const DAY_MS = 86_400_000;

@@ -5,7 +5,7 @@ import {
   ownerState,
   runLabels,
   TOOL_LABEL,
-} from '../../../../src/runtime/docker/labels.ts';
+} from '../../../../src/runtime/docker/engine/labels.ts';
 
 const mine = runLabels('run-7', 'raft-kv/7');
 const [machine, pid, start] = (mine[OWNER_LABEL] as string).split('/');

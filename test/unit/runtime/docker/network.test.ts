@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { createNetwork } from '../../../../src/runtime/docker/network.ts';
-import { Resources } from '../../../../src/runtime/docker/resources.ts';
+import { Resources } from '../../../../src/runtime/docker/engine/resources.ts';
+import { createNetwork } from '../../../../src/runtime/docker/network/network.ts';
 import { candidateSubnets } from '../../../../src/runtime/sandbox/subnet.ts';
 import { type FakeAnswer, type FakeEngine, startFakeEngine } from './support/fake-engine.ts';
 

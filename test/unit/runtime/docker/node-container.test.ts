@@ -2,7 +2,7 @@
 
 import { PassThrough } from 'node:stream';
 import { expect, it, vi } from 'vitest';
-import { NodeContainer } from '../../../../src/runtime/docker/node-container.ts';
+import { NodeContainer } from '../../../../src/runtime/docker/nodes/node-container.ts';
 
 async function startContainer() {
   const state = { Running: false, Paused: false, ExitCode: 137, StartedAt: '' };

@@ -1,8 +1,8 @@
 // Requests that Podman's Docker API needs in another form than Docker does.
 
 import { afterEach, expect, it } from 'vitest';
-import { commitImage } from '../../../../src/runtime/docker/commit-image.ts';
-import { createContainer } from '../../../../src/runtime/docker/create-container.ts';
+import { createContainer } from '../../../../src/runtime/docker/containers/create-container.ts';
+import { commitImage } from '../../../../src/runtime/docker/images/commit-image.ts';
 import { type FakeEngine, startFakeEngine } from './support/fake-engine.ts';
 
 let fake: FakeEngine;

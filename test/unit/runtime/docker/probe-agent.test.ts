@@ -1,7 +1,7 @@
 // Only a probe that finished gives a result, because the result is cached in the image.
 
 import { expect, it } from 'vitest';
-import { probeAgent } from '../../../../src/runtime/docker/probe-agent.ts';
+import { probeAgent } from '../../../../src/runtime/docker/nodes/probe-agent.ts';
 import { talkTo } from '../../../../src/runtime/sandbox/agent.ts';
 import { runTool } from '../../../../src/runtime/sandbox/run-tool.ts';
 

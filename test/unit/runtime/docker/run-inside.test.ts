@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { Readable } from 'node:stream';
 import { expect, it } from 'vitest';
-import { canMarkOutput, runInside } from '../../../../src/runtime/docker/run-inside.ts';
+import { canMarkOutput, runInside } from '../../../../src/runtime/docker/containers/run-inside.ts';
 
 /** Runs the command on this machine, and delivers at most `bytes` of its output. */
 function run(script, bytes = 255, hasShell = undefined) {

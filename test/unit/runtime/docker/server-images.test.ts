@@ -4,15 +4,15 @@ import { chmodSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
 import { afterEach, describe, expect, it } from 'vitest';
-import { buildContext } from '../../../../src/runtime/docker/build-context.ts';
-import { buildImage } from '../../../../src/runtime/docker/build-image.ts';
-import { needsBuildKit } from '../../../../src/runtime/docker/buildkit.ts';
-import { pullImage } from '../../../../src/runtime/docker/pull-image.ts';
+import { buildContext } from '../../../../src/runtime/docker/images/build-context.ts';
+import { buildImage } from '../../../../src/runtime/docker/images/build-image.ts';
+import { needsBuildKit } from '../../../../src/runtime/docker/images/buildkit.ts';
+import { pullImage } from '../../../../src/runtime/docker/images/pull-image.ts';
 import {
   RegistryCredentials,
   registryOf,
-} from '../../../../src/runtime/docker/registry-credentials.ts';
-import { ServerImages } from '../../../../src/runtime/docker/server-image.ts';
+} from '../../../../src/runtime/docker/images/registry-credentials.ts';
+import { ServerImages } from '../../../../src/runtime/docker/images/server-image.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 import { type FakeEngine, startFakeEngine } from './support/fake-engine.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { compareViews } from '../../../../src/runtime/docker/shared-files.ts';
+import { compareViews } from '../../../../src/runtime/docker/engine/shared-files.ts';
 
 const file = { inode: '8:100', changed: '5000' };
 

@@ -1,7 +1,7 @@
 // When the volumes of a cluster cannot replace a first start.
 
 import { expect, it } from 'vitest';
-import { takeSnapshot } from '../../../../src/runtime/docker/take-snapshot.ts';
+import { takeSnapshot } from '../../../../src/runtime/docker/storage/take-snapshot.ts';
 
 it('takes no snapshot of what a failed optional job left behind', async () => {
   const servers = [

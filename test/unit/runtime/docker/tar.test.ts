@@ -5,7 +5,7 @@ import { readFileSync, readlinkSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { firstFileOf, packTar, type TarEntry } from '../../../../src/runtime/docker/tar.ts';
+import { firstFileOf, packTar, type TarEntry } from '../../../../src/runtime/docker/engine/tar.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 let folder = '';

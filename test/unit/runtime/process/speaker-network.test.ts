@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest';
 import { uniqueIdsChecker } from '../../../../checkers/unique-ids.ts';
 import { createRandom } from '../../../../src/base/random.ts';
-import { trafficResults } from '../../../../src/run/traffic.ts';
+import { trafficResults } from '../../../../src/run/summaries/traffic.ts';
 import { NodeEvents } from '../../../../src/runtime/observation/node-events.ts';
 import { PipedNode } from '../../../../src/runtime/process/piped-node.ts';
 import { createRouter } from '../../../../src/runtime/process/router.ts';

@@ -7,7 +7,7 @@ import { PassThrough } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { sleep } from '../../../../src/base/clock.ts';
-import { stallExcuse } from '../../../../src/run/tunnel-stalls.ts';
+import { stallExcuse } from '../../../../src/run/judging/tunnel-stalls.ts';
 import { Connections } from '../../../../src/runtime/sandbox/tunnel/connections.ts';
 import { Entrances } from '../../../../src/runtime/sandbox/tunnel/entrances.ts';
 import {

@@ -1,7 +1,7 @@
 // Where a failure comes from, in made-up runs whose cause is known.
 
 import { describe, expect, it } from 'vitest';
-import { originSentences } from '../../../../src/report/origin.ts';
+import { originSentences } from '../../../../src/report/failure/origin.ts';
 import type { RunSpec } from '../../../../src/run/types.ts';
 import type { FailedRun } from '../../../../src/search/origin/failed-run.ts';
 import { Futures } from '../../../../src/search/origin/futures.ts';

@@ -1,7 +1,7 @@
 // Which simulated candidates count as the same bug.
 
 import { expect, it } from 'vitest';
-import { closestTo } from '../../../../src/run/same-bug.ts';
+import { closestTo } from '../../../../src/run/findings/same-bug.ts';
 import { candidateTest } from '../../../../src/search/shrink/candidate-test.ts';
 
 const signature = 'linearizable/nonlinearizable';

@@ -2,7 +2,7 @@
 
 import { createRealClock, sleep } from '../../../../base/clock.ts';
 import { messageOf } from '../../../../base/errors.ts';
-import { stateOfOwner } from '../../../../base/owner.ts';
+import { stateOfOwner } from '../../../../base/host/owner.ts';
 import { fileOf, forgetNamespace, journalledNamespaces, type NamespaceEntry } from './journal.ts';
 import { OwnNamespace } from './own-namespace.ts';
 

@@ -3,9 +3,9 @@
 import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { messageOf } from '../../../../base/errors.ts';
+import { stateDirectory } from '../../../../base/host/state-directory.ts';
 import { LIMITS } from '../../../../base/input/limits.ts';
 import { readText } from '../../../../base/input/read-file.ts';
-import { stateDirectory } from '../../../../base/state-directory.ts';
 
 export interface NamespaceEntry {
   readonly name: string;

@@ -3,7 +3,7 @@
 
 import { delimiter, resolve } from 'node:path';
 import { HarnessError, InputError, messageOf } from '../../../../base/errors.ts';
-import { ownerName } from '../../../../base/owner.ts';
+import { ownerName } from '../../../../base/host/owner.ts';
 import { randomSeed } from '../../../../base/random.ts';
 import { Kubectl } from '../../../host/kubectl.ts';
 import type { Pod } from '../pods.ts';

@@ -3,7 +3,7 @@
 
 import { createServer, type IncomingHttpHeaders } from 'node:http';
 import { join } from 'node:path';
-import { type Engine, openEngine } from '../../../../../src/runtime/docker/engine.ts';
+import { type Engine, openEngine } from '../../../../../src/runtime/docker/engine/engine.ts';
 import { temporaryFolder } from '../../../../support/temporary-folder.ts';
 
 export interface FakeRequest {
