@@ -63,11 +63,8 @@ const databases = [...withDatabases.suites.values()];
 const recordTable = ({ heads, rows }: ReturnType<typeof trackRecord>) => table(heads, rows);
 
 export function trackRecordTables(): Texts {
-  return new Map([['findings', recordTable(findingRecord(databases, false))]]);
-}
-
-export function controlTables(): Texts {
   return new Map([
+    ['findings', recordTable(findingRecord(databases, false))],
     ['controls', recordTable(findingRecord(databases, true))],
     ['track-record', recordTable(trackRecord())],
   ]);

@@ -7,7 +7,6 @@ import { faultTables } from './evidence-table.ts';
 import { modelTables } from './model-tables.ts';
 import {
   bundledTables,
-  controlTables,
   findingTable,
   plantedBugTables,
   type Texts,
@@ -32,8 +31,7 @@ export const generatedPages: ReadonlyMap<string, () => Texts> = new Map([
   ['docs/reference/reasons.md', reasonTables],
   ['docs/reference/faults.md', faultTables],
   ['systems/planted-bugs.md', plantedBugTables],
-  ['docs/evidence/track-record.md', trackRecordTables],
-  ['bench/track-record.md', controlTables],
+  ['bench/track-record.md', trackRecordTables],
   ['docs/histories/transactions.md', modelTables],
   ['docs/reference/workloads.md', workloadTables],
 ]);

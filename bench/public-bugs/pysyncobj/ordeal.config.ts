@@ -1,4 +1,4 @@
-// Three nodes of PySyncObj, from Debian's package python3-pysyncobj. See docs/evidence/track-record.md.
+// Three nodes of PySyncObj, from Debian's package python3-pysyncobj. See bench/public-bugs/README.md.
 
 import { command, defineConfig, defineSystem, httpClient } from 'ordeal';
 
