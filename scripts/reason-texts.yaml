@@ -70,8 +70,8 @@ client-went-on: |-
   between clients.
 
 copies-unread: |-
-  The followers' [own copies](clusters.md#copies) of the data were not compared, so a follower that forwards reads could
-  hide corrupt data.
+  The followers' [own copies](clusters.md#copies) were not compared, so a follower that forwards reads could hide
+  corrupt data.
 
   | cause | remedy |
   |---|---|
@@ -93,8 +93,8 @@ deployment-varies: |-
   the chart generates a value, or it changed as the sweep began. Set that value, and pin the chart's version.
 
 detectors-kept: |-
-  A server did not accept [shorter failure detectors](failure-detectors.md), so the test used its configured ones, and
-  took longer. The line has the server's error. Use a login that may change the settings, or remove `failureDetectors`.
+  A server refused [shorter failure detectors](failure-detectors.md), so the test used its configured ones. Use a login
+  that may change the settings, or remove `failureDetectors`.
 
 detectors-shortened: |-
   The servers ran with [shorter failure detectors](failure-detectors.md) than your deployment has. The downtime, and the
@@ -245,7 +245,7 @@ no-failover: |-
   role, name that in `leaderRole`. If it has a fixed primary, set `automaticFailover: false`.
   [Failovers](clusters.md#failovers) describes how a run forces one.
 
-  If no new leader served a write during the whole run, the result depends on the setup:
+  In a run without any failover, the result depends on the setup:
 
   | setup | result |
   |---|---|
@@ -299,10 +299,8 @@ no-recovery: |-
   The system did not serve after its start or [after a fault](recovery.md#verdicts). Read its logs. If it is only slow,
   raise `recoverWithin`, or lengthen the intervals of a written plan.
 
-  If a cluster did not recover from a scenario on an overloaded machine, the sweep repeats that scenario while no other
-  cluster runs. The summary has a `recovery` line with both results, even beside a violation. A
-  [node that again does not return](recovery.md#a-node-that-does-not-return) is a violation. If the recovery keeps failing
-  in another way, this reason stays.
+  On an overloaded machine, a sweep [repeats the scenario](recovery.md#a-node-that-does-not-return), and its `recovery`
+  line has both results.
 
 no-stored-data-hit: |-
   [Storage faults](disk-faults.md) reached no stored data. Give the data a volume, as for
@@ -313,11 +311,10 @@ no-used-link-hit: |-
   plan.
 
 node-behind: |-
-  A node's [final reads](clusters.md#final-reads) still differed from the others' at the recovery limit, without violating
-  the guarantee. Or its [copy](clusters.md#copies) still lagged, but the host was overloaded, or a fault had damaged
-  another node's synced data. If the node is only slow, raise `recoverWithin`.
+  A node's [final reads](clusters.md#final-reads) or its [copy](clusters.md#copies) still lagged at the recovery limit,
+  without proving a violation. If the node is only slow, raise `recoverWithin`.
 
-  For a custom workload, whose results may differ by design, differing final reads are only a gap.
+  For a custom workload, differing final reads are only a gap.
 
 node-exited: |-
   A node exited unexpectedly. Fix the crash, or declare a [restart policy](recovery.md#crashes).
@@ -423,9 +420,8 @@ record-lost: |-
 
 regression-ambiguous: |-
   A trial of a [regression test](verify.md#regression-tests) had an accepted violation that may be the test's finding in
-  another form, a recovery failed again on an overloaded host, the finding never recurred on the unfixed code, or the plan
-  [no longer fits the cluster](verify.md#if-the-cluster-has-changed). The test does not count as passed. The gap's text
-  gives the remedy.
+  another form, a recovery failed again on an overloaded host, the finding never recurred on the unfixed code, or the
+  plan [no longer fits the cluster](verify.md#if-the-cluster-has-changed). The test does not count as passed.
 
 regression-skipped: |-
   A [regression test](verify.md#regression-tests) was not run, for example because it is simulated and the gate is real.
@@ -445,8 +441,7 @@ request-unanswered: |-
   did.
 
 requests-missing: |-
-  A service in `clientServices` got no request, or none during a fault, so a wrong answer from it would have gone
-  unnoticed. The line names the cause:
+  A service in `clientServices` got no request, or none during a fault. The line names the cause:
 
   * The client cannot use the service, because it declares no port or is of another kind, such as a sentinel. Declare
     the port with `expose` and the members in `groups`, or remove the service from `clientServices`.
@@ -500,9 +495,9 @@ service-untested: |-
   In Kubernetes, it may also be a pod that the selector leaves out.
 
 setting-unused: |-
-  The config or `--option` states a setting of the client, but no workload of this test uses it, so the result says
-  nothing about that setting. For example, PostgreSQL's `reads: standby` does not apply to transactions. Run a workload
-  that [uses it](clients.md#unused-settings), add that one to `gateWorkloads`, or remove the setting.
+  No workload of this test uses a client setting that the config or `--option` states. For example, PostgreSQL's
+  `reads: standby` does not apply to transactions. Run a workload that [uses it](clients.md#unused-settings), add that
+  one to `gateWorkloads`, or remove the setting.
 
 signals-unavailable: |-
   Without `hostPID: true`, Ordeal cannot [crash or pause a pod](attach-kubernetes.md#faults). A kill is then a deletion,
@@ -513,9 +508,9 @@ software-changed: |-
   `--resume` to test the current software.
 
 start-abandoned: |-
-  A stack or cluster hung or exited during a start without faults, and [the sweep replaced it](sweep.md#how-it-works). Set
-  `startWithin` to require that every start succeeds. If a start or an agent failed beside other clusters, the sweep
-  [repeated that run alone](sweep-clusters.md#a-busy-host).
+  A stack or cluster hung or exited during a start without faults, and [the sweep replaced it](sweep.md#how-it-works).
+  Set `startWithin` to require that every start succeeds. On [a busy host](sweep-clusters.md#a-busy-host), the cause may
+  also be a failed agent.
 
 state-unobserved: |-
   In a sweep without checks, a service receives writes, but
@@ -524,8 +519,7 @@ state-unobserved: |-
 stop-forced: |-
   A node got its stop signal, but was still running after the grace period, and was killed. Its shutdown was therefore
   not tested. Raise the setting that the line names: `stop_grace_period` in Compose, `node.stopGracePeriod` in YAML,
-  `stop.graceMs` in TypeScript, or a pod's `terminationGracePeriodSeconds`. The default is 10 s, and MongoDB, for
-  example, needs more than 15 s.
+  `stop.graceMs` in TypeScript, or a pod's `terminationGracePeriodSeconds`. MongoDB, for example, needs more than 15 s.
 
 sweep-inconclusive: |-
   The sweep has one of its [further reasons](sweep.md#verdicts), such as a fault whose run was inconclusive. The output
@@ -548,8 +542,8 @@ sync-undeclared: |-
 
 syncs-untraced: |-
   [Sync calls could not be traced](disk-faults.md#traced-sync-calls), so a power loss may have discarded data that the
-  server had persisted. A violation then makes the run `unknown` instead of `invalid`. If the server relies only on
-  `fsync` and its relatives, set `disks: { fsyncOnly: true }`.
+  server had persisted. A violation is then `unknown`. If the server relies only on `fsync` and its relatives, set
+  `disks: { fsyncOnly: true }`.
 
 timeout-untested: |-
   A caller never gave up on a [late reply](sweep-findings.md#late-replies) or a [late request](sweep-faults.md#commits),
@@ -560,8 +554,7 @@ tls-unverified: |-
 
 topology-unconfirmed: |-
   The config states a `topology` that the run [did not observe](clusters.md#topology), or the statuses contradict a
-  declared [group](clusters.md#groups). The text says what the run saw: for example two leaders, followers without a
-  leader, or a leader that is not a voter. Correct the config, or report each node's role and shard with `status`.
+  declared [group](clusters.md#groups). Correct the config, or report each node's role and shard with `status`.
 
 topology-unknown: |-
   No leader was identified, so no fault could target one. If the config states a `topology`, the run is
@@ -587,7 +580,7 @@ unexplained-election: |-
 
 unsent-data-kept: |-
   The firewall rules that [drop a node's unsent data](disk-faults.md#connections) could not be applied, so that data may
-  have arrived after its power loss. The warning quotes the error. `ordeal doctor` checks iptables.
+  have arrived after its power loss. `ordeal doctor` checks iptables.
 
 volumes-retained: |-
   A storage class keeps the volumes of each [fresh namespace](attach-kubernetes.md#fresh-namespaces). Delete them, or use
