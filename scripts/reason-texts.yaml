@@ -105,16 +105,15 @@ disk-full: |-
   The disk had no space for the run. Free some space, or choose another `--out`.
 
 duplicate-unchecked: |-
-  In a [sweep without checks](sweep-footprints.md), a request made a change twice. Only a check can show whether that is
-  harmless, or damage such as a second charge. Add a [business rule](business-rules.md).
+  In a [sweep without checks](sweep-footprints.md), a request made a change twice. Add a
+  [business rule](business-rules.md) to check whether that is damage, such as a second charge.
 
 engine-lost: |-
   The runtime failed, for example because Docker stopped. Run `ordeal doctor` and `ordeal clean`.
 
 events-unseen: |-
-  A sweep could not observe some [events](sweep-clusters.md#events). If the nodes logged nothing, make them log to stdout
-  or stderr. If they have too many different log lines or file names, declare the important lines as
-  [moments](faults.md#moments).
+  A sweep could not observe some [events](sweep-clusters.md#events). Make the nodes log to stdout or stderr. If they
+  have too many different log lines or file names, declare the important lines as [moments](faults.md#moments).
 
 failover-repeated: |-
   A promised failover did not happen in one run of a sweep. It counts as [`no-failover`](#no-failover) only if that recurs
@@ -152,29 +151,26 @@ fix-unverified: |-
   fits the cluster.
 
 fixed-primary: |-
-  The config has `automaticFailover: false`, and no other node took over while the primary was unavailable for the stated
-  time. A slower failover would not have been noticed, or tested. If your cluster has one, set `automaticFailover: true`.
-  To keep the [fixed primary](sweep-clusters.md#a-fixed-primary) and wait longer, set `failoverWithin`
-  above 12 s.
+  With `automaticFailover: false`, no other node took over within the stated time. A slower failover would not have been
+  noticed. If your cluster has one, set `automaticFailover: true`. To keep the
+  [fixed primary](sweep-clusters.md#a-fixed-primary) and wait longer, set `failoverWithin` above 12 s.
 
 full-restart-untested: |-
-  The run took the cluster for one that keeps its data only in memory, and left out the restarts of all nodes. It does so
-  after the opening if all of these hold:
+  The run left out the restarts of all nodes. It assumes a cluster in memory if all of these hold after the opening:
 
   * No node has a data directory, a volume, a writable mount or a `tmpfs`, and there is no helper or stock database.
   * No node has written a file that may hold data. For local processes, any write counts, and the working and temporary
     directories must be on ext4, XFS, Btrfs or overlayfs.
   * `status` does not report a single leader, because consensus needs a durable log.
 
-  Ordeal checks the files again at the end. If a node has written one by then, such as a periodic snapshot, the run is
-  `unknown` (`data-outside-volumes`).
+  If a node has written a file by the end, such as a periodic snapshot, the run is `unknown` (`data-outside-volumes`).
 
   If your system must be durable, give it a data directory or a volume.
 
 fuse-unavailable: |-
-  The host refused the FUSE mount, so the sweep left out the faults that need it, such as power losses. It cannot show
-  whether your servers sync their writes. Use a host that meets the [requirements](disk-faults.md#requirements). To
-  require a nemesis, name it in `--nemesis`.
+  The host refused the FUSE mount, so the sweep left out storage faults, and cannot show whether your servers sync their
+  writes. Use a host that meets the [requirements](disk-faults.md#requirements). To require a nemesis, name it in
+  `--nemesis`.
 
 group-too-small: |-
   The group or shard has too few voters for some [scenarios](sweep-clusters.md#scenarios). Add voters if your deployment
@@ -229,8 +225,7 @@ nemesis-unavailable: |-
   the nemesis, name it in `--nemesis`.
 
 nemesis-untested: |-
-  A nemesis had no fault in the run, because it does not apply to the system, or because there was no time for one. In the
-  second case, raise `--time-limit`.
+  A nemesis had no fault in the run. If it applies to the system, raise `--time-limit`.
 
 new-keys-unreadable: |-
   Before the load, no client could write a new key such as `k2500` and read it back within 19 s. The run therefore
@@ -374,8 +369,8 @@ operations-failed: |-
   `--rate` or raise `--op-timeout`, or set [`load`](recovery.md#load-and-length).
 
 operator-step: |-
-  The cluster did not recover from a lost quorum by itself, so [`afterOutage`](recovery.md#a-step-after-a-full-outage)
-  ran. In production, an operator must perform that step.
+  The cluster needed [`afterOutage`](recovery.md#a-step-after-a-full-outage) to recover, so it needs an operator in
+  production.
 
 option-ignored: |-
   A flag has no effect in this run, such as `--stop-on-violation` with a model that is checked only at the end.
@@ -433,8 +428,8 @@ rehearsal-failed: |-
   healthy cluster.
 
 repeats-finding: |-
-  A node could not start again after a power loss or kill, so the sweep [skipped the faults](sweep-clusters.md#violations)
-  that could only repeat this violation. Fix it, or select those faults with `--only`.
+  The sweep [skipped faults](sweep-clusters.md#violations) that could only repeat a node's failure to start. Fix that,
+  or select those faults with `--only`.
 
 request-unanswered: |-
   A request [never got a response](business-rules.md#late-lost-and-unanswered) after a file fault, although later ones
@@ -553,8 +548,8 @@ tls-unverified: |-
   A client [accepts any certificate](tls.md#turning-the-check-off). Name the CA in `tls.ca` instead.
 
 topology-unconfirmed: |-
-  The config states a `topology` that the run [did not observe](clusters.md#topology), or the statuses contradict a
-  declared [group](clusters.md#groups). Correct the config, or report each node's role and shard with `status`.
+  The run contradicts the declared [topology](clusters.md#topology) or a [group](clusters.md#groups). Correct the
+  config, or report each node's role and shard with `status`.
 
 topology-unknown: |-
   No leader was identified, so no fault could target one. If the config states a `topology`, the run is
