@@ -1,6 +1,6 @@
 // The guides stay short enough to read, and each config in them loads.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
@@ -17,6 +17,7 @@ const wordsIn = (page: string): number =>
   readFileSync(join(root, page), 'utf8').trim().split(/\s+/).length;
 
 it.each([
+  ['the manual', 158_500, globSync('docs/**/*.md', { cwd: root })],
   ['the README', 900, ['README.md']],
   ['the cluster guide', 12_000, pagesIn('docs/clusters')],
   ['the application guide', 6_000, pagesIn('docs/applications')],
