@@ -124,7 +124,9 @@ nightlyTest('a run lets a slowly recovering application have every fault', async
     project('slow-recovery', { system }),
     LIGHT,
   );
-  expect([verdict, omittedNemeses, warnings]).toEqual(['valid', undefined, undefined]);
+  expect([verdict, omittedNemeses]).toEqual(['valid', undefined]);
+  // The worker is not a node, and the API has no handler for SIGTERM.
+  expect(warnings.map(({ code }) => code)).toEqual(['service-unlisted', 'stop-forced']);
   expect(kindsOnStore(faults)).toEqual(expect.arrayContaining(['kill', 'restart']));
   expect(longestMs(faults)).toBe(10_000);
 });
