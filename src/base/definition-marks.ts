@@ -5,3 +5,6 @@ export const CHART_DEFINITION = 'chart of the Helm release';
 
 /** Stands for the digest of a credential, which is not compared. */
 export const CREDENTIAL_DIGEST = 'credential';
+
+/** Stands for the digest of what could not be read, such as a Job that has deleted itself. */
+export const UNREAD_DIGEST = 'unread';

@@ -67,6 +67,14 @@ export function sentenceList(items: readonly string[]): string {
   return `${items.slice(0, -1).join(', ')} and ${items[items.length - 1]}`;
 }
 
+/** Like `sentenceList`, but a long list ends with `and 7 more`. */
+export function shortenedList(items: readonly string[], shown: number): string {
+  const hidden = items.length - shown;
+  return sentenceList(
+    hidden > 1 ? [...items.slice(0, shown), `${formatNumber(hidden)} more`] : items,
+  );
+}
+
 function escapeCharacter(character: string): string {
   const short = shortEscapes.get(character);
   if (short !== undefined) return short;

@@ -2,12 +2,12 @@
 
 import { InterruptedError, messageOf } from '../base/errors.ts';
 import type { JsonObject } from '../base/json.ts';
-import { formatNumber, sentenceList } from '../base/text.ts';
+import { shortenedList } from '../base/text.ts';
 import { keptResults, type SoftwareLimit } from '../verdict/untested/software.ts';
 import { isWithin, wholeListing } from './files.ts';
 import { identifySoftware, type SoftwareSource } from './identify.ts';
 import { hasSoftware } from './parts.ts';
-import { changedPods, podSoftwareOf, withCredentialsOf, withVarying } from './pods.ts';
+import { changedPods, podSoftwareOf, unreadIn, withCredentialsOf, withVarying } from './pods.ts';
 import {
   type Digests,
   type PodSoftware,
@@ -148,6 +148,9 @@ function differenceOf(
     ...Object.fromEntries(
       (now.pods?.varying ?? []).map((name) => [`the deployed ${name}`, 'differs between clusters']),
     ),
+    ...Object.fromEntries(
+      unreadIn(before.pods, now.pods).map((name) => [`the deployed ${name}`, 'not readable']),
+    ),
   };
   // A file may have become an output since, for example as the argument of --known.
   const newOutputs = now.outputs.filter((name) => !before.outputs.includes(name));
@@ -177,8 +180,5 @@ function differenceOf(
 }
 
 function clause(names: readonly string[], predicate: string): readonly string[] {
-  const hidden = names.length - NAMES_SHOWN;
-  const shown =
-    hidden > 1 ? [...names.slice(0, NAMES_SHOWN), `${formatNumber(hidden)} more`] : names;
-  return names.length === 0 ? [] : [`${sentenceList(shown)} ${predicate}`];
+  return names.length === 0 ? [] : [`${shortenedList(names, NAMES_SHOWN)} ${predicate}`];
 }

@@ -1,6 +1,6 @@
 // The images, charts and definitions of deployed pods, which only a started cluster can report.
 
-import { CHART_DEFINITION, CREDENTIAL_DIGEST } from '../base/definition-marks.ts';
+import { CHART_DEFINITION, CREDENTIAL_DIGEST, UNREAD_DIGEST } from '../base/definition-marks.ts';
 import type { JsonObject } from '../base/json.ts';
 import type { PodSoftware } from './types.ts';
 
@@ -31,10 +31,11 @@ export function withVarying(before: PodSoftware, now: PodSoftware): PodSoftware 
   const isInBoth = (name: string): boolean =>
     [before, now].every(({ definitions = [] }) => definitions.map(nameOf).includes(name));
   const next = withCredentialsOf(before, now);
+  const unread = unreadIn(before, now);
   const found = differing(before, next, 'definitions')
     .map(nameOf)
     .filter((name) => !name.startsWith(CHART_DEFINITION))
-    .filter((name) => before.varying === undefined || !isInBoth(name));
+    .filter((name) => before.varying === undefined || !isInBoth(name) || unread.includes(name));
   return { ...next, varying: union(before.varying ?? [], found) };
 }
 
@@ -47,6 +48,12 @@ export function withCredentialsOf(before: PodSoftware | undefined, now: PodSoftw
   return { ...now, definitions };
 }
 
+/** The names of the definitions that these clusters could not read. */
+export function unreadIn(...records: readonly (PodSoftware | undefined)[]): readonly string[] {
+  const entries = records.flatMap((record) => record?.definitions ?? []);
+  return union(entries.filter((entry) => entry.endsWith(`=${UNREAD_DIGEST}`)).map(nameOf));
+}
+
 function differing(before: PodSoftware, now: PodSoftware, field: Field): readonly string[] {
   const [old, current] = [withCredentialsOf(now, before), withCredentialsOf(before, now)];
   return [...new Set(old[field]).symmetricDifference(new Set(current[field]))];
@@ -56,7 +63,7 @@ function nameOf(entry: string): string {
   return entry.split('=')[0] as string;
 }
 
-/** The names of the changed parts, such as `the image of the container db`, except those that vary. */
+/** The names of the changed parts, such as `the image of the container db`, except those that cannot be compared. */
 export function changedPods(before: PodSoftware, now: PodSoftware): readonly string[] {
   const changed = (field: Field): readonly string[] => differing(before, now, field);
   const containers = new Set(changed('images').map(nameOf));
@@ -65,7 +72,7 @@ export function changedPods(before: PodSoftware, now: PodSoftware): readonly str
     ...[...containers].map((name) => `the image of the container ${name}`),
     ...(changed('charts').length > 0 ? [`the chart (from ${old} to ${current})`] : []),
     ...[...new Set(changed('definitions').map(nameOf))]
-      .filter((name) => !now.varying?.includes(name))
+      .filter((name) => !now.varying?.includes(name) && !unreadIn(before, now).includes(name))
       .map((name) => `the deployed ${name}`),
   ];
 }

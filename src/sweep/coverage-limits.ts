@@ -1,11 +1,16 @@
 // The limits that qualify a sweep's verdict, worded for reports, campaigns and the library.
 
 import { splitEvent } from '../faults/vocabulary/scenario.ts';
+import { unreadIn } from '../software/pods.ts';
 import type { CoverageLimit } from '../verdict/limits.ts';
 import { footprintLimits } from '../verdict/untested/footprints.ts';
 import { uncoveredLevels } from '../verdict/untested/levels.ts';
 import { opaqueLinks, unreachedPoints } from '../verdict/untested/points.ts';
-import { acceptedChanges, varyingDeployment } from '../verdict/untested/software.ts';
+import {
+  acceptedChanges,
+  unreadDeployment,
+  varyingDeployment,
+} from '../verdict/untested/software.ts';
 import { sortWarnings } from '../verdict/weight.ts';
 import { isWholeScenario } from './events/scenario-points.ts';
 import type { SweepResults, SweptPoint } from './types.ts';
@@ -17,6 +22,7 @@ export function coverageLimits(results: SweepResults): readonly CoverageLimit[] 
   return sortWarnings([
     ...acceptedChanges(results.resume?.software?.accepted ?? []),
     ...varyingDeployment(results.resume?.software?.pods?.varying ?? []),
+    ...unreadDeployment(unreadIn(results.resume?.software?.pods)),
     ...uncoveredLevels(results),
     ...opaqueLinks(results.opaqueLinks ?? []),
     ...footprintLimits(results.footprints),

@@ -1,7 +1,7 @@
 // Reads the outline of Kubernetes manifests, and finds the objects that a fresh namespace cannot hold.
 
-import { LineCounter, parseAllDocuments } from 'yaml';
 import { InputError } from '../../base/errors.ts';
+import { manifestObjects } from '../../yaml/manifest-objects.ts';
 
 export interface ManifestObject {
   /** Such as `apps`; empty for the core group. */
@@ -19,30 +19,12 @@ export interface Manifest {
   readonly text: string;
 }
 
-/** Skips what is not an object. kubectl reports the mistakes in a manifest. */
 export function objectsIn(text: string): readonly ManifestObject[] {
-  const lineCounter = new LineCounter();
-  return parseAllDocuments(text, { lineCounter, uniqueKeys: false }).flatMap((document) => {
-    const { line } = lineCounter.linePos(document.contents?.range[0] ?? 0);
-    try {
-      return outlinesOf(document.toJS(), line);
-    } catch {
-      return [];
-    }
+  return manifestObjects(text).map(({ object: { apiVersion, kind, metadata }, line }) => {
+    const { name, namespace } = metadata;
+    const group = apiVersion.includes('/') ? apiVersion.replace(/\/.*/, '') : '';
+    return { group, kind, line, name, namespace: namespace ? String(namespace) : undefined };
   });
-}
-
-function outlinesOf(value: unknown, line: number): readonly ManifestObject[] {
-  const { apiVersion, kind, metadata, items } = Object(value);
-  if (typeof apiVersion !== 'string' || typeof kind !== 'string') return [];
-  if (Array.isArray(items)) return items.flatMap((item) => outlinesOf(item, line));
-  // The configs of tools such as kind and Skaffold look alike, but have no name.
-  const { generateName, name = generateName, namespace } = Object(metadata);
-  if (name === undefined) return [];
-  const group = apiVersion.includes('/') ? apiVersion.replace(/\/.*/, '') : '';
-  return [
-    { group, kind, line, name: String(name), namespace: namespace ? String(namespace) : undefined },
-  ];
 }
 
 /** `clusterKinds` are like `rbac.authorization.k8s.io/ClusterRole`. `namespace` is the allowed one. */

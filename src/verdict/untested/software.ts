@@ -1,6 +1,6 @@
 // Results that come from other software than the user's current one.
 
-import { sentenceList } from '../../base/text.ts';
+import { shortenedList } from '../../base/text.ts';
 import type { RunWarning } from '../../results/run.ts';
 import type { CoverageLimit } from '../limits.ts';
 
@@ -29,9 +29,13 @@ export function acceptedChanges(texts: readonly string[]): readonly SoftwareLimi
 /** `names` are those of deployed objects, such as `ConfigMap db`. */
 export function varyingDeployment(names: readonly string[]): readonly CoverageLimit[] {
   if (names.length === 0) return [];
-  const hidden = names.length - VARYING_SHOWN;
-  const shown = hidden > 1 ? [...names.slice(0, VARYING_SHOWN), `${hidden} more`] : names;
-  const text = `the deployed ${sentenceList(shown)} differed between clusters, so the runs may have tested different settings; set the values that the chart generates, and pin its version`;
+  const text = `the deployed ${shortenedList(names, VARYING_SHOWN)} differed between clusters, so the runs may have tested different settings; set the values that the chart generates, and pin its version`;
+  return [{ code: 'deployment-varies', text }];
+}
+
+export function unreadDeployment(names: readonly string[]): readonly CoverageLimit[] {
+  if (names.length === 0) return [];
+  const text = `the deployed ${shortenedList(names, VARYING_SHOWN)} could not be read, so the runs may have tested different settings; keep finished Jobs, and allow the context to list every kind`;
   return [{ code: 'deployment-varies', text }];
 }
 

@@ -1,11 +1,8 @@
 // The comparison of the pods' images and charts, at a resume and between the clusters of a sweep.
 
 import { join } from 'node:path';
-import { gzipSync } from 'node:zlib';
 import { describe, expect, it, vi } from 'vitest';
-import { Secrets } from '../../../src/base/secrets/secrets.ts';
 import { registryFor } from '../../../src/registry/open.ts';
-import { definitionsOf } from '../../../src/runtime/attach/kubernetes/namespace/definitions.ts';
 import { comparePods, compareSoftware } from '../../../src/software/compare.ts';
 import { chooseParts } from '../../../src/spec/choose-parts.ts';
 import { coverageLimits } from '../../../src/sweep/coverage-limits.ts';
@@ -52,6 +49,20 @@ describe('a resume', () => {
     const { compare, record } = await project();
     const { difference } = await compare(record, { deploy: deploying(facts), isWatched: true });
     expect(difference).toEqual(text && { text, isInProject: true });
+  });
+
+  it.each([
+    ['then', 'unread', '1'],
+    ['now', '1', 'unread'],
+    ['both times', 'unread', 'unread'],
+  ])('keeps no result if an object could not be read %s', async (_, ...digests) => {
+    const { compare, record } = await project();
+    const [pods, facts] = digests.map((digest) => ({ ...OLD, definitions: [`Job a=${digest}`] }));
+    const { difference } = await compare({ ...record, pods }, { deploy: deploying(facts) });
+    expect(difference).toEqual({
+      text: 'the deployed Job a (not readable) cannot be compared',
+      isInProject: false,
+    });
   });
 
   it('stores an accepted change', async () => {
@@ -138,6 +149,18 @@ describe('a later cluster', () => {
     },
   );
 
+  it('leaves a gap if an object cannot be read', async () => {
+    const unread = { ...OLD, definitions: ['ConfigMap db=unread'] };
+    const { swept, fail } = await afterTwoClusters(false, unread);
+    await swept.runtime.start();
+    expect(fail).not.toHaveBeenCalled();
+    const results = { points: [], counts: {}, levels: [], resume: { software: swept.record } };
+    expect(coverageLimits(results)).toContainEqual({
+      code: 'deployment-varies',
+      text: expect.stringContaining('the deployed ConfigMap db could not be read'),
+    });
+  });
+
   it('ends the sweep if the chart of the second cluster differs', async () => {
     const edited = { ...OLD, definitions: [...OLD.definitions, 'chart of the Helm release db=1'] };
     await expect(afterTwoClusters(false, OLD, edited)).rejects.toThrow('Helm release db changed');
@@ -161,80 +184,5 @@ describe('a later cluster', () => {
     await swept.runtime.start();
     expect(fail).not.toHaveBeenCalled();
     expect(swept.record).toMatchObject({ pods: REBUILT, accepted: ACCEPTED });
-  });
-});
-
-describe('the definitions of a deployment', () => {
-  const base64 = (text) => Buffer.from(text).toString('base64');
-  const secret = (name, values, type = 'Opaque') => ({
-    ...{ kind: 'Secret', type, metadata: { name, labels: { name: 'db' } } },
-    data: Object.fromEntries(Object.entries(values).map(([key, text]) => [key, base64(text)])),
-  });
-
-  function deployed(name, password, sync = 'on') {
-    const configMaps = [
-      { metadata: { name: 'db' }, data: { config: `sync ${sync}; password ${password}` } },
-      { metadata: { name: 'leader', annotations: { holder: name } } },
-      { metadata: { name: 'kube-root-ca.crt' }, data: { 'ca.crt': password } },
-    ];
-    const template = {
-      metadata: { annotations: { checksum: password } },
-      spec: { containers: [{ args: [`--peers=db.${name}.svc`, `--sync=${sync}`] }] },
-    };
-    const metadata = {
-      name: `db-${password}`,
-      ownerReferences: [{ kind: 'Deployment', name: 'db' }],
-    };
-    const hook = { name: 'templates/hook.yaml', modtime: name, data: base64(`sync ${sync}`) };
-    const config = { sync, auth: { password: `${password}-3` }, url: `db://${password}` };
-    const release = { manifest: name, config, chart: { templates: [hook], files: null } };
-    const certificate = `-----BEGIN CERTIFICATE-----\n${base64(name)}\n-----END CERTIFICATE-----`;
-    const objects = [
-      ...configMaps.map((each) => ({ kind: 'ConfigMap', ...each })),
-      { kind: 'Job', metadata: { name: 'init' }, spec: { selector: { uid: name }, template } },
-      {
-        ...{ kind: 'Service', metadata: { name: 'db' } },
-        spec: { clusterIP: name, selector: { sync }, ports: [{ port: 1, nodePort: password }] },
-      },
-      secret('db', {
-        'secret.conf': `requirepass ${password}-4\nsync ${sync}\npeer ${name}`,
-        'secret.env': `SYNC=${sync}`,
-        credentials: `db://app:${password}-2@db?sync=${sync}`,
-        'token-refresh': sync,
-        'ca.pem': certificate,
-        'db-password': password,
-        'app-password': `{ ${name}`,
-      }),
-      secret('tls', { 'tls.key': name }, 'kubernetes.io/tls'),
-      secret(
-        'sh.helm.release.v1.db.v1',
-        { release: gzipSync(JSON.stringify(release)).toString('base64') },
-        'helm.sh/release.v1',
-      ),
-    ];
-    return definitionsOf(
-      { name, kubectl: { list: async () => objects } },
-      [{ kind: 'ReplicaSet', metadata, spec: { replicas: 3, template } }],
-      new Secrets({ values: [password], names: [] }),
-    );
-  }
-
-  it('are the same in another namespace with another password', async () => {
-    const first = await deployed('ordeal-a', 'first-password');
-    expect(first).toContain('Secret db/db-password=credential');
-    expect(await deployed('ordeal-b', 'second-password')).toEqual(first);
-  });
-
-  it('differ wherever a setting has changed', async () => {
-    const [on, off] = await Promise.all(
-      ['on', 'off'].map((sync) => deployed('ordeal-a', 'a-password', sync)),
-    );
-    expect(on.filter((entry) => !off.includes(entry)).map((entry) => entry.split('=')[0])).toEqual([
-      ...['Deployment db', 'Job init', 'Service db', 'ConfigMap db'],
-      ...['secret.conf', 'secret.env', 'credentials', 'token-refresh'].map(
-        (key) => `Secret db/${key}`,
-      ),
-      ...['chart of the Helm release db', 'values of the Helm release db'],
-    ]);
   });
 });

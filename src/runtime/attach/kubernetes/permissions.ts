@@ -26,10 +26,11 @@ export const DEPLOYMENT_RIGHTS: readonly string[] = [
   ...['list replicasets.apps', 'list jobs.batch', 'list endpointslices.discovery.k8s.io'],
 ];
 
-/** Without them, a run knows neither the API server's addresses nor whether its volumes are retained. */
+/** For the API server's addresses, retained volumes, and the comparison of deployed objects of any kind. */
 export const OPTIONAL_RIGHTS: readonly string[] = [
   'get endpointslices.discovery.k8s.io',
   'list persistentvolumes',
+  'list *.*',
 ];
 
 /** `where` follows "lacks permissions", as in `in namespace test`. Throws an `InputError`. */
@@ -69,7 +70,8 @@ export function roleLines(rights: readonly string[]): readonly string[] {
       const verbs = all.map((right) => right.split(' ')[0]);
       // kubectl opens a WebSocket with GET.
       if (/\/(exec|attach)$/.test(name)) verbs.unshift('get');
-      return `  - { apiGroups: [${group}], resources: [${resource}], verbs: [${verbs.join(', ')}] }`;
+      const line = `  - { apiGroups: [${group}], resources: [${resource}], verbs: [${verbs.join(', ')}] }`;
+      return line.replaceAll('*', '"*"');
     }),
   ];
 }

@@ -6,8 +6,10 @@ import type { Secrets } from '../../../base/secrets/secrets.ts';
 import type { SecretKey } from '../../attachment.ts';
 import type { Kubectl } from '../../host/kubectl.ts';
 
-interface Secret {
-  readonly metadata: { readonly name: string };
+export interface StoredSecret {
+  readonly metadata: { readonly name: string; readonly labels?: Readonly<Record<string, string>> };
+  readonly type?: string;
+  /** In base64. */
   readonly data?: Readonly<Record<string, string>>;
 }
 
@@ -15,7 +17,7 @@ interface Secret {
 export type SecretValues = ReadonlyMap<string, ReadonlyMap<string, string>>;
 
 /** Helm stores each release, with its whole chart, in a Secret of this type. */
-const WITHOUT_RELEASES = '--field-selector=type!=helm.sh/release.v1';
+export const RELEASE_TYPE = 'helm.sh/release.v1';
 /** Their values name something, such as the user `postgres`, and a log without them is unreadable. */
 const NAMING_KEYS = /^(user(name)?|database|dbname|host|port|namespace|type|provider)$/i;
 
@@ -26,26 +28,28 @@ export async function readSecrets(
   only?: readonly SecretKey[],
 ): Promise<SecretValues> {
   const names = only && [...new Set(only.map(({ secret }) => secret))];
-  const get = async (name: string): Promise<readonly Secret[]> => {
-    const found = await kubectl.json<Secret>(['get', 'secret', name, '--ignore-not-found']);
+  const get = async (name: string): Promise<readonly StoredSecret[]> => {
+    const found = await kubectl.json<StoredSecret>(['get', 'secret', name, '--ignore-not-found']);
     return found === null ? [] : [found];
   };
   const found = await (names
     ? Promise.all(names.map(get)).then((all) => all.flat())
-    : kubectl.list<Secret>('secrets', WITHOUT_RELEASES)
+    : kubectl.list<StoredSecret>('secrets', `--field-selector=type!=${RELEASE_TYPE}`)
   ).catch((cause) => {
     throw new InputError({ message: `cannot read the Secrets: ${messageOf(cause)}`, cause });
   });
-  return new Map(
-    found.map(({ metadata, data = {} }) => {
-      const entries = Object.entries(data).map(([key, encoded]) => {
-        const value = Buffer.from(encoded, 'base64').toString();
-        for (const form of NAMING_KEYS.test(key) ? [] : formsOf(value)) secrets?.conceal(form);
-        return [key, value] as const;
-      });
-      return [metadata.name, new Map(entries)];
-    }),
-  );
+  for (const [key, value] of found.flatMap(valuesOf))
+    for (const form of NAMING_KEYS.test(key) ? [] : formsOf(value)) secrets?.conceal(form);
+  return new Map(found.map((secret) => [secret.metadata.name, new Map(valuesOf(secret))]));
+}
+
+export function valuesOf({
+  data,
+}: StoredSecret): readonly (readonly [key: string, value: string])[] {
+  return Object.entries(data ?? {}).map(([key, encoded]) => [
+    key,
+    Buffer.from(encoded ?? '', 'base64').toString(),
+  ]);
 }
 
 /** A server drops the newline that `echo` has added, and may log one password of a settings file. */

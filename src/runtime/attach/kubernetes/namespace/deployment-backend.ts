@@ -101,7 +101,7 @@ async function startIn(
   }
   const signals = isSignalled && hostPID ? new PodSignals(parts) : undefined;
   const { secrets, workloads } = deployed;
-  const definitions = await definitionsOf(namespace, workloads, spec.secrets);
+  const definitions = await definitionsOf(namespace, pods, spec.secrets);
   const own = { namespace, signals, workloads, definitions };
   const neighbours = deployed.pods.filter((each) => !pods.some(isSame(each)));
   const untargeted = new Set(neighbours.map((pod) => controllerOf(pod)?.name ?? pod.metadata.name));

@@ -1,45 +1,32 @@
 // Finds the parts of a namespace's Secrets that define the software: settings, and Helm's releases.
 
 import { CHART_DEFINITION } from '../../../../base/definition-marks.ts';
-import { gunzip } from '../../../../base/input/gzip.ts';
-import { LIMITS } from '../../../../base/input/limits.ts';
 import {
   credentialsIn,
   isCredential,
   looksGenerated,
 } from '../../../../base/secrets/secret-values.ts';
 import { LENGTH_MIN } from '../../../../base/secrets/text-index.ts';
-
-export interface StoredSecret {
-  readonly metadata: { readonly name: string; readonly labels?: Readonly<Record<string, string>> };
-  readonly type?: string;
-  /** In base64. */
-  readonly data?: Readonly<Record<string, string>>;
-}
+import { RELEASE_TYPE, type StoredSecret, valuesOf } from '../pod-secrets.ts';
+import type { Release } from './helm-release.ts';
 
 /** A name such as `Secret db`, and a text that must not be stored, or null for a credential. */
 export type Content = readonly [name: string, text: string | null];
 
-interface Release {
-  readonly chart: Readonly<
-    Record<'templates' | 'files', readonly { name: string; data: string }[] | null>
-  > & { readonly values: unknown };
-  /** The values of `--values` and `--set`. */
-  readonly config?: unknown;
-}
-
-const RELEASE = 'helm.sh/release.v1';
 const PEM = /-----BEGIN [A-Z\d ]+-----[^-]*-----END [A-Z\d ]+-----/g;
 const WORD = /^[\w+/-]+=*$/;
 /** Several lines, JSON, a URL or an assignment. */
 const SETTINGS = /\n|^\{\s*"|^[\w+]+:\/\/|^[\w.,-]{3,}=[\w"']/;
 
 /** Some charts keep the server's whole config in a Secret. Credentials are left out, since charts generate them. */
-export function contentsOf(all: readonly StoredSecret[]): readonly Content[] {
-  const secrets = all.filter(({ type }) => type !== RELEASE);
+export function contentsOf(
+  all: readonly StoredSecret[],
+  releases: readonly Release[],
+): readonly Content[] {
+  const secrets = all.filter(({ type }) => type !== RELEASE_TYPE);
   // A word that is a setting has its own entry, so other texts can do without it.
   const removed = secrets
-    .flatMap(valuesOf)
+    .flatMap(trimmedValuesOf)
     .flatMap(([key, value]) =>
       WORD.test(value) || isPassword(key, value) ? value : passwordsIn(value),
     )
@@ -51,7 +38,7 @@ export function contentsOf(all: readonly StoredSecret[]): readonly Content[] {
     const name = `Secret ${secret.metadata.name}`;
     return [
       [name, Object.keys(secret.data ?? {}).join()],
-      ...valuesOf(secret).map(([key, value]): Content => {
+      ...trimmedValuesOf(secret).map(([key, value]): Content => {
         const setting = WORD.test(value) ? value : stripped(value);
         return [`${name}/${key}`, isPassword(key, value) ? null : setting];
       }),
@@ -60,46 +47,26 @@ export function contentsOf(all: readonly StoredSecret[]): readonly Content[] {
   return [
     // The built-in types hold only tokens, logins and certificates.
     ...secrets.filter(({ type }) => !type?.startsWith('kubernetes.io/')).flatMap(settingsOf),
-    ...all
-      .filter(({ type, metadata }) => type === RELEASE && metadata.labels?.status !== 'superseded')
-      .flatMap((secret) => releaseContents(secret, stripped)),
+    ...releases.flatMap((release) => releaseContents(release, stripped)),
   ];
 }
 
-/** A release also defines the objects that Ordeal does not list, and the hooks that Helm has deleted. */
 function releaseContents(
-  secret: StoredSecret,
+  { name, chart, values }: Release,
   stripped: (text: string) => string,
 ): readonly Content[] {
-  const [, encoded = ''] = valuesOf(secret).find(([key]) => key === 'release') ?? [];
-  const name = secret.metadata.labels?.name ?? secret.metadata.name;
   const settingOf = (key: string, value: unknown): unknown => {
     if (typeof value !== 'string') return value;
     return isCredential(key) && isPassword(key, value) ? '' : stripped(value);
   };
-  try {
-    const release = gunzip(Buffer.from(encoded, 'base64'), 'a Helm release', LIMITS.blob);
-    const { chart, config = {} } = JSON.parse(release.toString()) as Release;
-    // Helm 4 also stores the time of each file.
-    const files = [...(chart.templates ?? []), ...(chart.files ?? [])].map((file) => [
-      file.name,
-      file.data,
-    ]);
-    return [
-      [`${CHART_DEFINITION} ${name}`, JSON.stringify([files.sort(), chart.values])],
-      [`values of the Helm release ${name}`, JSON.stringify(config, settingOf)],
-    ];
-  } catch {
-    // An unknown format differs in each cluster, which the sweep reports.
-    return [[`Helm release ${name}`, encoded]];
-  }
+  return [
+    [`${CHART_DEFINITION} ${name}`, JSON.stringify(chart)],
+    [`values of the Helm release ${name}`, JSON.stringify(values, settingOf)],
+  ];
 }
 
-function valuesOf({ data = {} }: StoredSecret): readonly (readonly [string, string])[] {
-  return Object.entries(data).map(([key, encoded]) => [
-    key,
-    Buffer.from(encoded, 'base64').toString().trim(),
-  ]);
+function trimmedValuesOf(secret: StoredSecret): readonly (readonly [string, string])[] {
+  return valuesOf(secret).map(([key, value]) => [key, value.trim()]);
 }
 
 function isPassword(key: string, value: string): boolean {
