@@ -91,7 +91,8 @@ dependency-skipped: |-
 deployment-varies: |-
   An object that the deploy command creates [differed between the clusters](resuming.md#deployed-pods) of a sweep. Either
   the chart generates a value, or it changed as the sweep began. Set that value, and pin the chart's version. An object
-  that could not be read has the same gap: keep finished Jobs, and allow the context to list every kind.
+  that could not be read has the same gap: give the context the ClusterRole that `run --dry-run` prints, and keep
+  finished Jobs and pods, for example by removing `ttlSecondsAfterFinished`.
 
 detectors-kept: |-
   A server refused [shorter failure detectors](failure-detectors.md), so the test used its configured ones. Use a login

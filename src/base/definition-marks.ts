@@ -8,3 +8,6 @@ export const CREDENTIAL_DIGEST = 'credential';
 
 /** Stands for the digest of what could not be read, such as a Job that has deleted itself. */
 export const UNREAD_DIGEST = 'unread';
+
+/** Begins the digest of an object that a controller or a server has written, which may keep its state there. */
+export const UNDECLARED_MARK = '~';

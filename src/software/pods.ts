@@ -1,6 +1,11 @@
 // The images, charts and definitions of deployed pods, which only a started cluster can report.
 
-import { CHART_DEFINITION, CREDENTIAL_DIGEST, UNREAD_DIGEST } from '../base/definition-marks.ts';
+import {
+  CHART_DEFINITION,
+  CREDENTIAL_DIGEST,
+  UNDECLARED_MARK,
+  UNREAD_DIGEST,
+} from '../base/definition-marks.ts';
 import type { JsonObject } from '../base/json.ts';
 import type { PodSoftware } from './types.ts';
 
@@ -25,17 +30,21 @@ function union(...lists: readonly (readonly string[])[]): readonly string[] {
 
 /**
  * The record after one more cluster. A chart may generate values and names, so the second cluster shows
- * which definitions vary. Any other one that differs later has changed.
+ * which definitions vary. Any other one that differs later has changed, unless a controller writes it
+ * or it could not be read.
  */
 export function withVarying(before: PodSoftware, now: PodSoftware): PodSoftware {
   const isInBoth = (name: string): boolean =>
     [before, now].every(({ definitions = [] }) => definitions.map(nameOf).includes(name));
   const next = withCredentialsOf(before, now);
-  const unread = unreadIn(before, now);
+  const undeclared = (now.definitions ?? []).filter((entry) =>
+    entry.includes(`=${UNDECLARED_MARK}`),
+  );
+  const uncertain = [...unreadIn(before, now), ...undeclared.map(nameOf)];
   const found = differing(before, next, 'definitions')
     .map(nameOf)
     .filter((name) => !name.startsWith(CHART_DEFINITION))
-    .filter((name) => before.varying === undefined || !isInBoth(name) || unread.includes(name));
+    .filter((name) => before.varying === undefined || !isInBoth(name) || uncertain.includes(name));
   return { ...next, varying: union(before.varying ?? [], found) };
 }
 

@@ -35,7 +35,7 @@ export function varyingDeployment(names: readonly string[]): readonly CoverageLi
 
 export function unreadDeployment(names: readonly string[]): readonly CoverageLimit[] {
   if (names.length === 0) return [];
-  const text = `the deployed ${shortenedList(names, VARYING_SHOWN)} could not be read, so the runs may have tested different settings; keep finished Jobs, and allow the context to list every kind`;
+  const text = `the deployed ${shortenedList(names, VARYING_SHOWN)} could not be read, so the runs may have tested different settings; give the context the right to list them, or keep finished Jobs and pods`;
   return [{ code: 'deployment-varies', text }];
 }
 

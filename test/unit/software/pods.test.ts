@@ -125,6 +125,7 @@ describe('a later cluster', () => {
 
   it.each([
     ['a value', { ...OLD, definitions: ['ConfigMap db=3'] }, EDITED, 'ConfigMap db'],
+    ['state', { ...OLD, definitions: ['ConfigMap db=~2'] }, OLD, 'ConfigMap db'],
     ['a name', { ...OLD, definitions: [...OLD.definitions, 'Job a1=1'] }, OLD, 'Job a1'],
   ])(
     'leaves a gap if the chart generates %s, which no resume keeps',

@@ -23,7 +23,8 @@ export const DEPLOYMENT_RIGHTS: readonly string[] = [
   ...['list secrets', 'list services', 'list events', 'list configmaps'],
   'delete persistentvolumeclaims',
   ...['list', 'get', 'create', 'patch'].map((verb) => `${verb} statefulsets.apps`),
-  ...['list replicasets.apps', 'list jobs.batch', 'list endpointslices.discovery.k8s.io'],
+  ...['list replicasets.apps', 'list deployments.apps', 'list jobs.batch'],
+  'list endpointslices.discovery.k8s.io',
 ];
 
 /** For the API server's addresses, retained volumes, and the comparison of deployed objects of any kind. */

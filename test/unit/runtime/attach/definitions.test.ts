@@ -14,7 +14,11 @@ const object = (kind, name, fields = {}, metadata = {}) => ({
   ...fields,
 });
 const ownedBy = (kind, name) => ({ ownerReferences: [{ kind, name }] });
-const event = (name) => object('Event', name, { involvedObject: { kind: 'Job', name } });
+const event = (name, kind = 'Job', message = '') =>
+  object('Event', name, { involvedObject: { kind, name }, message });
+const writtenBy = (manager, fieldsV1 = {}, operation = 'Update') => ({
+  managedFields: [{ manager, fieldsV1, operation }],
+});
 const namesOf = (entries) => entries.map((entry) => entry.split('=')[0]);
 
 function secret(name, values, type = 'Opaque') {
@@ -33,7 +37,7 @@ function definitions(
 ) {
   const call = async ([verb, resources]) => {
     if (verb === 'api-resources') return { stdout: RESOURCES, failure: null };
-    expect(resources).toBe('networkpolicies.networking.k8s.io');
+    expect(resources).toBe('endpoints,networkpolicies.networking.k8s.io');
     return { stdout: JSON.stringify({ items: others }), failure };
   };
   const secrets = new Secrets({ values: [password].filter(Boolean), names: [] });
@@ -44,8 +48,18 @@ function definitions(
 function deployed(name, password, sync = 'on') {
   const spec = { containers: [{ args: [`--peers=db.${name}.svc`, `--sync=${sync}`] }] };
   const random = name.at(-1);
-  const annotations = { 'checksum/secret': password, config: random.repeat(64) };
-  const template = { metadata: { annotations, labels: { 'controller-uid': random } }, spec };
+  const annotations = {
+    'checksum/secret': random.repeat(8),
+    config: random.repeat(64),
+    rollme: random,
+  };
+  const template = {
+    metadata: {
+      annotations,
+      labels: { 'controller-uid': `${random.repeat(8)}-0000-0000-0000-000000000000` },
+    },
+    spec,
+  };
   const hook = (hookName, events) => ({
     events,
     manifest: `apiVersion: v1\nkind: Job\nmetadata: { name: ${hookName} }\nspec: { sync: '${sync}' }`,
@@ -63,15 +77,36 @@ apiVersion: v1\nkind: Secret\nmetadata: { name: gone }\nstringData: { password: 
     annotations: { sync, leader: random },
     managedFields: [{ manager: 'kubectl-create', fieldsV1: written }, { manager: 'operator' }],
   };
+  const certificate = `-----BEGIN CERTIFICATE-----\n${base64(name)}\n-----END CERTIFICATE-----`;
+  const status = { containerStatuses: [{ name: 'migrate', imageID: 'sha256:1' }] };
+  const controlled = { ownerReferences: [{ kind: 'Job', name: 'migrate', controller: true }] };
   const imageID = `${random}.example.com/proxy@sha256:${sync}`;
   const basic = [
     object('ConfigMap', 'db', { data: { config: `sync ${sync}; password ${password}` } }),
-    object('ConfigMap', 'leader', {}, { annotations: { holder: random } }),
+    object('ConfigMap', 'leader', {}, { annotations: { holder: random }, ...writtenBy('Patroni') }),
+    object('ConfigMap', 'ca', { data: { 'ca.crt': certificate } }),
+    object(
+      'ConfigMap',
+      'declared',
+      {},
+      { annotations: { sync }, ...writtenBy('ci', written, 'Apply') },
+    ),
+    object('Secret', 'annotated', {}, { annotations: { 'vault.hashicorp.com/sync': sync } }),
     object('ConfigMap', 'kube-root-ca.crt', { data: { 'ca.crt': random } }),
     object('Job', 'init', { spec: { selector: { uid: random }, template } }),
     object('Job', `backup-${random.charCodeAt(0)}`, {}, ownedBy('CronJob', 'backup')),
-    ...(random === 'a' ? [object('Job', 'migrate')] : []),
-    ...['migrate', 'backup-1'].map(event),
+    ...(random === 'a'
+      ? [
+          object('Job', 'migrate', { spec: { ttlSecondsAfterFinished: 5 } }),
+          object('Pod', 'migrate-a', { status }, controlled),
+        ]
+      : []),
+    event('migrate', 'Job', 'Created pod: migrate-a'),
+    event('migrate-a', 'Pod'),
+    event('backup', 'CronJob', 'Created job backup-1'),
+    event('backup-1'),
+    event('client', 'Pod'),
+    object('Pod', 'client', { spec: random }, { labels: { 'dev.ordeal/role': 'client' } }),
     object('ReplicaSet', `db-${random}`, {}, ownedBy('Deployment', 'db')),
     object(
       'Pod',
@@ -91,7 +126,7 @@ apiVersion: v1\nkind: Secret\nmetadata: { name: gone }\nstringData: { password: 
       'secret.env': `SYNC=${sync}`,
       credentials: `db://app:${password}-2@db?sync=${sync}`,
       'token-refresh': sync,
-      'ca.pem': `-----BEGIN CERTIFICATE-----\n${base64(name)}\n-----END CERTIFICATE-----`,
+      'ca.pem': certificate,
       'db-password': password,
       'app-password': `{ ${name}`,
     }),
@@ -100,7 +135,9 @@ apiVersion: v1\nkind: Secret\nmetadata: { name: gone }\nstringData: { password: 
   ];
   const others = [
     object('Deployment', 'db', { spec: { replicas: 3, template } }),
-    object('CronJob', 'backup'),
+    object('Endpoints', 'outside', { subsets: [sync] }, writtenBy('helm', { 'f:subsets': {} })),
+    object('Endpoints', 'primary', { subsets: [random] }, writtenBy('helm')),
+    object('Endpoints', random, {}, writtenBy('kube-controller-manager')),
     object('NetworkPolicy', 'db', { spec: { podSelector: { matchLabels: { sync } } } }),
     object('Database', 'db', { status: { leader: random } }, operated),
     object('PersistentVolumeClaim', 'data', { spec: { volumeName: random } }),
@@ -121,8 +158,22 @@ it('differ wherever a setting has changed', async () => {
     ['on', 'off'].map((sync) => deployed('ordeal-a', 'a-password', sync)),
   );
   expect(namesOf(on.filter((entry) => !off.includes(entry)))).toEqual([
-    ...['ConfigMap db', 'Job init', 'Pod bare', 'Service db', 'Deployment db'],
-    ...['NetworkPolicy db', 'Database db', 'PriorityClass NAMESPACE', 'Job migrate'],
+    ...[
+      'ConfigMap db',
+      'ConfigMap declared',
+      'Secret annotated',
+      'Job init',
+      'Pod bare',
+      'Service db',
+      'Deployment db',
+    ],
+    ...[
+      'Endpoints outside',
+      'NetworkPolicy db',
+      'Database db',
+      'PriorityClass NAMESPACE',
+      'Job migrate',
+    ],
     ...['secret.conf', 'secret.env', 'credentials', 'token-refresh'].map(
       (key) => `Secret db/${key}`,
     ),
@@ -135,8 +186,25 @@ it('differ wherever a setting has changed', async () => {
 it.each([
   ['Job init', [event('init')], null],
   ['Helm release db', [releaseSecret('another format')], null],
-  ['objects of other kinds', [], 'Forbidden'],
+  ['Pod init', [event('init', 'Pod')], null],
+  ['networkpolicies', [], 'User "ci" cannot list resource "networkpolicies" in API group'],
+  ['objects of other kinds', [], 'the server is unable to handle the request'],
 ])('mark %s if it cannot be read', async (name, basic, failure) => {
   const entries = await definitions(basic, { others: [object('Role', 'db')], failure });
   expect(entries).toEqual([expect.stringMatching(/^Role db=/), `${name}=unread`]);
+});
+
+it('mark what a controller has written', async () => {
+  const entries = await definitions([
+    object('ConfigMap', 'config', { data: {} }, writtenBy('kubectl-create')),
+    object('ConfigMap', 'leader', { data: {} }, writtenBy('db-operator')),
+    object(
+      'Service',
+      'primary',
+      {},
+      { ...ownedBy('Database', 'db'), ...writtenBy('o', {}, 'Apply') },
+    ),
+  ]);
+  const marked = entries.filter((entry) => entry.includes('=~'));
+  expect(namesOf(marked)).toEqual(['ConfigMap leader', 'Service primary']);
 });

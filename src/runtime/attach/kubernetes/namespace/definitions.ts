@@ -1,13 +1,19 @@
 // Digests of what a deploy command has created. A remote chart or manifest has no local file to compare.
 
-import { CREDENTIAL_DIGEST, UNREAD_DIGEST } from '../../../../base/definition-marks.ts';
+import {
+  CREDENTIAL_DIGEST,
+  UNDECLARED_MARK,
+  UNREAD_DIGEST,
+} from '../../../../base/definition-marks.ts';
 import type { Secrets } from '../../../../base/secrets/secrets.ts';
 import { type SlowHash, slowHash } from '../../../../base/secrets/slow-hash.ts';
 import type { StoredSecret } from '../pod-secrets.ts';
 import { lastingStatuses, type Pod } from '../pods.ts';
-import { type DeployedObject, deployedObjects, titleOf } from './deployed-objects.ts';
+import { deployedObjects, titleOf } from './deployed-objects.ts';
+import { declaredPart, isDeclared } from './field-writers.ts';
+import type { DeployedObject } from './list-objects.ts';
 import type { OwnNamespace } from './own-namespace.ts';
-import { type Content, contentsOf } from './secret-contents.ts';
+import { type Content, contentsOf, hasSettings, PEM } from './secret-contents.ts';
 
 /** The fields that Kubernetes fills in differently each time, by kind. */
 const ALLOCATED: Readonly<Record<string, readonly string[]>> = {
@@ -18,18 +24,19 @@ const ALLOCATED: Readonly<Record<string, readonly string[]>> = {
   ServiceAccount: ['secrets', 'imagePullSecrets'],
 };
 const TOKEN_VOLUME = /kube-api-access-\w+/g;
-/** Labels and annotations that hold an id, a checksum of credentials, or a copy of the object. */
-const DERIVED_KEY = /checksum|hash|uid$|last-applied-configuration$/i;
-/** An MD5 checksum or a longer one. */
-const CHECKSUM = /[\da-f]{32,}/g;
-const DEPLOY_TOOL = /^(kubectl|helm)/;
+/** Labels and annotations that only make pods restart, or that hold a copy of the object. */
+const IGNORED_KEY = /(^|\/)(rollme|restartedAt|last-applied-configuration)$/;
+/** Charts keep checksums of their credentials there, and sometimes shorten them. */
+const SHORT_CHECKSUM = /(checksum|hash)[^=]*=[\da-f]{6,}$/i;
+/** An MD5 checksum or a longer one, or a UUID. */
+const CHECKSUM_OR_ID = /[\da-f]{32,}|[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}/g;
 
-/** Any object may contain a password. It remembers its results, so only a sweep's first cluster waits for it. */
+/** A slow hash, since any object may contain a password. Later clusters of a sweep reuse its results. */
 const digestOf: SlowHash = slowHash('deployed objects');
 
 /**
  * Each is `KIND NAME=DIGEST`. They leave out what differs between two deployments of one chart: the
- * namespace, addresses, ids and credentials. The cluster reports the running images of its `nodes`.
+ * namespace, addresses, ids and credentials. The images that run in `nodes` are left to `softwareOf`.
  */
 export async function definitionsOf(
   { kubectl, name: namespace }: Pick<OwnNamespace, 'kubectl' | 'name'>,
@@ -43,43 +50,39 @@ export async function definitionsOf(
   const isSecret = (object: DeployedObject): object is DeployedObject & StoredSecret =>
     object.kind === 'Secret';
   const contents: readonly Content[] = [
-    ...objects
-      .filter((object) => !isSecret(object))
-      .map((object): Content => [titleOf(object), redacted(settingsOf(object))]),
+    ...objects.flatMap((object): readonly Content[] => {
+      if (!isSecret(object)) return [[titleOf(object), redacted(settingsOf(object))]];
+      const outline = { ...object, data: Object.keys(object.data ?? {}), stringData: undefined };
+      return hasSettings(object) ? [[titleOf(object), redacted(settingsOf(outline))]] : [];
+    }),
     ...contentsOf(objects.filter(isSecret), releases),
     ...otherImages(pods, nodes),
   ];
+  const undeclared = objects.filter((object) => !isDeclared(object)).map(titleOf);
   return [
     ...contents.map(([name, text]) => {
-      const digest = text === null ? CREDENTIAL_DIGEST : digestOf(general(`${name}=${text}`));
-      return `${general(name)}=${digest}`;
+      if (text === null) return `${general(name)}=${CREDENTIAL_DIGEST}`;
+      // The entries of a Secret's keys are named `Secret NAME/KEY`.
+      const mark = undeclared.includes(name.split('/')[0] as string) ? UNDECLARED_MARK : '';
+      return `${general(name)}=${mark}${digestOf(general(`${name}=${text}`))}`;
     }),
     ...unread.map((name) => `${general(name)}=${UNREAD_DIGEST}`),
   ];
 }
 
-function settingsOf({ kind, metadata, status: _, ...fields }: DeployedObject): string {
-  const [labels, annotations] = (['labels', 'annotations'] as const).map((field) =>
-    declared(metadata, field),
-  );
+function settingsOf(object: DeployedObject): string {
+  const { kind } = object;
   const withoutGenerated = (key: string, value: unknown): unknown => {
     if (ALLOCATED[kind]?.includes(key)) return undefined;
     if (kind === 'Service' && key === 'clusterIP') return value === 'None';
+    if (typeof value === 'string') return value.replace(PEM, '').replace(TOKEN_VOLUME, '');
     if (key !== 'labels' && key !== 'annotations') return value;
-    const entries = Object.entries(value ?? {}).filter(([name]) => !DERIVED_KEY.test(name));
-    return JSON.stringify(entries).replace(CHECKSUM, '');
+    const entries = Object.entries(value ?? {}).filter(
+      ([name, text]) => !IGNORED_KEY.test(name) && !SHORT_CHECKSUM.test(`${name}=${text}`),
+    );
+    return JSON.stringify(entries).replace(CHECKSUM_OR_ID, '');
   };
-  const text = JSON.stringify({ ...fields, metadata: { labels, annotations } }, withoutGenerated);
-  return text.replace(TOKEN_VOLUME, '');
-}
-
-/** Controllers and servers keep their state in further labels and annotations. */
-function declared(metadata: DeployedObject['metadata'], field: 'labels' | 'annotations'): object {
-  const written = metadata.managedFields
-    ?.filter(({ manager = '' }) => DEPLOY_TOOL.test(manager))
-    .flatMap(({ fieldsV1 }) => Object.keys(fieldsV1?.['f:metadata']?.[`f:${field}`] ?? {}));
-  const entries = Object.entries(metadata[field] ?? {});
-  return Object.fromEntries(entries.filter(([key]) => written?.includes(`f:${key}`) ?? true));
+  return JSON.stringify(declaredPart(object), withoutGenerated);
 }
 
 function otherImages(pods: readonly Pod[], nodes: readonly Pod[]): readonly Content[] {

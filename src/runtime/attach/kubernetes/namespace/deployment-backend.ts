@@ -192,4 +192,5 @@ function* describe(deployment: PodDeployment, needs: Needs): Iterable<string> {
   yield 'the rights that a run needs, besides those of the deploy command:';
   for (const line of roleLines([...NAMESPACE_RIGHTS, ...DEPLOYMENT_RIGHTS, ...OPTIONAL_RIGHTS]))
     yield `  ${line}`;
+  yield 'the last rule is optional; without it, a resumed sweep cannot compare all deployed objects';
 }

@@ -13,7 +13,7 @@ import type { Release } from './helm-release.ts';
 /** A name such as `Secret db`, and a text that must not be stored, or null for a credential. */
 export type Content = readonly [name: string, text: string | null];
 
-const PEM = /-----BEGIN [A-Z\d ]+-----[^-]*-----END [A-Z\d ]+-----/g;
+export const PEM: RegExp = /-----BEGIN [A-Z\d ]+-----[^-]*-----END [A-Z\d ]+-----/g;
 const WORD = /^[\w+/-]+=*$/;
 /** Several lines, JSON, a URL or an assignment. */
 const SETTINGS = /\n|^\{\s*"|^[\w+]+:\/\/|^[\w.,-]{3,}=[\w"']/;
@@ -34,21 +34,20 @@ export function contentsOf(
     .toSorted((a, b) => b.length - a.length);
   const stripped = (text: string): string =>
     removed.reduce((rest, each) => rest.replaceAll(each, ''), text.replace(PEM, ''));
-  const settingsOf = (secret: StoredSecret): readonly Content[] => {
-    const name = `Secret ${secret.metadata.name}`;
-    return [
-      [name, Object.keys(secret.data ?? {}).join()],
-      ...trimmedValuesOf(secret).map(([key, value]): Content => {
-        const setting = WORD.test(value) ? value : stripped(value);
-        return [`${name}/${key}`, isPassword(key, value) ? null : setting];
-      }),
-    ];
-  };
+  const settingsOf = (secret: StoredSecret): readonly Content[] =>
+    trimmedValuesOf(secret).map(([key, value]) => {
+      const setting = WORD.test(value) ? value : stripped(value);
+      return [`Secret ${secret.metadata.name}/${key}`, isPassword(key, value) ? null : setting];
+    });
   return [
-    // The built-in types hold only tokens, logins and certificates.
-    ...secrets.filter(({ type }) => !type?.startsWith('kubernetes.io/')).flatMap(settingsOf),
+    ...secrets.filter(hasSettings).flatMap(settingsOf),
     ...releases.flatMap((release) => releaseContents(release, stripped)),
   ];
+}
+
+/** The built-in types hold only tokens, logins and certificates. */
+export function hasSettings({ type }: StoredSecret): boolean {
+  return type !== RELEASE_TYPE && !type?.startsWith('kubernetes.io/');
 }
 
 function releaseContents(
