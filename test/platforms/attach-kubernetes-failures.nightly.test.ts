@@ -29,7 +29,7 @@ describeWithBox('attaching to pods', { timeout: 600_000 }, () => {
     write('plan.json', [fault]);
     const running = run('--plan plan.json --time-limit 300s');
     await expect.poll(() => shell(RULES), PATIENT).toMatch(cut);
-    await shell('kill -KILL $(cat ordeal.pid)');
+    await shell('kill -KILL $(cat ../ordeal.pid)');
     await running;
     expect(await shell(RULES)).toMatch(cut);
     await expect.poll(() => shell(RULES), PATIENT).not.toContain('ordeal');

@@ -9,7 +9,7 @@ import { deployedEtcd, etcdLab, PATIENT, RULES } from './support/server-lab.ts';
 const STOPPED = 'grep -ls "^State:.T" /proc/[0-9]*/status; true';
 const FINALIZERS = 'kubectl get pods -A -o "jsonpath={.items[*].metadata.finalizers}"';
 /** Any clean-up process goes first, because it acts when Ordeal ends. */
-const KILL_ORDEAL = `pid=$(cat ordeal.pid)
+const KILL_ORDEAL = `pid=$(cat ../ordeal.pid)
 for child in $(grep -ls "^PPid:.$pid$" /proc/[0-9]*/status | cut -d / -f 3); do
   if grep -qs reaper-main /proc/$child/cmdline; then kill -KILL $child; fi
 done

@@ -29,10 +29,10 @@ export function serverLab(server: 'etcd' | 'patroni', tools: readonly string[] =
   const write = (path, value) =>
     writeFileSync(pathOf(path), typeof value === 'string' ? value : JSON.stringify(value));
 
-  /** Records its process id in ordeal.pid, because nsenter does not forward signals. */
+  /** nsenter does not forward signals, so it records its process id, outside the project that a resume compares. */
   function ordeal(line) {
     const words = ['node', join(root, 'bin/ordeal.mjs'), ...line.split(' ')];
-    return box.run(['sh', '-c', 'echo $$ >ordeal.pid; exec "$@"', 'sh', ...words], {
+    return box.run(['sh', '-c', 'echo $$ >../ordeal.pid; exec "$@"', 'sh', ...words], {
       cwd: pathOf(),
       reject: false,
       all: true,
