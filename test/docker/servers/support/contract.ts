@@ -37,7 +37,9 @@ export async function describeContract(name: string, parts?: readonly string[]) 
     );
     const output = finished.stderr + finished.stdout;
     writeFileSync(join(folder, 'output.txt'), output);
-    expect(finished.exitCode, `${folder}\n${output.slice(0, 6_000)}`).toBe(code);
+    // The reasons for a verdict come late in the JSON.
+    const doubts = /"doubts": \[.{0,2000}/s.exec(finished.stdout) ?? '';
+    expect(finished.exitCode, `${folder}\n${doubts}\n${output.slice(0, 6_000)}`).toBe(code);
     return finished;
   }
 
