@@ -48,16 +48,17 @@ export function hasWritten({ records }: CauseFacts): boolean {
   );
 }
 
+/** Null for a pod that is only unready: the summary has the kubelet's reason, and the log is that of a server that works. */
 function failureOf({ subject, results }: CauseFacts): Pick<FailedWait, 'node' | 'summary'> | null {
   if (outageOf(subject) === 'wait') {
     const doubts = results.doubts.filter(({ code }) => code === subject.id);
+    if (doubts.some(({ causes }) => causes?.includes('unready-pod'))) return null;
     const node = doubts.find((doubt) => doubt.node !== undefined)?.node;
     return { node, summary: doubts.map(({ text }) => text).join('\n') };
   }
   const [anomaly] = subject.anomalies;
   if (subject.id !== 'recovery/not-recovered' || anomaly === undefined) return null;
   const { node, unreadyPod } = objectIn(anomaly.details);
-  // Its summary has the kubelet's reason. The log is that of a server that works.
   if (unreadyPod === true) return null;
   return { node: typeof node === 'string' ? node : undefined, summary: anomaly.summary };
 }

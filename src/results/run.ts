@@ -49,7 +49,8 @@ export type DoubtCause =
   | 'untraced'
   | 'unconfirmed'
   | 'cut-short'
-  | 'no-quorum';
+  | 'no-quorum'
+  | 'unready-pod';
 
 /** A reason for `unknown` (docs/architecture.md). */
 export interface Doubt {

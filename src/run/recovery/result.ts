@@ -80,6 +80,7 @@ function failureFinding(
   if (!isGuaranteed || !isCertain || faults.length === 0 || isExcused) {
     const causes = [...(excuse?.causes ?? [])];
     if (obstacle.isRefusal) causes.push('all-refused');
+    if (obstacle.isUnreadyPod) causes.push('unready-pod');
     if (unobserved !== undefined) causes.push('observation-failed');
     return {
       code: 'no-recovery',

@@ -103,6 +103,7 @@ describe('no line is quoted', () => {
   it.each([
     ['another finding', violation('linearizable', { details: { node: 'n3' } })],
     ['another reason', reason('checker-undecided')],
+    ['an unready pod', reason('no-recovery', { node: 'n3', causes: ['unready-pod'] })],
     ['a crash loop', { ...reason('no-recovery'), crashes: [{ node: 'n3', time: 13e9 }] }],
     [
       'a summary that has it',
