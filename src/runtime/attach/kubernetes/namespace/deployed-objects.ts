@@ -35,12 +35,8 @@ export interface DeployedObjects {
 
 export async function deployedObjects(kubectl: Kubectl): Promise<DeployedObjects> {
   const { items, unread } = await listObjects(kubectl);
-  const [own, live] = [true, false].map((isOwn) =>
-    items.filter(
-      ({ metadata: { labels = {}, deletionTimestamp } }) =>
-        ROLE_LABEL in labels === isOwn && !deletionTimestamp,
-    ),
-  ) as [DeployedObject[], DeployedObject[]];
+  const present = items.filter(({ metadata }) => !metadata.deletionTimestamp);
+  const live = present.filter(({ metadata }) => metadata.labels?.[ROLE_LABEL] === undefined);
   const of = <T>(name: string): readonly T[] => live.filter(({ kind }) => kind === name) as T[];
   const stored = of<StoredSecret>('Secret')
     .filter(isCurrentRelease)
@@ -60,7 +56,7 @@ export async function deployedObjects(kubectl: Kubectl): Promise<DeployedObjects
     ...{ objects, pods, releases },
     unread: [
       ...stored.flatMap(({ name, release }) => (release ? [] : `Helm release ${name}`)),
-      ...deletedTasks(of<Event>('Event'), [...own, ...live, ...objects]),
+      ...deletedTasks(of<Event>('Event'), [...present, ...objects]),
       ...unread,
     ],
   };

@@ -1,11 +1,9 @@
 // Tells the fields that a deploy command has declared from those that controllers and servers write.
 
-import type { DeployedObject } from './list-objects.ts';
+import type { DeployedObject, Fields } from './list-objects.ts';
 
 /** Other tools are recognised if they use server-side apply. Terraform calls itself HashiCorp. */
 const DEPLOY_TOOL = /^(kubectl|helm|kapp|terraform|hashicorp|pulumi)/i;
-
-type Fields = Readonly<Record<string, Readonly<Record<string, object>>>>;
 
 /** Undefined for the object of a manifest, which is declared as a whole. */
 function declaredFields({ metadata }: DeployedObject): readonly Fields[] | undefined {

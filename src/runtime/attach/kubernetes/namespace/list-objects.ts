@@ -12,6 +12,9 @@ const BASIC_RESOURCES: readonly string[] = [
 const SKIPPED_RESOURCES =
   /^(leases\.coordination|events\.events|.+\.metrics|csistoragecapacities\.storage)\.k8s\.io$|^podtemplates$/;
 
+/** A tree of keys such as `f:metadata`. */
+export type Fields = Readonly<Record<string, Readonly<Record<string, object>>>>;
+
 export interface DeployedObject {
   readonly kind: string;
   readonly metadata: Pick<
@@ -23,7 +26,7 @@ export interface DeployedObject {
     readonly managedFields?: readonly {
       readonly manager?: string;
       readonly operation?: string;
-      readonly fieldsV1?: Readonly<Record<string, Readonly<Record<string, object>>>>;
+      readonly fieldsV1?: Fields;
     }[];
   };
   readonly [field: string]: unknown;
