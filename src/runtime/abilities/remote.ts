@@ -5,7 +5,7 @@ export interface Remote {
   readonly wallMs: () => number;
   /** When the tunnel did not answer. The system is not to blame for these times. */
   readonly stalls: () => readonly Stall[];
-  /** The share of a processor, from 0 to 1, that a busy process gets on the nodes' machine. */
+  /** The share of a processor, from 0 to 1, that a busy process gets on the nodes' busiest machine. */
   readonly processorShare: () => Promise<number>;
 }
 

@@ -50,15 +50,6 @@ export interface PodContext {
   readonly own: Ownership | undefined;
 }
 
-/**
- * Only the first agent that answers takes the sample. A sample keeps a processor busy, so several
- * agents on one machine would measure the load that they cause themselves.
- */
-export async function processorShareOf(agents: readonly Agent[]): Promise<number> {
-  const first = await Promise.any(agents.map((agent) => agent.ping().then(() => agent)));
-  return first.processorShare();
-}
-
 export class PodAgent {
   readonly tunnel: Tunnel;
   readonly #context: PodContext;

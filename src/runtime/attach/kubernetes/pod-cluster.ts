@@ -31,9 +31,10 @@ import type { Cluster, ClusterSpec, NodeExit, NodeState } from '../../types.ts';
 import { LEASE_MS } from './agent-container.ts';
 import { claimDisks } from './namespace/claims.ts';
 import { rollOut } from './namespace/rollout.ts';
-import { type Ownership, type PodContext, processorShareOf } from './pod-agent.ts';
+import type { Ownership, PodContext } from './pod-agent.ts';
 import { execWords, type PodApi } from './pod-api.ts';
 import { PodFaults } from './pod-faults.ts';
+import { lowestProcessorShare } from './pod-load.ts';
 import { AGENT_MEMORY } from './pod-memory.ts';
 import { PodNetwork, type Surroundings } from './pod-network.ts';
 import { type PodExit, PodNode, type PodNodeParts } from './pod-node.ts';
@@ -145,7 +146,13 @@ export class PodCluster implements Cluster {
   readonly remote: Remote = {
     wallMs: () => wallMsOf(this.#all[0]?.agent.tunnel ?? null),
     stalls: () => mergeStalls(this.#all.flatMap(({ stalls }) => stalls)),
-    processorShare: () => processorShareOf(this.nodes.map((id) => this.#network.endOf(id).agent)),
+    processorShare: () =>
+      lowestProcessorShare(
+        this.nodes.map((id) => ({
+          pod: this.#member(id).pod,
+          agent: this.#network.endOf(id).agent,
+        })),
+      ),
   };
 
   constructor(parts: PodClusterParts) {
