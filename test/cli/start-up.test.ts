@@ -38,7 +38,7 @@ describe.each(['--version', 'list'])('ordeal %s', (word) => {
     const packages = sources.flatMap((path) => /node_modules\/([^/]+)/.exec(path)?.[1] ?? []);
     expect([...new Set(packages)].sort()).toEqual(['chalk', 'commander', 'get-east-asian-width']);
     const allowed =
-      /node_modules|^undetected:|^src\/(base|cli)\/|^src\/(report\/(line|wrap)|config\/find-config|verdict\/status)\.ts$/;
+      /node_modules|^undetected:|^src\/(base|cli)\/|^src\/(report\/(line|terminal\/wrap)|config\/find-config|verdict\/status)\.ts$/;
     expect(sources.filter((path) => !allowed.test(path))).toEqual([]);
   });
 });
