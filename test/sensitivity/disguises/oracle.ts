@@ -4,8 +4,9 @@
 
 import type { Outcome } from '../build-under-test.ts';
 import type { Combination, Disguise, Flaw } from './combinations.ts';
+import { lastMemberOf } from './project.ts';
 
-/** For each flaw, the disguises that can hide it, with the codes of the gaps that say so. No other can. */
+/** For each flaw, the disguises that can hide it, with the codes of the gaps that say so. See also `excusesOf`. */
 const EXCUSES: Record<Flaw, Partial<Record<Disguise, readonly string[]>>> = {
   'stale-reads': {
     // Only the last member has this flaw and the next.
@@ -58,6 +59,13 @@ function reasonOfEmptyTest({ flaw, disguises }: Combination): string | null {
   return has('low-rate') && has('short-run') ? 'no-operation-under-fault' : null;
 }
 
+/** The last member has stale reads only as a follower, and a short run can end before it is one. */
+function excusesOf(combination: Combination, { leaders }: Outcome): (typeof EXCUSES)[Flaw] {
+  const { flaw } = combination;
+  const isFirstLeader = flaw === 'stale-reads' && leaders.join() === lastMemberOf(combination);
+  return isFirstLeader ? { ...EXCUSES[flaw], 'short-run': ['no-failover'] } : EXCUSES[flaw];
+}
+
 export interface Assessment {
   readonly isRight: boolean;
   /** The same for all combinations with the same kind of result. */
@@ -73,12 +81,13 @@ export function assess(combination: Combination, outcome: Outcome): Assessment {
     return { isRight: isCorrect ? isEmpty : outcome.exitCode !== undefined, cause };
   }
   if (isCorrect) return { isRight: true, cause: 'correct: valid' };
-  const suspects = disguises.filter((disguise) => disguise in EXCUSES[flaw]);
-  const excuses = suspects.flatMap((disguise) => EXCUSES[flaw][disguise]);
+  const hiders = excusesOf(combination, outcome);
+  const suspects = disguises.filter((disguise) => disguise in hiders);
+  const excuses = suspects.flatMap((disguise) => hiders[disguise]);
   const others = disguises.flatMap((disguise) => OWN_GAPS[disguise] ?? []);
   const first = outcome.gaps.find(({ code }) => excuses.includes(code) || !others.includes(code));
   const rank = first === outcome.gaps[0] ? 'first' : 'later';
-  const hider = suspects.find((disguise) => EXCUSES[flaw][disguise].includes(first?.code));
+  const hider = suspects.find((disguise) => hiders[disguise].includes(first?.code));
   const passed = `${flaw}: valid with ${first ? `the ${rank} gap ${first.code}` : 'no gap'}`;
   if (hider !== undefined) return { isRight: true, cause: `${passed}, which names ${hider}` };
   return {

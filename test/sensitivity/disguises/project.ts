@@ -42,6 +42,12 @@ function servicesOf(has: Has): { voters: readonly string[]; learner?: string } {
   return { voters: names.slice(0, 3), learner: has('forgotten-member') ? names[3] : undefined };
 }
 
+/** The name of the node that has the flaws of a single member. */
+export function lastMemberOf({ disguises }: Combination): string | undefined {
+  const { voters, learner } = servicesOf((disguise) => disguises.includes(disguise));
+  return disguises.includes('replicas') ? 'kv-3' : (learner ?? voters.at(-1));
+}
+
 const hasAdminPort = (has: Has): boolean => has('second-port') || has('second-port-first');
 
 function listed<Item>(items: readonly Item[], has: Has): readonly Item[] {
