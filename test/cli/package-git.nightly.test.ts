@@ -50,7 +50,7 @@ describe('the installed package', () => {
     async () => {
       const words = ['--no', 'ordeal', 'run', 'etcd', '--finding'];
       const finding = await at(gitProject, 'npx', [...words, 'stale-reads'], 1);
-      expect(finding.stdout).toMatch(/^invalid .*nonlinearizable/s);
+      expect(finding.stdout).toMatch(/^invalid .*stale-read: /s);
       const control = await at(gitProject, 'npx', [...words, 'linearizable-reads'], 0);
       expect(control.stdout).toMatch(/^valid /);
     },
