@@ -20,8 +20,8 @@ export interface Outcome {
   readonly reasons: readonly string[];
   /** The warnings about something untested, in their stored order. */
   readonly gaps: readonly Limit[];
-  /** The leaders at the start of a run. */
-  readonly leaders: readonly string[];
+  /** The status of each node at the end of a run. */
+  readonly nodes: Readonly<Record<string, { readonly role: string } | null>>;
   readonly output: string;
 }
 
@@ -49,7 +49,7 @@ export async function runProject(folder: string, { files, command }: Project): P
     reasons: [...new Set(reasons.map(({ code }) => code))],
     // A code of another build is a gap unless this one knows that it is not.
     gaps: warnings.filter(({ code }) => limitLabels[code as LimitCode] !== null),
-    leaders: results.topology?.leaders ?? [],
+    nodes: results.nodes ?? {},
     output: stdout || stderr,
   };
 }

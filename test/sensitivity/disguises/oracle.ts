@@ -59,11 +59,15 @@ function reasonOfEmptyTest({ flaw, disguises }: Combination): string | null {
   return has('low-rate') && has('short-run') ? 'no-operation-under-fault' : null;
 }
 
-/** The last member has stale reads only as a follower, and a short run can end before it is one. */
-function excusesOf(combination: Combination, { leaders }: Outcome): (typeof EXCUSES)[Flaw] {
+/** The last member has stale reads only as a follower. In a short run, no fault may end its lead. */
+function excusesOf(combination: Combination, { nodes, gaps }: Outcome): (typeof EXCUSES)[Flaw] {
   const { flaw } = combination;
-  const isFirstLeader = flaw === 'stale-reads' && leaders.join() === lastMemberOf(combination);
-  return isFirstLeader ? { ...EXCUSES[flaw], 'short-run': ['no-failover'] } : EXCUSES[flaw];
+  const last = lastMemberOf(combination);
+  const isUntested = gaps.some(
+    ({ code, subject }) => code === 'service-untested' && subject === last,
+  );
+  if (flaw !== 'stale-reads' || !isUntested || nodes[last]?.role !== 'leader') return EXCUSES[flaw];
+  return { ...EXCUSES[flaw], 'short-run': ['service-untested'] };
 }
 
 export interface Assessment {

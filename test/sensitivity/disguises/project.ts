@@ -43,7 +43,7 @@ function servicesOf(has: Has): { voters: readonly string[]; learner?: string } {
 }
 
 /** The name of the node that has the flaws of a single member. */
-export function lastMemberOf({ disguises }: Combination): string | undefined {
+export function lastMemberOf({ disguises }: Combination): string {
   const { voters, learner } = servicesOf((disguise) => disguises.includes(disguise));
   return disguises.includes('replicas') ? 'kv-3' : (learner ?? voters.at(-1));
 }
