@@ -6,7 +6,7 @@
 //
 //   ORDEAL_TEST_SEEDS=1-50,72 npx tsx test/sensitivity/disguises/survey.ts
 //
-// The default is all 300, in about 15 minutes. The build under test is that of this checkout, or the
+// The default is all 300, in up to 50 minutes. The build under test is that of this checkout, or the
 // one in the folder ORDEAL_TEST_BUILD.
 
 import { describe, expect, it } from 'vitest';

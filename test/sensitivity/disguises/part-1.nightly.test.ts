@@ -1,4 +1,4 @@
-// Seeds 1 to 60 of the disguises.
+// Seeds 1 to 30 of the disguises.
 
 import { testNightlyPart } from './test-seeds.ts';
 

@@ -1,4 +1,4 @@
-// Seeds 61 to 120 of the disguises.
+// Seeds 31 to 60 of the disguises.
 
 import { testNightlyPart } from './test-seeds.ts';
 

@@ -1,4 +1,4 @@
-// Seeds 121 to 180 of the disguises.
+// Seeds 61 to 90 of the disguises.
 
 import { testNightlyPart } from './test-seeds.ts';
 

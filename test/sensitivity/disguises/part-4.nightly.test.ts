@@ -1,4 +1,4 @@
-// Seeds 181 to 240 of the disguises.
+// Seeds 91 to 120 of the disguises.
 
 import { testNightlyPart } from './test-seeds.ts';
 

@@ -1,4 +1,4 @@
-// Seeds 241 to 300 of the disguises.
+// Seeds 121 to 150 of the disguises.
 
 import { testNightlyPart } from './test-seeds.ts';
 

@@ -7,7 +7,8 @@ import { combinationOf, SEEDS, seedsBetween, titleOf } from './combinations.ts';
 import { assess } from './oracle.ts';
 import { projectOf } from './project.ts';
 
-const NIGHTLY_FILES = 5;
+/** A seed takes about 10 s, and the rotation needs files of at most 300 s. */
+const NIGHTLY_FILES = 10;
 
 export function testSeeds(seeds: readonly number[]): void {
   for (const combination of seeds.map(combinationOf)) {

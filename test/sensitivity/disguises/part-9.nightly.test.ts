@@ -1,0 +1,5 @@
+// Seeds 241 to 270 of the disguises.
+
+import { testNightlyPart } from './test-seeds.ts';
+
+testNightlyPart(9);
