@@ -59,7 +59,7 @@ function reasonOfEmptyTest({ flaw, disguises }: Combination): string | null {
   return has('low-rate') && has('short-run') ? 'no-operation-under-fault' : null;
 }
 
-/** The last member has stale reads only as a follower. In a short run, no fault may end its lead. */
+/** The last member has stale reads only as a follower. A short run can end before a fault deposes it. */
 function excusesOf(combination: Combination, { nodes, gaps }: Outcome): (typeof EXCUSES)[Flaw] {
   const { flaw } = combination;
   const last = lastMemberOf(combination);
