@@ -96,7 +96,10 @@ describe('run', () => {
       { timeLimitMs: Number.NaN },
       'timeLimitMs: expected a positive number of milliseconds, got NaN',
     ],
-    [{ runtime: 'vm' }, 'runtime: expected one of auto, docker, process, sim, attach, got "vm"'],
+    [
+      { runtime: 'vm' },
+      'runtime: expected one of auto, docker, process, sim, attach, kubernetes, got "vm"',
+    ],
     [{ system: undefined }, 'system: expected a name or a definition, got undefined'],
     [{ system, seeds: 2 }, "seeds needs a system's name, not its definition"],
     [{ consistency: ['strongest'] }, "unknown consistency model 'strongest'"],
