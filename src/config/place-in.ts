@@ -57,7 +57,9 @@ export function placeOfPath({ path, text }: FoundFile, words: readonly string[])
   for (const [index, word] of words.entries()) {
     if (index > 0 && /^\d+$/.test(word)) continue;
     const escaped = word.replaceAll(/[^\w-]/g, '\\$&');
-    const found = [...text.matchAll(new RegExp(`\\b${escaped}\\b`, 'g'))];
+    // A name such as `.hidden` has no word boundary before it.
+    const [start, end] = [/^\w/, /\w$/].map((edge) => (edge.test(word) ? '\\b' : ''));
+    const found = [...text.matchAll(new RegExp(`${start}${escaped}${end}`, 'g'))];
     offset = (found.find((match) => match.index > offset) ?? found[0])?.index ?? offset;
   }
   if (offset < 0) return shownFile(path);
