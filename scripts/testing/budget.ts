@@ -4,8 +4,8 @@ import type { Lane } from './file-groups.ts';
 
 /** Half of the time after which CI is cut off, because the speed of its machines varies. */
 export const LANDING_SECONDS_MAX = 45 * 60;
-/** Variants are added up to this time. The rest of the budget absorbs errors in the records. */
-export const PLANNED_SECONDS = 40 * 60;
+/** Variants are added up to this time. The rest of the budget absorbs a slow machine and errors in the records. */
+export const PLANNED_SECONDS = 38 * 60;
 /** The packages, tools and `npm ci` on a bare Debian, and the build and starts of the test runner. */
 export const INSTALL_SECONDS = 180;
 /** In each lane. This also bounds `.ci/run changed`, which has fewer required tests. */

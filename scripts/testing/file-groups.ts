@@ -53,6 +53,7 @@ export const PARALLEL_COMMANDS = [
   'test/cli/{call-faults,sweep-files,bundled-sweeps}*.test.ts',
   'test/parity/sim.test.ts',
   'test/sensitivity/{accepting,cases,cases-*,correct,gate-steps,replicas,topology-broken,*.nightly}.test.ts',
+  'test/sensitivity/{claims,stalled-disk,waiting}.test.ts',
   'test/sensitivity/{disguises,failovers}/*.test.ts',
   'test/cli/{code-coverage,coverage,express-kv,list,observe,report,workflows}.test.ts',
   'test/cli/{conclude,database-*,rule-evidence,service-lifetimes}.test.ts',
