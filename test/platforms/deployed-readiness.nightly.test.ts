@@ -15,8 +15,7 @@ describeWithBox('a run of a chart with a broken readiness probe', { timeout: 600
     write('ordeal.yaml', deployedEtcd({ deploy }, { startWithin: '25s', recoverWithin }));
     const steps = [{ await: 'writes' }, { inject: 'rollout', on: 'all' }];
     write('plan.json', [{ id: 's1', kind: 'scenario', at: 0, until: 240_000, params: { steps } }]);
-    // More load can overload two slow cores, on which a missed recovery is only `unknown`.
-    return ordeal('run --plan plan.json --time-limit 240s --rate 8 --seed 1');
+    return ordeal('run --plan plan.json --time-limit 240s --rate 30 --seed 1');
   }
 
   it('fails a rollout whose new pod serves, but never becomes ready', async () => {
