@@ -31,6 +31,8 @@ umask 022
 # PostgreSQL's JIT compiler and Debian's wrapper scripts are half of its download.
 WITHOUT='libllvm.*|libz3.*|(lib)?perl.*|locales|libc-l10n' \
   "$here/unpack-debian.sh" trixie "$(dpkg --print-architecture)" root "${packages[@]}"
+# PostgreSQL works without this module. With the module but not LLVM, costly queries fail, and so does pg_rewind.
+rm -f root/usr/lib/postgresql/*/lib/llvmjit*
 
 # The parts of the packages' installation scripts that the servers need.
 { cat root/usr/share/base-passwd/passwd.master && echo 'postgres:x:999:999::/tmp:/bin/sh'; } >root/etc/passwd
@@ -41,6 +43,8 @@ chmod 1777 root/tmp
 cp "$(node --print process.execPath)" root/usr/bin/node
 
 digest=$(tar -C root --exclude=./usr/share/{doc,man,locale} --exclude=bitcode -c . | tee layer.tar | openssl sha256 -r)
+# The layer has no compiled Python, and Patroni starts a new interpreter for each start of PostgreSQL.
+environment='"PATH=/usr/lib/postgresql/17/bin:/usr/sbin:/usr/bin", "PYTHONPYCACHEPREFIX=/tmp/python"'
 entries=''
 for tag in "${!entry_points[@]}"; do
   cat >"${tag%:*}.json" <<END
@@ -48,7 +52,7 @@ for tag in "${!entry_points[@]}"; do
   "architecture": "$(dpkg --print-architecture)",
   "os": "linux",
   "rootfs": { "type": "layers", "diff_ids": ["sha256:${digest%% *}"] },
-  "config": { "Env": ["PATH=/usr/lib/postgresql/17/bin:/usr/sbin:/usr/bin"], "Entrypoint": [${entry_points[$tag]}] }
+  "config": { "Env": [$environment], "Entrypoint": [${entry_points[$tag]}] }
 }
 END
   entries+=",{ \"Config\": \"${tag%:*}.json\", \"RepoTags\": [\"$tag\"], \"Layers\": [\"layer.tar\"] }"

@@ -22,7 +22,10 @@ describeWithBox('the gate of deployed pods', { timeout: 600_000 }, () => {
   it('finds that asynchronous Patroni loses writes, and leaves no namespace or password', async () => {
     const init = await ordeal('init patroni.yaml --context lab --host-pid');
     expect(init.exitCode, init.all).toBe(0);
-    const sweep = await ordeal('sweep --level scenarios --only leader-isolated --bail --json');
+    // The budget ends before the test's timeout, so that a failure shows the sweep's output.
+    const sweep = await ordeal(
+      'sweep --level scenarios --only leader-isolated --bail --budget 8m --json',
+    );
     expect(sweep.exitCode, sweep.all).toBe(1);
     const { violations } = JSON.parse(sweep.stdout).results;
     const lost = violations.find(({ id }) => id === 'lost-write');
@@ -40,6 +43,10 @@ describeWithBox('the gate of deployed pods', { timeout: 600_000 }, () => {
       const leaks = stored.filter((path) => contentOf(path).includes(secret));
       expect(leaks.filter((path) => path !== pathOf('patroni.yaml'))).toEqual([]);
     }
+    // A broken module in the lab's image makes pg_rewind fail, and each run then waits for the old primary.
+    const logs = stored.filter((path) => /\/nodes\/n\d\.log$/.test(path)).map(contentOf);
+    expect(logs.length).toBeGreaterThanOrEqual(3);
+    expect(logs.join().match(/could not load library.*/)).toBeNull();
     await expectNoNamespace();
   });
 });
